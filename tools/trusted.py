@@ -22,6 +22,7 @@ ROOTS = ("language.semantics.load", "obligations.generate", "obligations.tempora
 """From the text of a module to the evidence for an obligation."""
 CHECKED = {
     "kernel.rules": (
+        "encodings.built",
         "encodings.horizon",
         "encodings.instances",
         "encodings.matching",

@@ -14,19 +14,25 @@ from collections.abc import Iterator, Sequence
 from itertools import combinations, islice
 from typing import Final
 
+from tlaverify.encodings.built import find_space
 from tlaverify.kernel.binders import bind, forall, fresh_like, instantiate, open_bind
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, ref
+from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, is_builtin, ref
 
 _MAX_CHOOSE_TERMS: Final = 4
 """The largest number of CHOOSE terms, those of the goal first."""
 
 
-def choice_facts(hypotheses: Sequence[Term], goal: Term) -> Iterator[Term]:
-    """Instances of both axioms for the closed CHOOSE terms in the sequent."""
+def choice_facts(hypotheses: Sequence[Term], goal: Term, with_empty_set: bool = False) -> Iterator[Term]:
+    """Instances of both axioms for the closed CHOOSE terms in the sequent.
+
+    with_empty_set  whether a choice among sets also gets the first axiom with ``{}`` for x.
+    """
     choices = closed_choices(hypotheses, goal)
     for c in choices:
         yield builtin("=>", bind(Binder.EXISTS, *open_bind(c)), _satisfies_predicate(c, c))
+        if with_empty_set and is_builtin(find_space(c.bounds[0].domain), "SUBSET"):
+            yield builtin("=>", _satisfies_predicate(c, builtin("{}")), _satisfies_predicate(c, c))
     for a, b in combinations(choices, 2):
         x = fresh_like(a.bounds[0].symbol)
         same = builtin("<=>", _satisfies_predicate(a, ref(x)), _satisfies_predicate(b, ref(x)))

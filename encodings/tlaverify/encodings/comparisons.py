@@ -14,20 +14,26 @@ from tlaverify.encodings.smt import Expr, U
 _MAX_COMPARED_TERMS = 6
 
 
-def arguments_to_compare(arguments: Iterable[tuple[str, int, Expr, bool]]) -> Iterator[tuple[Expr, Expr]]:
+def arguments_to_compare(
+    arguments: Iterable[tuple[str, int, Expr, bool]], with_last: bool
+) -> Iterator[tuple[Expr, Expr]]:
     """Pairs of arguments at the same place of one operator; ``arguments`` are those of the Encoder.
 
     ``Cardinality(S) = Cardinality(T)`` follows if S and T have the same elements; without the mark the solver
     does not compare their elements.
+
+    with_last  whether many arguments are still compared with the last one, which is usually the goal's.
     """
     places: dict[tuple[str, int], dict[Expr, bool]] = {}
     for name, i, argument, by_form in arguments:
         found = places.setdefault((name, i), {})
         found[argument] = by_form or found.get(argument, False)
     for found in places.values():
-        if len(found) > _MAX_COMPARED_TERMS:
-            continue
-        for (a, by_form), (b, also) in combinations(found.items(), 2):
+        *others, last = found.items()
+        few = [(other, last) for other in others if with_last]
+        for (a, by_form), (b, also) in (
+            few if len(found) > _MAX_COMPARED_TERMS else combinations(found.items(), 2)
+        ):
             if by_form or also:
                 yield a, b
 

@@ -41,12 +41,14 @@ class FormOptions:
     marks      whether each binder gets a mark as a further trigger (see ``twins``).  The assumptions about
                constants whose instances create witnesses are then left out.
     twins      whether these marks are the only triggers of the goal, and of its twin among the hypotheses.
+    derived    whether types are derived from quantified hypotheses (see ``horn``).
     """
 
     typed: bool = True
     relations: bool = True
     marks: bool = False
     twins: bool = False
+    derived: bool = False
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,15 +6,19 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from itertools import count, islice
-from typing import Final
+from typing import Final, TypeAlias
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.confine import FormOptions
-from tlaverify.encodings.encoder import Unencodable
+from tlaverify.encodings.encoder import Encoder, Unencodable
+from tlaverify.encodings.instantiation import GroundInstance, GroundProblem
+from tlaverify.encodings.numeric import numeric_script
+from tlaverify.encodings.script import list_problems
 from tlaverify.encodings.sequent import OpenSequent, Splitting, split
-from tlaverify.encodings.shared_prefix import SharedPrefix
-from tlaverify.encodings.statement import MAX_TEXT, TooLong, assertion_of, require_short
-from tlaverify.encodings.stating import Digests, Hint, Stating, apply_hint, digest, digests_of
+from tlaverify.encodings.shared_prefix import SharedPrefix, Writer, write_script
+from tlaverify.encodings.sorts import write_sorted
+from tlaverify.encodings.statement import MAX_TEXT, SmtAssertion, TooLong, assertion_of, require_short
+from tlaverify.encodings.stating import EVERYTHING, Digests, Hint, Stating, apply_hint, digest, digests_of
 from tlaverify.encodings.uninterpreted import without_values
 from tlaverify.kernel.exact import exact_queries
 from tlaverify.kernel.garbage import uncollected
@@ -34,18 +38,30 @@ VERSION: Final = "38"
 """The version of the encodings. It must change whenever the text of some query may change."""
 
 
+InstanceSearch: TypeAlias = Callable[[GroundProblem], Sequence[GroundInstance]]
+
+
+def _write_numeric(_: Encoder, assertions: Sequence[SmtAssertion], names: Sequence[str]) -> list[str]:
+    return [numeric_script(assertions, names)]
+
+
+def _write_sorted(enc: Encoder, assertions: Sequence[SmtAssertion], _: Sequence[str]) -> Iterator[str]:
+    return map(write_sorted, list_problems(enc, assertions))
+
+
 @dataclass(frozen=True, slots=True)
 class _Strategy:
     options: FormOptions
     splitting: Splitting = Splitting()  # noqa: RUF009 (it is frozen)
     uninterpreted: bool = False
-    numeric: bool = False
+    write: Writer = write_script
     reduced: bool = False
     lemmas: bool = True
 
 
 _DEF: Final = FormOptions(typed=True, relations=True)
 _INLINE: Final = FormOptions(typed=True, relations=False)
+_DERIVED: Final = FormOptions(typed=True, relations=False, derived=True)
 _UNTYPED: Final = FormOptions(typed=False)
 _BY_CONJUNCT: Final = Splitting(by_conjunct=True)
 _CLOSED: Final = Splitting(sliced=True, closed=True)
@@ -63,16 +79,20 @@ _STRATEGIES: Final[dict[str, _Strategy]] = {
     "untyped-wide": _Strategy(_UNTYPED, Splitting(horizon=True, wide=True)),
     "untyped-split": _Strategy(_UNTYPED, _BY_CONJUNCT),
     "uninterpreted": _Strategy(_UNTYPED, Splitting(instances=True), uninterpreted=True),
-    "numeric": _Strategy(_DEF, numeric=True),
+    "numeric": _Strategy(_DEF, write=_write_numeric),
     "typed-reduced": _Strategy(_DEF, reduced=True),
     "typed-bare": _Strategy(_DEF, Splitting(instances=True, sizes=True), lemmas=False),
     "typed-twins": _Strategy(FormOptions(marks=True, twins=True), _CLOSED),
     "typed-marks": _Strategy(FormOptions(marks=True), _CLOSED),
     "untyped-marks": _Strategy(FormOptions(typed=False, marks=True), _CLOSED),
+    "sorted": _Strategy(_DERIVED, Splitting(closed=True, types_first=True), write=_write_sorted),
+    "typed-built": _Strategy(_DERIVED, Splitting(by_conjunct=True, built=True, types_first=True)),
 }
 
 STRATEGIES: Final[tuple[str, ...]] = tuple(_STRATEGIES)
 """The names of the exact encodings."""
+INSTANTIATED: Final = "instantiated"
+"""The name of one more, which needs a search: see ``encode_instantiated``."""
 
 
 def encode(
@@ -103,6 +123,22 @@ def encode(
         lambda text: on_query(Query(obligation, text, name, next(parts), parts=0)),
     )
     return exact_queries(obligation, [t for group in texts for t in group], name)
+
+
+def encode_instantiated(obligation: Obligation, search: InstanceSearch) -> tuple[Query, ...]:
+    """The queries of ``typed-built``, with the instances that ``search`` chooses in place of quantifiers.
+
+    Raises as ``encode`` does, and what the search raises.  The search must not encode.
+    """
+
+    def write(enc: Encoder, assertions: Sequence[SmtAssertion], _: Sequence[str]) -> Iterator[str]:
+        problems = map(GroundProblem, list_problems(enc, assertions))
+        return (problem.write(search(problem)) for problem in problems)
+
+    groups = _texts(obligation, "typed-built", lambda goals: [EVERYTHING] * len(goals), write=write)
+    return exact_queries(
+        obligation, [text for group in groups for text in group], f"{INSTANTIATED}/{VERSION}"
+    )
 
 
 def _reduced_texts(obligation: Obligation) -> list[str]:
@@ -151,18 +187,19 @@ def _texts(
     strategy: str,
     stating: Callable[[Sequence[OpenSequent]], list[Stating]],
     on_text: Callable[[str], None] = lambda _: None,
+    write: Writer | None = None,
 ) -> list[list[str]]:
     """The query texts for each sequent of ``obligation``; ``stating`` gets the sequents."""
-    options, numeric = _STRATEGIES[strategy].options, _STRATEGIES[strategy].numeric
+    options, write = _STRATEGIES[strategy].options, write or _STRATEGIES[strategy].write
     with _encoding():
         work = _work_for(obligation)
         goals = _sequents(work, strategy)
         out: list[list[str]] = []
         for goal, stated in zip(goals, stating(goals), strict=True):
-            key = options, goal, stated, numeric
+            key = options, goal, stated, write
             out.append(own := [])
             for text in work.scripts.get(key) or _scripts(
-                goal, obligation.definitions, options, stated, numeric
+                goal, obligation.definitions, options, stated, write
             ):
                 own.append(text)
                 require_short(text for group in out for text in group)
@@ -217,14 +254,14 @@ class _Work:
     prepared  its first-order form, or the error.
     splits    the results of ``split``, by splitting and by whether it unfolded recursive definitions.
     sequents  by strategy.
-    scripts   by options, sequent, which of its hypotheses are stated, and whether only numbers are.
+    scripts   by options, sequent, which of its hypotheses are stated, and the writer.
     """
 
     obligation: Obligation
     prepared: Prepared | OutOfWork
     splits: dict[tuple[Splitting, bool], list[OpenSequent]]
     sequents: dict[str, list[OpenSequent]]
-    scripts: dict[tuple[FormOptions, OpenSequent, Stating, bool], list[str]]
+    scripts: dict[tuple[FormOptions, OpenSequent, Stating, Writer], list[str]]
 
 
 _MAX_EXPRESSIONS: Final = 40_000
@@ -259,12 +296,13 @@ def _scripts(
     definitions: Mapping[Symbol, Definition],
     options: FormOptions,
     stating: Stating,
-    numeric: bool = False,
+    write: Writer = write_script,
 ) -> Iterator[str]:
-    for made in _shared_prefix(options).scripts(goal, definitions, stating, numeric):
+    for made in _shared_prefix(options).scripts(goal, definitions, stating, write):
         if isinstance(made, OpenSequent):
-            # The forms alone made it valid: let the solver prove it without forms.
-            yield from _scripts(made, definitions, replace(_UNTYPED, marks=options.marks), stating)
+            # The forms alone made it valid: let the solver prove it without derived types, or without forms.
+            plain = _INLINE if options.derived else replace(_UNTYPED, marks=options.marks)
+            yield from _scripts(made, definitions, plain, stating)
         else:
             yield made
 

@@ -403,6 +403,8 @@ class Encoder(Vocabulary):
             out = []
             for name, t in s.parts:
                 guard, leaves = match(self, t, x)
+                if self.derives_types and t == ANY:  # as below
+                    self._argument(name, 0, leaves[0], x)
                 if guard != FALSE:
                     out.append(smt.conj((guard, self.call(name, (*s.params, *leaves), BOOL))))
             return smt.disj(out)

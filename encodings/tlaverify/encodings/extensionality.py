@@ -10,7 +10,10 @@ from tlaverify.encodings.smt import BOOL, Expr, U
 
 def compare_arguments(enc: Encoder) -> list[Expr]:
     """Marks for pairs of sets or functions that are arguments of one operator, or tested against one set."""
-    return [smt.app("ext!", (a, b), BOOL) for a, b in arguments_to_compare(tuple(enc.arguments))]
+    return [
+        smt.app("ext!", (a, b), BOOL)
+        for a, b in arguments_to_compare(tuple(enc.arguments), enc.derives_types)
+    ]
 
 
 def mark_extensionality(enc: Encoder, e: Expr) -> Expr:

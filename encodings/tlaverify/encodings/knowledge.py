@@ -8,6 +8,7 @@ from typing import Final, NamedTuple
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.bounds import Bounds
+from tlaverify.encodings.horn import follows, is_type_test
 from tlaverify.encodings.smt import FALSE, TRUE, Expr
 from tlaverify.kernel.work import OutOfWork
 
@@ -19,7 +20,8 @@ MAX_STEPS: Final = 1_000_000
 class Knowledge:
     """The lasting assumptions (the hypotheses so far), and the local ones at the present place.
 
-    steps  the number of steps made for the present sequent.
+    steps          the number of steps made for the present sequent.
+    derives_types  whether quantified assumptions decide the tests of types, too.
     """
 
     def __init__(self) -> None:
@@ -30,6 +32,7 @@ class Knowledge:
         self._assumed: list[Expr] = []  # the lasting assumptions, in order
         self._local = 0
         self.steps = 0
+        self.derives_types = False
 
     @property
     def local(self) -> bool:
@@ -129,6 +132,8 @@ class Knowledge:
             return FALSE if smt.not_(e) in self._true else e
         if e in self._false:
             return FALSE
+        if self.derives_types and is_type_test(e) and follows(e, self._true, self.step):
+            return TRUE
         if e.name or e.bound:
             return e
         self.step()

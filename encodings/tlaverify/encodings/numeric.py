@@ -16,7 +16,7 @@ from tlaverify.encodings import smt
 from tlaverify.encodings.encoder import Unencodable
 from tlaverify.encodings.names import symbol_text
 from tlaverify.encodings.smt import BOOL, INT, TRUE, Expr
-from tlaverify.encodings.statement import SmtAssertion, stated, text
+from tlaverify.encodings.statement import SmtAssertion, list_subterms, stated, text
 
 
 def numeric_script(assertions: Iterable[SmtAssertion], names: Sequence[str] = ()) -> str:
@@ -56,21 +56,9 @@ def _is_numeric(e: Expr) -> bool:
         part.sort in (INT, BOOL)
         and not (part.op is smt.APPLY and part.args)
         and all(b.sort in (INT, BOOL) for b in part.bound)
-        for part in _parts(e)
+        for part in list_subterms(e)
     )
 
 
 def _constants(e: Expr) -> Iterator[Expr]:
-    return (part for part in _parts(e) if part.op is smt.APPLY)
-
-
-def _parts(e: Expr) -> Iterator[Expr]:
-    """The subexpressions, each once."""
-    seen: set[int] = set()
-    todo = [e]
-    while todo:
-        part = todo.pop()
-        if id(part) not in seen:
-            seen.add(id(part))
-            yield part
-            todo.extend(part.args)
+    return (part for part in list_subterms(e) if part.op is smt.APPLY)

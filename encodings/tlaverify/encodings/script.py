@@ -3,23 +3,33 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cache
 from importlib.resources import files
-from itertools import zip_longest
-from typing import Final
+from itertools import combinations, takewhile, zip_longest
+from typing import Any, Final
 
 from tlaverify.encodings import smt
-from tlaverify.encodings.encoder import Encoder
+from tlaverify.encodings.encoder import Encoder, Unencodable
 from tlaverify.encodings.names import symbol_text
+from tlaverify.encodings.normal_form import list_cases, normalise
 from tlaverify.encodings.smt import ANY_MARK, BOOL, INT, INT_MARK, TRUE, Expr, U
-from tlaverify.encodings.statement import MAX_TEXT, SmtAssertion, TooLong, stated, text
+from tlaverify.encodings.statement import MAX_TEXT, SmtAssertion, TooLong, count_characters, stated, text
 from tlaverify.encodings.values import BoolVal, IntVal
 from tlaverify.kernel.term import Kind
 
 _WITNESSES: Final = 8
 _COMMENT_OR_SYMBOL: Final = re.compile(r";.*|\w+!|\bU\b")
 _THEORIES: Final = ("booleans", "integers", "intervals", "sequences", "extensionality")
+_MAX_PROBLEM: Final = 500_000
+"""Characters.  The passes over a problem visit it as a tree."""
+_CONSTRUCTORS: Final[dict[str, Callable[..., Expr]]] = {
+    "and": lambda *parts: smt.conj(parts),
+    "not": smt.not_,
+    "=>": smt.implies,
+    "=": smt.eq,
+    "<=": smt.le,
+}
 _THEORY_SYMBOLS: Final[dict[str, dict[str, tuple[tuple[str, ...], str]]]] = {
     "booleans": {"true!": ((), U), "false!": ((), U)},
     "integers": {"i2u!": ((INT,), U), "u2i!": ((U,), INT), "isint!": ((U,), BOOL)},
@@ -100,6 +110,56 @@ def script(enc: Encoder, assertions: Iterable[SmtAssertion], names: Sequence[str
     lines += [f"(assert {text(m)})" for m in marks]
     lines += _asserted(final, names)
     return "\n".join(lines) + "\n"
+
+
+def list_problems(enc: Encoder, assertions: Sequence[SmtAssertion]) -> list[tuple[Expr, ...]]:
+    """What ``script`` asserts, in negation normal form, once for each case of the negated goal.
+
+    Only the sets that are arguments get extensionality.  Raises Unencodable if the formulas are too large.
+    """
+    for n in list(enc.tuples) if "sequences" in enc.theories else ():
+        _tuple_axioms(enc, n)
+    strings = [smt.app(f'"{s}"', (), U) for s in sorted(enc.strings)]
+    axioms = [smt.not_(smt.eq(*pair)) for pair in combinations(strings, 2)]
+    axioms += (axiom for name in _THEORIES[:-1] if name in enc.theories for axiom in _read_theory(name))
+    marks = [a.assertion for a in assertions if a.assertion.name == "ext!"]
+    x = smt.var("x", U)
+    for a, b in (mark.args for mark in marks):
+        axioms.append(smt.implies(smt.forall([x], smt.iff(enc.in_u(x, a), enc.in_u(x, b))), smt.eq(a, b)))
+    given = (*axioms, *enc.axioms, *(a.assertion for a in assertions if a.assertion not in marks))
+    *facts, goal = map(normalise, (TRUE, *given))
+    counted: dict[int, int] = {}
+    if sum(count_characters(e, counted) for e in (*facts, goal)) > _MAX_PROBLEM:
+        raise Unencodable("it is too large to instantiate from models")
+    return [
+        tuple(
+            part for e in (*facts, case) for part in (e.args if e.op is smt.AND else (e,)) if part is not TRUE
+        )
+        for case in list_cases(goal)
+    ]
+
+
+def _read_theory(name: str) -> list[Expr]:
+    """The axioms of a file, which may only use the few constructs that are read here."""
+    lines = files("tlaverify.encodings.theories").joinpath(f"{name}.smt2").read_text(encoding="utf-8")
+    tokens = iter(re.findall(r"[()]|[^\s()]+", re.sub(";.*", "", lines)))
+    sorts = {symbol: sort for own in _THEORY_SYMBOLS.values() for symbol, (_, sort) in own.items()}
+
+    def read_list() -> list[Any]:
+        return [read_list() if token == "(" else token for token in takewhile(")".__ne__, tokens)]
+
+    def convert(e: Any, bound: Mapping[str, Expr]) -> Expr:
+        head, *rest = e if isinstance(e, list) else [e]
+        if head == "forall":
+            own = {x: smt.var(x, U if sort == "U" else sort) for x, sort in rest[0]}
+            _, body, _, pattern = rest[1]
+            return smt.forall(own.values(), convert(body, own), (tuple(convert(t, own) for t in pattern),))
+        args = tuple(convert(argument, bound) for argument in rest)
+        if head in sorts:
+            return smt.app(head, args, sorts[head])
+        return _CONSTRUCTORS[head](*args) if args else bound.get(head) or smt.integer(int(head))
+
+    return [convert(axiom, {}) for _, axiom in read_list()]
 
 
 def _asserted(statements: Iterable[SmtAssertion], names: Sequence[str] = ()) -> list[str]:

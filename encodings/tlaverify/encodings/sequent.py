@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from tlaverify.encodings.built import instantiate_lemmas, list_built_instances, quantifies_over_space
 from tlaverify.encodings.cardinality import cardinality_facts
 from tlaverify.encodings.cases import count_actions, hypothesis_to_split
 from tlaverify.encodings.choices import choice_facts
@@ -29,6 +30,7 @@ from tlaverify.encodings.witnesses import negated_goal_instances
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import bind, instantiate, open_bind
 from tlaverify.kernel.branch import SKOLEM, Branch
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import (
@@ -79,6 +81,8 @@ class Splitting:
     wide         with ``horizon``: leave some of their variables bound (see ``within_horizon``).
     sliced       leave out the variables that nothing reads.
     closed       keep the quantifiers of the goal, so that their witnesses get marks (see ``twins``).
+    built        add instances for sets and functions that no term names (see ``built``).
+    types_first  begin with the types, so that they simplify all other hypotheses.
     """
 
     by_conjunct: bool = False
@@ -89,6 +93,8 @@ class Splitting:
     wide: bool = False
     sliced: bool = False
     closed: bool = False
+    built: bool = False
+    types_first: bool = False
 
 
 def split(
@@ -122,11 +128,16 @@ def split(
             for unfolding in recursive:
                 if facts := unfolded(unfolding, given, g):
                     s2.assume(unfolding.under(facts))
-            last = _elaborate(s2, g, how) if how.instances else g
+            if how.instances:
+                last = _elaborate(s2, g, how)
+            else:
+                last = _build(s2, g) if how.built else g
             if how.instances and (last in s2.hypotheses or is_builtin(last, "TRUE")):  # proved already
                 out.append(_VALID)
             else:
                 known = tuple(map(equate_values, s2.hypotheses)) if how.instances else s2.hypotheses
+                if how.types_first:
+                    known = tuple(sorted(known, key=_is_type, reverse=True))
                 if how.sliced:
                     known = without_unread_variables(known, last)
                 out.append(
@@ -135,6 +146,14 @@ def split(
                     )
                 )
     return out or [_VALID]
+
+
+def _is_type(hypothesis: Term) -> bool:
+    """The parameters of an action do not count, so that all actions begin with the same hypotheses."""
+    if not is_builtin_of(hypothesis, ("\\in", "\\subseteq")):
+        return False
+    is_of_step = any(s.scope == SKOLEM or s.name == "'" for s in symbols_in(hypothesis))
+    return not is_of_step and all(s.kind is not Kind.VARIABLE for s in symbols_in(hypothesis.args[1]))
 
 
 def _conclusion(goal: Term) -> Term:
@@ -181,6 +200,23 @@ def _elaborate(state: Branch, goal: Term, how: Splitting) -> Term:
     if _contradictory(state) or is_builtin(unknown_conjuncts(goal, AlphaSet(state.known)), "TRUE"):
         return builtin("TRUE")
     return builtin("FALSE") if how.by_case and denials and _is_existential(goal) else goal
+
+
+def _build(state: Branch, goal: Term) -> Term:
+    """Add instances for sets and functions that no term names.  Returns the rest of the goal."""
+    while isinstance(goal, Bind) and goal.binder is Binder.FORALL and quantifies_over_space(goal):
+        goal = _introduce(state, state.name_witness(goal))
+    _open_memberships(state)
+    for lemma, facts in list(instantiate_lemmas(state.hypotheses, goal)):
+        state.drop(lemma)
+        for fact in facts:
+            state.add(fact)
+    for fact in list_built_instances(state.hypotheses, goal, state.constants):
+        state.add(fact, goal)
+    for axiom in choice_facts(state.hypotheses, goal, with_empty_set=True):
+        state.assume(axiom)
+    _discharge(state, by_words=True)
+    return goal
 
 
 def _rewrite(state: Branch, goal: Term) -> Term:

@@ -8,7 +8,7 @@ function of its sequent, whatever was encoded before.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache, partial
 from typing import Final, TypeAlias
@@ -18,7 +18,6 @@ from tlaverify.encodings.confine import FormOptions, FormSource, Key, check_sour
 from tlaverify.encodings.encoder import Encoder, Mark
 from tlaverify.encodings.extensionality import compare_arguments, mark_extensionality
 from tlaverify.encodings.form_sources import Confinement
-from tlaverify.encodings.numeric import numeric_script
 from tlaverify.encodings.rules import BINDERS, RULES
 from tlaverify.encodings.rules.by_form import asserted
 from tlaverify.encodings.script import script
@@ -32,6 +31,12 @@ from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.rules import RuleError, separate
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Kind, Symbol, Term, is_builtin
+
+Writer: TypeAlias = Callable[[Encoder, Sequence[SmtAssertion], Sequence[str]], Iterable[str]]
+"""From assertions and their names to scripts, one of which is satisfiable if the assertions are.
+
+It must read the encoder before it returns.
+"""
 
 _Stamp: TypeAlias = tuple[bool, Term, tuple[tuple[FormSource, int], ...], tuple[bool, ...]]
 """Whether later formulas may be simplified by the hypothesis; the hypothesis; the steps for its symbols, with
@@ -53,12 +58,17 @@ class _Encoded:
     contradictory: bool
 
 
+def write_script(enc: Encoder, assertions: Sequence[SmtAssertion], names: Sequence[str]) -> list[str]:
+    return [script(enc, assertions, names)]
+
+
 class SharedPrefix:
     """An encoder, with the hypotheses that it has asserted, in order."""
 
     def __init__(self, options: FormOptions) -> None:
         self._options: Final = options
         self._encoder: Final = Encoder(RULES, BINDERS, options.marks)
+        self._encoder.derives_types = options.derived
         self._encoded: Final[list[_Encoded]] = []
         self._alternatives: Final[dict[Symbol, int]] = {}
 
@@ -67,12 +77,12 @@ class SharedPrefix:
         goal: OpenSequent,
         definitions: Mapping[Symbol, Definition],
         stating: Stating = EVERYTHING,
-        numeric: bool = False,
+        write: Writer = write_script,
     ) -> Iterator[str | OpenSequent]:
         """The scripts for a sequent: one for each combination of types of the constants with several types.
 
         stating  which hypotheses the scripts state.  The forms always come from all of them.
-        numeric  whether the scripts are those of ``numeric_script``.
+        write    makes the scripts for one combination.
 
         If the forms alone show that the sequent is valid, its script would only say ``false``.  Then the
         sequent itself is returned in place of the script, to be proved without forms.  The sequent is valid
@@ -84,8 +94,8 @@ class SharedPrefix:
         confinement = Confinement(goal, self._options)
         choice: dict[Symbol, int] | None = {}
         while choice is not None:
-            made, alternatives = self._script(goal, confinement, choice, stating, numeric)
-            yield made
+            made, alternatives = self._script(goal, confinement, choice, stating, write)
+            yield from made
             choice = _next_combination(choice, alternatives)
 
     def clear(self) -> None:
@@ -98,9 +108,9 @@ class SharedPrefix:
         confinement: Confinement,
         choice: Mapping[Symbol, int],
         stating: Stating,
-        numeric: bool,
-    ) -> tuple[str | OpenSequent, dict[Symbol, int]]:
-        """The script (or sequent) for the types in ``choice``, and the number of types of each constant."""
+        write: Writer,
+    ) -> tuple[Iterable[str | OpenSequent], dict[Symbol, int]]:
+        """The scripts (or sequent) for the types in ``choice``, and the number of types of each constant."""
         given: set[Key] = set()
         contradictory = False
         hypotheses = stating.chosen(goal.hypotheses)
@@ -129,7 +139,7 @@ class SharedPrefix:
             alternatives = dict(self._alternatives)
             # if types were chosen, the contradiction may come from the choice and not from the sequent
             if self._options.typed and not alternatives and FALSE in (*self._last_assertion(), *ends):
-                return goal, alternatives
+                return [goal], alternatives
             names = stating.names(hypotheses[:count])
             if any("|" in name or "\\" in name for name in names):
                 raise RuleError("the name of an assertion is no SMT-LIB symbol")
@@ -137,10 +147,7 @@ class SharedPrefix:
                 statements = [*map(partial(self._guide, goal), hypotheses, statements)]
             if self._options.twins:
                 ends = [*map(with_twin_triggers, ends)]
-            whole = [*statements, *map(assertion_of, ends)]
-            if numeric:
-                return numeric_script(whole, names), alternatives
-            return script(self._encoder, whole, names), alternatives
+            return write(self._encoder, [*statements, *map(assertion_of, ends)], names), alternatives
         finally:
             self._turn_back(here)
 

@@ -96,21 +96,32 @@ def _symbols(expression: Expr) -> frozenset[str]:
     return frozenset(out)
 
 
+def list_subterms(*expressions: Expr) -> list[Expr]:
+    """The distinct subexpressions, outer ones first."""
+    found = list(seen := dict.fromkeys(expressions))
+    for e in found:  # it grows during the iteration
+        for argument in e.args:
+            if argument not in seen:
+                seen[argument] = None
+                found.append(argument)
+    return found
+
+
 def text(e: Expr) -> str:
     """The expression in SMT-LIB.  Raises TooLong."""
     try:
         return _text(e, {}, _UNMEASURED_TEXT)
     except TooLong:
-        if _count_characters(e, {}) > MAX_TEXT:
+        if count_characters(e, {}) > MAX_TEXT:
             raise
     return _text(e, {}, MAX_TEXT)
 
 
-def _count_characters(e: Expr, counted: dict[int, int]) -> int:
+def count_characters(e: Expr, counted: dict[int, int]) -> int:
     """A lower bound for the length of the text: its names, and a space before each argument."""
     if id(e) not in counted:
         own = 0 if e.bound else len(e.name or e.op.text)
-        counted[id(e)] = own + sum([1 + _count_characters(a, counted) for a in e.args])
+        counted[id(e)] = own + sum([1 + count_characters(a, counted) for a in e.args])
     return counted[id(e)]
 
 

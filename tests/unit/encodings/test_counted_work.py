@@ -13,7 +13,7 @@ from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
 
 MANY = 30
-WHOLE = [s for s in STRATEGIES if s != "numeric"]  # that one states nothing but numbers
+WHOLE = [s for s in STRATEGIES if s not in ("numeric", "sorted")]  # these decline most sequents
 
 Make = Callable[[str], Obligation]
 

@@ -2,6 +2,7 @@
 
 Each subpackage imports only those listed before it:
 
+    shortening    edits that make a finished proof shorter and easier to read
     infer         lemmas that make a property inductive in small instances
     proof_search  proofs of single goals: premise selection and goal splitting
     invariance    the proof of an invariant for all values of the constants

@@ -2,5 +2,5 @@
 
 A ``Driver`` (``drivers/*.toml``) describes a solver, and a ``Pool`` owns the workers.  ``IncrementalSolver``
 is one Z3 context for a search; the evaluator or a separate query must confirm its answers.  ``schedule``
-decides which queries to ask.
+decides which queries to ask, and ``instantiation`` searches for the instances of a ground query.
 """

@@ -108,6 +108,10 @@ class IncrementalSolver:
         """The assumed literals that the last ``unsat`` has needed, as SMT-LIB text."""
         return self._context.execute("(get-unsat-core)")
 
+    def read_model(self) -> str:
+        """The last model, as SMT-LIB text.  Raises Refused if there is none."""
+        return self._context.execute("(get-model)")
+
     def true_among(self, names: Sequence[str]) -> frozenset[str]:
         """Return the Boolean constants in ``names`` that are true in the last model."""
         output = self._context.execute(f"(get-value ({' '.join(names)}))") if names else ""

@@ -1,4 +1,4 @@
-"""The few functions of the compiled Z3 library that SMT-LIB text needs.
+"""The few functions of the compiled Z3 library that we need.
 
 The wheel's own Python module defines a wrapper for each of Z3's thousand functions.  Importing it takes
 longer than most proofs.
@@ -16,7 +16,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from functools import cache
 from pathlib import Path
-from typing import Final, TypeVar
+from typing import Any, Final, TypeVar
 
 T = TypeVar("T")
 
@@ -24,19 +24,40 @@ _SUFFIX: Final = {"win32": "dll", "cygwin": "dll", "darwin": "dylib"}.get(sys.pl
 _ARENA_BYTES: Final = 24 << 20
 """Room for a context and a small query.  glibc does not raise its threshold beyond 32 MiB."""
 _Handler: Final = ctypes.CFUNCTYPE(None, ctypes.c_void_p, ctypes.c_uint)
+_P, _N, _S = ctypes.c_void_p, ctypes.c_uint, ctypes.c_char_p
 _SIGNATURES: Final = {
-    "Z3_get_version": (None, *[ctypes.POINTER(ctypes.c_uint)] * 4),
-    "Z3_global_param_reset_all": (None,),
-    "Z3_global_param_set": (None, ctypes.c_char_p, ctypes.c_char_p),
-    "Z3_mk_config": (ctypes.c_void_p,),
-    "Z3_del_config": (None, ctypes.c_void_p),
-    "Z3_mk_context_rc": (ctypes.c_void_p, ctypes.c_void_p),
-    "Z3_del_context": (None, ctypes.c_void_p),
-    "Z3_set_error_handler": (None, ctypes.c_void_p, _Handler),
-    "Z3_eval_smtlib2_string": (ctypes.c_char_p, ctypes.c_void_p, ctypes.c_char_p),
-    "Z3_get_error_code": (ctypes.c_uint, ctypes.c_void_p),
-    "Z3_get_error_msg": (ctypes.c_char_p, ctypes.c_void_p, ctypes.c_uint),
+    "get_version": (None, *[ctypes.POINTER(_N)] * 4),
+    "global_param_reset_all": (None,),
+    "global_param_set": (None, _S, _S),
+    "mk_config": (_P,),
+    "set_error_handler": (None, _P, _Handler),
+    "eval_smtlib2_string": (_S, _P, _S),
+    "get_error_code": (_N, _P),
+    "get_error_msg": (_S, _P, _N),
+    "update_param_value": (None, _P, _S, _S),
+    "mk_numeral": (_P, _P, _S, _P),
+    "mk_func_decl": (_P, _P, _P, _N, _P, _P),
+    "mk_app": (_P, _P, _P, _N, _P),
+    "mk_int_symbol": (_P, _P, _N),
+    "mk_ite": (_P, _P, _P, _P, _P),
+    "solver_check_assumptions": (ctypes.c_int, _P, _P, _N, _P),
+    "solver_assert": (None, _P, _P, _P),
+    "model_eval": (ctypes.c_bool, _P, _P, _P, ctypes.c_bool, _P),
+    "get_numeral_string": (_S, _P, _P),
+    "ast_vector_size": (_N, _P, _P),
+    "ast_vector_get": (_P, _P, _P, _N),
+    **dict.fromkeys(("del_config", "del_context"), (None, _P)),
+    **dict.fromkeys(("mk_context", "mk_context_rc", "mk_simple_solver"), (_P, _P)),
+    **dict.fromkeys(("mk_int_sort", "mk_bool_sort", "mk_true", "mk_false"), (_P, _P)),
+    **dict.fromkeys(("mk_uninterpreted_sort", "mk_not", "mk_unary_minus"), (_P, _P, _P)),
+    **dict.fromkeys(("solver_get_model", "solver_get_unsat_core"), (_P, _P, _P)),
+    **dict.fromkeys(("mk_eq", "mk_le", "mk_div", "mk_mod"), (_P, _P, _P, _P)),
+    **dict.fromkeys(("mk_and", "mk_or", "mk_add", "mk_sub", "mk_mul"), (_P, _P, _N, _P)),
+    **dict.fromkeys(
+        ("solver_inc_ref", "model_inc_ref", "model_dec_ref", "ast_vector_inc_ref"), (None, _P, _P)
+    ),
 }
+"""The result and the arguments of each function, whose name in ``z3_api.h`` begins with ``Z3_``."""
 
 
 class Refused(Exception):
@@ -84,11 +105,11 @@ class Z3Library:
         loaded = ctypes.CDLL(str(path))
         self._call: Final[dict[str, Callable[..., object]]] = {}
         for name, (result, *arguments) in _SIGNATURES.items():
-            function = getattr(loaded, name)
+            function = getattr(loaded, f"Z3_{name}")
             function.restype, function.argtypes = result, arguments
             self._call[name] = function
         numbers = [ctypes.c_uint() for _ in range(4)]
-        self._call["Z3_get_version"](*map(ctypes.byref, numbers))
+        self._call["get_version"](*map(ctypes.byref, numbers))
         self.version: Final = ".".join(str(n.value) for n in numbers[:3])
         self.resets = 0
         """The number of calls of ``forget_options``."""
@@ -113,18 +134,22 @@ class Z3Library:
         work.
         """
         self.resets += 1
-        self._call["Z3_global_param_reset_all"]()
+        self._call["global_param_reset_all"]()
         if memory:
-            self._call["Z3_global_param_set"](b"memory_max_size", str(memory).encode())
+            self.set_option("memory_max_size", str(memory))
 
-    def open(self) -> Z3Context:
+    def set_option(self, name: str, value: str) -> None:
+        """Set a global parameter, until the next ``forget_options``."""
+        self._call["global_param_set"](name.encode(), value.encode())
+
+    def open(self, counts_references: bool = True) -> Z3Context:
         """Create a context; the caller must close it.  Raises Refused if there is not enough memory."""
-        configuration = self._call["Z3_mk_config"]()
-        context = self._call["Z3_mk_context_rc"](configuration)
-        self._call["Z3_del_config"](configuration)
+        configuration = self._call["mk_config"]()
+        context = self._call["mk_context_rc" if counts_references else "mk_context"](configuration)
+        self._call["del_config"](configuration)
         if not context:
             raise Refused("out of memory")
-        self._call["Z3_set_error_handler"](context, self._ignore)
+        self._call["set_error_handler"](context, self._ignore)
         return Z3Context(self._call, context)
 
 
@@ -135,11 +160,15 @@ class Z3Context:
         self._call: Final = call
         self._context: Final = context
 
+    def call(self, function: str, *arguments: object) -> Any:
+        """Call a function of the C API with this context."""
+        return self._call[function](self._context, *arguments)
+
     def execute(self, text: str) -> str:
-        output = _text(self._call["Z3_eval_smtlib2_string"](self._context, text.encode()))
-        code = self._call["Z3_get_error_code"](self._context)
+        output = _text(self._call["eval_smtlib2_string"](self._context, text.encode()))
+        code = self._call["get_error_code"](self._context)
         if code:
-            raise Refused(_text(self._call["Z3_get_error_msg"](self._context, code)) or output)
+            raise Refused(_text(self._call["get_error_msg"](self._context, code)) or output)
         return output
 
     def execute_silently(self, text: str) -> None:
@@ -149,7 +178,7 @@ class Z3Context:
             raise Refused(output)
 
     def close(self) -> None:
-        self._call["Z3_del_context"](self._context)
+        self._call["del_context"](self._context)
 
 
 def _text(output: object) -> str:

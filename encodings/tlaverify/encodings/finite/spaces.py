@@ -214,6 +214,7 @@ def _list_structures(grounder: Grounder, s: Space, columns: list[Elements]) -> E
     if s.op == "SUBSET":
         if 2 ** len(columns[0]) > MAX_ELEMENTS:
             raise TooLarge
+        grounder.spend(len(columns[0]) * 2 ** len(columns[0]))
         subsets = (own for size in range(len(columns[0]) + 1) for own in combinations(columns[0], size))
         make_set = grounder.combine.make_set
         return [

@@ -432,7 +432,7 @@ def test_protocols(
 
 
 def stages(last_guard: str) -> tuple[str, ...]:
-    """A table of 45 cells.  Sizes under a quantifier are hard, so ``Few`` must be derived from ``One``."""
+    """A table of 45 cells.  Sizes under a quantifier are hard, so ``Few`` splits the columns."""
     moves = "".join(f"Move{n}(p) == Go(p, {n}, {n + 1}) /\\ UNCHANGED owner\n" for n in range(5))
     Path("Stages.tla").write_text(rf"""---- MODULE Stages ----
 EXTENDS Naturals, FiniteSets
@@ -457,9 +457,8 @@ Inv == TypeOK /\ Owns /\ Inside /\ One /\ Few
 def test_a_large_table_has_one_step_for_each_easy_action(capsys: Capture) -> None:
     found = asked(capsys, *stages("owner = {}"), "--write")
     assert found["exit"] == 0 and len(cells(found)) == 45
-    assert (
-        r"=> (TypeOK /\ Owns /\ Inside /\ One /\ Few)'" in found["proof"] and "One' => Few'" in found["proof"]
-    )
+    assert r"=> (TypeOK /\ Owns /\ Inside /\ One /\ Few)'" in found["proof"]
+    assert r"TypeOK /\ One /\ (\E p \in Proc : Move0(p)) => One'" in found["proof"]
     assert run(["check", found["written"], "--jobs", "1", "--no-cache"]) == 0
 
 

@@ -92,6 +92,15 @@ def test_a_stale_lemma_can_be_corrected_by_hand(verify: Verify) -> None:
     assert '{"away", "on"}' in PROOF.read_text("utf-8").partition("\n====")[2]
 
 
+def test_spaces_behind_the_digests_do_not_make_the_proof_the_users(verify: Verify) -> None:
+    verify(0, *WRITE)
+    before = PROOF.read_text("utf-8")
+    module, end, digests = before.partition("\n====")
+    PROOF.write_text(module + end + digests.replace("\n\\*", " \n\\*").rstrip() + " \n", "utf-8")
+    verify(0, *WRITE)
+    assert PROOF.read_text("utf-8").split() == before.split()
+
+
 @pytest.mark.parametrize("has_model", [True, False])
 def test_a_false_property_is_not_repaired(verify: Verify, has_model: bool) -> None:
     if not has_model:

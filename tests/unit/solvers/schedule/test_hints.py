@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import random
 from collections.abc import Sequence
 from dataclasses import replace
@@ -165,6 +166,35 @@ def test_a_pass_that_succeeds_after_others_is_remembered_and_run_first(tmp_path:
     assert again.proved and passes(again) == {name} and again.hint == whole.hint
     hinted = results([twin], hints=True, hint_files=(str(tmp_path),))
     assert not hinted[0].proved and outcomes(hinted) == outcomes(results([twin]))
+
+
+CHAIN = r"""---- MODULE Queue ----
+CONSTANTS Node, Link(_, _), Start
+Onwards == Start \in Node /\ \A a \in Node : \E b \in Node : Link(a, b)
+THEOREM Onwards => \E b, c \in Node : Link(Start, b) /\ Link(b, c) BY DEF Onwards
+THEOREM Onwards => \E b, c \in Node : Link(Start, b) /\ Link(c, Start) BY DEF Onwards
+====
+"""
+
+
+def test_a_hint_keeps_the_instances_of_a_search(tmp_path: Path) -> None:
+    true, twin = obligations(tmp_path, CHAIN)
+    portfolio = tmp_path / "two.toml"
+    text = 'total = 4.0\n[[pass]]\nname = "typed"\nencoding = "typed-def"\nsolver = "z3"\nbudget = 1e-6\n'
+    text += '[[pass]]\nname = "search"\nencoding = "instantiated"\nsolver = "z3"\nbudget = 2.0\n'
+    portfolio.write_text(text, encoding="utf-8")
+    options = {"portfolio": str(portfolio), "budget": 1.0, "hints": True}
+    (found,) = results([true], **options, learn=True)
+    key, _, record = found.hint.partition(" ")
+    assert found.proved and key == statement_key(true) and record.startswith("@search[")
+    # No search would list each instance twice, so this line survives only if it is replayed.
+    terms, cases = json.loads(record.removeprefix("@search"))
+    record = "@search" + json.dumps([terms, [2 * case for case in cases]], separators=(",", ":"))
+    lines = [f"{statement_key(obligation)} {record}" for obligation in (true, twin)]
+    (tmp_path / "Queue.hints").write_text(render_hints(lines), encoding="utf-8")
+    again, false = results([true, twin], **options, hint_files=(str(tmp_path),))
+    assert again.proved and passes(again) == {"search"} and again.hint == lines[0]
+    assert not false.proved
 
 
 def test_wrong_and_malicious_hints_change_no_verdict(tmp_path: Path) -> None:

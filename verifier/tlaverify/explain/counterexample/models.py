@@ -10,6 +10,7 @@ model itself proves and refutes nothing.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Final
@@ -23,7 +24,13 @@ from tlaverify.kernel.verdict import Answer
 from tlaverify.solvers.incremental import IncrementalSolver, Open, Refused
 from tlaverify.solvers.sexpr import Sexpr, integer_of, read, written
 
-_SOURCES: Final = (("typed-def", False), ("typed-def", True), ("untyped", False), ("untyped", True))
+_SOURCES: Final = (
+    ("sorted", True),
+    ("typed-def", False),
+    ("typed-def", True),
+    ("untyped", False),
+    ("untyped", True),
+)
 """Pairs of an encoding and a flag for model-based instantiation, which is slower but gives better models."""
 
 _MAX_RESOURCE_UNITS: Final = 200_000
@@ -126,8 +133,10 @@ def _model_values(text: str, instantiate: bool, where: Open) -> _ModelValues | N
     )
     solver.push()  # with a pushed scope, Z3 keeps a candidate model even if the answer is "unknown"
     solver.add(text.replace(_LOGIC, "", 1))
-    if solver.ask() is Answer.UNSAT:
+    if (answer := solver.ask()) is Answer.UNSAT:
         return None
+    if _SORT_OF_SET.search(text):
+        return _read_universes(solver) if answer is Answer.SAT else None
     commands = [c for c in read(text) if isinstance(c, list)]
     sorts = {str(c[1]): c[3] for c in commands if c[0] == "declare-fun"}
     constants = [str(c[1]) for c in commands if c[0] == "declare-fun" and not c[2] and c[3] == "Int"]
@@ -153,6 +162,15 @@ def _model_values(text: str, instantiate: bool, where: Open) -> _ModelValues | N
     return out
 
 
+def _read_universes(solver: IncrementalSolver) -> _ModelValues:
+    """The elements of each constant set that has a sort of its own."""
+    out = _ModelValues()
+    for name, number in re.findall(_SORT_OF_SET.pattern + r"!val!(\d+)", solver.read_model()):
+        out.elements.setdefault(name, {})[number] = None
+    return out
+
+
+_SORT_OF_SET: Final = re.compile(r"\|sort in\? ([^|]*):")
 _MEMBER: Final = symbol_text("in!")
 _ARITHMETIC: Final = frozenset({"+", "-", "*", "div", "mod"})
 _BINDERS: Final = frozenset({"forall", "exists"})

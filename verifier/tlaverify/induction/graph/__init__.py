@@ -14,11 +14,6 @@ Nothing here is trusted: the text that the writer returns is checked and certifi
     writer        the module for a graph and an outline
     trials        the obligations of a text, and their results
     minimise      the premises and citations that each step needs
-    reasons       which action needs each lemma
-    consequences  the conjuncts that others imply
-    guards        lemmas under the condition that other lemmas have
-    counting      lemmas about cardinalities that tlapm can instantiate
     nesting       quantifiers in the form that tlapm can instantiate
-    names         the names of lemmas
     facts/        the auxiliary theorems that cells cite
 """

@@ -31,7 +31,6 @@ from tlaverify.induction.finite.decider import replay_on_text
 from tlaverify.induction.graph.cells import CellKey
 from tlaverify.induction.table.columns import list_columns
 from tlaverify.induction.table.conjuncts import CandidateInvariant
-from tlaverify.induction.table.nearby import NearbySearch
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Symbol, Term, builtin, ref
 from tlaverify.language.semantics.naming import NamesAt
@@ -54,7 +53,7 @@ class Scopes(Enum):
     """Where to search. The values name the failures in the cache."""
 
     SMALLEST = "smallest scopes"
-    LARGER = "three elements and three numbers, and near reachable states"
+    LARGER = "three elements and three numbers, and the sizes and numbers in a model of the query"
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,7 +96,6 @@ class CounterexampleSearch:
         self._system, self._checker, self._where, self._on_search = system, checker, where, on_search
         self._formulas: Final = {c.name: c.formula for c in candidate.conjuncts}
         self._columns: Final = list_columns(system)
-        self._nearby: Final = NearbySearch(system)
 
     def refine(self, key: CellKey, premises: Sequence[str], scopes: Scopes) -> Refinement:
         """Add premises until there is no small counterexample, or one in which the whole candidate holds."""
@@ -141,13 +139,8 @@ class CounterexampleSearch:
 
         def search() -> Counterexample | None:
             self._on_search()
-            bounds = QUICK if scopes is Scopes.SMALLEST else SCOPES[-1:]
-            found = find_counterexample(obligation, bounds, _QUICK_BUDGET, 0, self._where)
-            if found or scopes is not Scopes.LARGER or self._columns[key.column].action is None:
-                return found
-            target = self._formulas[key.conjunct]
-            invariant = [*given, *(self._formulas[name] for name in premises), target]
-            return self._nearby.find(obligation, invariant, target, key.column - 1)
+            bounds, from_models = (QUICK, 0) if scopes is Scopes.SMALLEST else (SCOPES[-1:], 1)
+            return find_counterexample(obligation, bounds, _QUICK_BUDGET, from_models, self._where)
 
         return self._checker.search_unless_failed(scopes.value, obligation, search)
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from pathlib import Path
 from typing import Final
 
 from tlaverify.check.session.find_model import resources_of
@@ -30,6 +31,7 @@ from tlaverify.models.modelcheck.results import (
     Status,
     Violation,
 )
+from tlaverify.models.states.tlc.record import NO_OVERRIDES
 
 _BRIEF_SECONDS: Final = 0.5
 """The nominal seconds for finding errors in a model whose checks are all proved.
@@ -50,7 +52,7 @@ def check_in_model(
 
     assumptions  those of the proof; None if the candidate is not proved.  The model is then explored only if
                  it replaces definitions, because the conjuncts have been tested already.
-    max_states   if None, a model that the proof covers is explored briefly, and any other as usual.
+    max_states   if None, a model that the proof covers, or that was only found nearby, is explored briefly.
 
     The predicates are not split into conjuncts, because the model may replace a whole conjunction.
     """
@@ -72,12 +74,16 @@ def check_in_model(
     proofs = {} if assumptions is None else {c: exploration.proof(c, assumptions) for c in checks}
     notes: tuple[Diagnostic, ...] = ()
     is_covered = proofs and not any(proof.gap for proof in proofs.values())
-    if max_states is None and is_covered and not has_assertions(context.subject):
+    is_aside = bool(proofs) and max_states is None and _is_only_nearby(context)
+    if max_states is None and (is_covered or is_aside) and not has_assertions(context.subject):
         paced = PacedExploration(exploration, MAX_STATES)
         is_slow = any(ranges_over_numbers(check, subject.system) for check in checks)
         paced.explore_before_passing(_FEW_STATES if is_slow else MAX_STATES, _BRIEF_SECONDS)
         exploration.finish(paced.limit, proofs, until_violated=True)
         notes = paced.list_notes()
+        if not is_covered:
+            hint = f"the proof does not cover that model; --config {exploration.model.name} explores it all"
+            notes = tuple(replace(note, hints=(hint,)) for note in notes)
     else:
         exploration.finish(max_states or MAX_STATES, proofs, until_violated=True)
     answers = [ModelAnswer(check, finding) for check, finding in exploration.problems().items()]
@@ -85,10 +91,19 @@ def check_in_model(
     outcome = ModelOutcome(replaced=replaced, warnings=(*exploration.warnings, *notes))
     if violated := tuple(answer for answer in answers if answer.status is Status.VIOLATED):
         return replace(outcome, violated=violated)
-    if failures := [why for answer in answers if (why := _describe_failure(answer))]:
+    # After a brief look, a note says how many states were explored.
+    judged = [answer for answer in answers if not (is_aside and notes) or answer.finding.failed]
+    if failures := [why for answer in judged if (why := _describe_failure(answer))]:
         return replace(outcome, failure=failures[0])
     covered = all(answer.decision.covered for answer in answers)
     return outcome if covered else replace(outcome, extent=exploration.coverage.extent)
+
+
+def _is_only_nearby(context: QuestionContext) -> bool:
+    """Whether the model belongs to another module, and the user has named neither it nor its checks."""
+    question, model = context.question, context.subject.model
+    is_named = question.configuration or question.overrides != NO_OVERRIDES or not question.properties
+    return not is_named and model is not None and Path(model.module.path).name != question.file.name
 
 
 def check_assertions(

@@ -19,8 +19,9 @@ FIRST: Final[list[CellTactic]] = [tactics.recall_last_round, tactics.cite_stated
 CHEAP: Final[list[CellTactic]] = [tactics.assume_no_witnesses, tactics.assume_all_conjuncts]
 WITH_CORES: Final[list[CellTactic]] = [
     tactics.assume_core,
-    tactics.derive_in_one_state,
     tactics.prove_by_stability,
+    tactics.instantiate_from_models,
+    tactics.derive_in_one_state,
     tactics.instantiate_at_constants,
     tactics.cite_theorems,
 ]
@@ -29,7 +30,7 @@ PATIENT: Final[list[CellTactic]] = [
     tactics.keep_quantifiers,
     tactics.assume_next_state,
 ]
-COSTLY: Final[list[CellTactic]] = [tactics.wait_longer, tactics.run_all_passes, tactics.search_proof]
+COSTLY: Final[list[CellTactic]] = [tactics.wait_longer, tactics.search_proof]
 
 _PATIENCE: Final = 3.0
 """The nominal seconds that a tactic may fail in a row, once it has failed for a few cells."""
@@ -89,10 +90,10 @@ class CellLoop:
             if may_glance and not self._find_types:
                 may_glance = self._fixed.glance(failed)
             for tactic in (*FIRST, *CHEAP):
+                if tactic is CHEAP[-1] and any(map(table.is_open, failed)):
+                    self._require_types()
                 self._try_together(tactic, failed)
-            if any(map(table.is_open, failed)):
-                self._require_types()
-                self._decide(self._fixed.decide_briefly, failed)
+            self._decide(self._fixed.decide_briefly, failed)
             # Several workers can share a batch, but a failure should not have to wait for it.
             columns, size = columns[size:], 1 if failed else 2 * size
 

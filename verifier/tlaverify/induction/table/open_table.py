@@ -6,7 +6,7 @@ from collections.abc import Collection, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cached_property, partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Final
 
 from tlaverify.encodings.horizon import needs_skolem_function
 from tlaverify.induction.graph.builder import CellBuilder
@@ -18,12 +18,17 @@ from tlaverify.induction.table.fixed_cells import FixedCells
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.rounds import Round
 from tlaverify.induction.table.written.theorems import UserTheorems
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.operators import STANDARD_MODULE
+from tlaverify.kernel.term import conjunction
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import unfold_head
 
 if TYPE_CHECKING:
     from tlaverify.induction.table.ground.search import GroundSearch
+
+_UNSORTED: Final = {*STANDARD_MODULE, "REC", "RECSET", "Cardinality"}
 
 
 @dataclass
@@ -73,6 +78,13 @@ class OpenTable:
         return [
             n for n, row in self.graph.rows.items() if not needs_skolem_function(row.formula, True, unfold)
         ]
+
+    @cached_property
+    def is_relational(self) -> bool:
+        """Whether the system may do without numbers, records and sequences, as the pass with sorts needs."""
+        system = self.graph.system
+        whole = conjunction([system.next, *(row.formula for row in self.graph.rows.values())])
+        return not any(s.name in _UNSORTED for s in symbols_in(whole, system.definitions))
 
     @cached_property
     def has_quorums(self) -> bool:

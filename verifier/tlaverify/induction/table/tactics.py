@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
+from tlaverify.encodings.encode import INSTANTIATED
 from tlaverify.induction.engine.effort import FIRST_PASSES, Effort
 from tlaverify.induction.graph import attempts
 from tlaverify.induction.graph.attempts import MOST_PASSES, OpenCell, add_assumptions
@@ -18,11 +19,16 @@ from tlaverify.induction.graph.prover import MAX_OPEN_STEPS
 from tlaverify.induction.table.open_table import OpenTable
 
 _PLAIN: Final = Effort("first", 0.5, ("typed-def",))
+_GLANCE: Final = replace(_PLAIN, factor=0.15)
 _SHARE_OF_ROW: Final = 0.05
 """What each row adds to the effort for a column.  That is about a third of what its own step would cost."""
 _TWINS: Final = Effort("", 0.6, ("typed-twins",))
 _UNTYPED_MARKS: Final = Effort("", 0.6, ("untyped-marks",))
 _MARKS: Final = Effort("", 0.95, ("typed-marks",))
+_SORTED: Final = Effort("", 0.95, ("sorted",))
+_BUILT: Final = Effort("", 0.95, ("typed-built",))
+_SHORT_SEARCH: Final = 0.4
+_FROM_MODELS: Final = Effort("", 0.95, (INSTANTIATED,))
 """Each effort is below the budget of its pass, so that ``verify check`` succeeds, too."""
 
 
@@ -44,6 +50,12 @@ def prove_column(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     if key.conjunct != WHOLE:
         return
     rows, earlier = tuple(table.graph.rows), [CellKey(WHOLE, column) for column in range(1, key.column)]
+    if table.is_relational:
+        if all(table.graph.plans.get(column, CellPlan()).effort != _SORTED for column in earlier):
+            yield CellPlan(rows, effort=_GLANCE)
+        yield (plan := add_assumptions(table.builder, key, CellPlan(rows, effort=_SORTED)))
+        if _is_cut_short(table, key, plan):
+            return
     factor = _PLAIN.factor
     # If the conjuncts have misled the solver in all columns so far, they will again.
     if not earlier or not table.graph.proved.isdisjoint(earlier):
@@ -58,13 +70,15 @@ def assume_no_witnesses(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """Most cells need only their own conjunct and universal ones.  Such a query ends quickly."""
     # The smallest step is the cheapest, and survives most edits.
     yield CellPlan(table.make_plan(key).premises, effort=_TWINS)
-    for effort in (_TWINS, _UNTYPED_MARKS):
-        yield _make_plain_plan(table, key, table.universal, effort)
+    if not table.builder.sizes.concern(key.conjunct):  # these encodings know nothing about counts
+        for effort in (_TWINS, _UNTYPED_MARKS):
+            yield _make_plain_plan(table, key, table.universal, effort)
 
 
 def assume_all_conjuncts(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """That takes less time than the circuits that select premises."""
-    for effort in (_MARKS, _PLAIN):
+    efforts = [_MARKS, _SORTED, _BUILT] if table.is_relational else [_MARKS, _BUILT]
+    for effort in [FIRST_PASSES] if table.builder.sizes.concern(key.conjunct) else efforts:
         yield _make_plain_plan(table, key, [*table.graph.rows], effort)
 
 
@@ -74,6 +88,14 @@ def assume_core(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     yield plan
     if _open_cell(table, key, plan).needs_instances:
         yield replace(plan, effort=FIRST_PASSES)
+
+
+def instantiate_from_models(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    r"""Triggers drown in a chain of ``\A \E`` through quorums and logs."""
+    core = table.graph.plans[key]
+    if not table.builder.sizes.are_counted_in(table.builder.list_terms(key, core)):
+        for names in (core.premises, ()):
+            yield _make_plain_plan(table, key, [*names], replace(_FROM_MODELS, factor=_SHORT_SEARCH))
 
 
 def derive_in_one_state(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
@@ -103,6 +125,7 @@ def cite_guessed_facts(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     yield plan
     yield from attempts.cite_other_facts(cell := _open_cell(table, key, plan))
     yield from attempts.try_other_encodings(cell)
+    yield replace(cell.with_all_premises(), facts=(), effort=_BUILT)
 
 
 def keep_quantifiers(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
@@ -121,15 +144,12 @@ def assume_next_state(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
 def wait_longer(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """A solver that ran out of resources may only need more, and a core may lack a premise."""
     plan = replace(_make_core_plan(table, key), quorums=table.has_quorums)
+    yield replace(plan, facts=(), effort=_FROM_MODELS)
     yield from attempts.cite_triggered_facts(cell := _open_cell(table, key, plan))
     yield from attempts.try_harder(cell)
     yield replace(plan, effort=MOST_PASSES)
-
-
-def run_all_passes(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
-    """A cell is unknown only if it fails with the budget of an ordinary step."""
-    plan = replace(_make_core_plan(table, key), quorums=table.has_quorums)
-    return attempts.run_all_passes(_open_cell(table, key, plan))
+    # This attempt hides nothing, so that its counterexample is one to the whole invariant.
+    yield replace(cell.with_all_premises(), expanded=True, effort=MOST_PASSES)
 
 
 def search_proof(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:

@@ -99,7 +99,9 @@ class Orbits:
     def _sign(self, value: Value) -> Sequence[int]:
         """The signature under each permutation.  Unlike ``hash``, it is the same in every run."""
         if not isinstance(value, tuple | frozenset | Function) or not value:
-            return [crc32(to_text(images.get(value, value)).encode()) for images in self._group]
+            images = [permutation.get(value, value) for permutation in self._group]
+            signatures = {image: crc32(to_text(image).encode()) for image in set(images)}
+            return [*map(signatures.__getitem__, images)]
         parts = value.items() if isinstance(value, Function) else value
         rows = zip(*map(self._signatures.__getitem__, parts), strict=True)
         return [*map(hash, rows if isinstance(value, tuple) else map(frozenset, rows))]

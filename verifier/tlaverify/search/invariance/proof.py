@@ -12,7 +12,6 @@ from tlaverify.check.proofs.rename import declare_as
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, NEXT, CellKey, CellPlan, deduplicate
 from tlaverify.induction.graph.graph import Conjunct, GraphRow, ProofGraph, Role
-from tlaverify.induction.graph.names import name_lemma
 from tlaverify.induction.graph.prover import CellProver
 from tlaverify.induction.graph.scope import AT_MOST_ONE
 from tlaverify.induction.graph.trials import CellTrials
@@ -26,6 +25,7 @@ from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.invariance.model_graph import Condition, ModelGraph
+from tlaverify.search.shortening.names import name_lemma
 
 if TYPE_CHECKING:
     from tlaverify.induction.table.ground.search import GroundLemmas

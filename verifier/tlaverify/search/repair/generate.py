@@ -16,12 +16,8 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.graph.attempts import MOST_PASSES
-from tlaverify.induction.graph.consequences import derive_goals, drop_implied_lemmas, drop_weaker_types
-from tlaverify.induction.graph.counting import cite_counting_lemmas
-from tlaverify.induction.graph.guards import use_common_guard
 from tlaverify.induction.graph.minimise import drop_unreached_definitions, minimise_steps
 from tlaverify.induction.graph.outline import Outline
-from tlaverify.induction.graph.reasons import explain_lemmas
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.writer import write_proof
 from tlaverify.induction.graph.written import WrittenGraph
@@ -37,6 +33,10 @@ from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.repair.citations import add_citations, expand_new_definitions
 from tlaverify.search.repair.merge import append_units, merge_theorem
 from tlaverify.search.repair.workbench import Version, Workbench
+from tlaverify.search.shortening.consequences import derive_goals, drop_implied_lemmas, drop_weaker_types
+from tlaverify.search.shortening.counting import cite_counting_lemmas
+from tlaverify.search.shortening.guards import use_common_guard
+from tlaverify.search.shortening.reasons import explain_lemmas
 
 
 @dataclass(frozen=True, slots=True)

@@ -61,8 +61,8 @@ class Hinting:
         self._hint: Hint | None = None
         self._new = False
         self._announced = time.monotonic()
-        self.late: Pass | None = None
-        """The late pass that has proved the obligation by itself."""
+        self.late = ""
+        """The late pass that has proved the obligation by itself, as a hint names it."""
 
     def prove(self, step: Pass) -> HintedProof | None:
         """Try the hint, if there is one and ``step`` is the first pass that takes hints.
@@ -95,13 +95,13 @@ class Hinting:
         seconds = min(self._whole_budget(step) / 10, step.budget, _SHARED_BUDGET_S)
         return self._conclude_proof(step, queries, seconds, 0.0, hinted=False) if queries else None
 
-    def late_pass(self, step: Pass) -> Pass | None:
-        """The pass that the hints name, if ``step`` is the first pass that takes hints."""
+    def late_pass(self, step: Pass) -> tuple[Pass, str] | None:
+        """The pass that the hints name, with its instances, if ``step`` is the first that takes hints."""
         if step is not self._step or self._tools.plan.learn:
             return None
-        name = self._tools.hints.late_pass(self._obligation)
+        name, bracket, instances = self._tools.hints.late_pass(self._obligation).partition("[")
         passes = self._tools.plan.portfolio.passes
-        return next((p for p in passes if p.name == name and p.kind == "smt"), None)
+        return next(((p, bracket + instances) for p in passes if p.name == name and p.kind == "smt"), None)
 
     def is_late(self, step: Pass) -> bool:
         """Whether hints are being learned, and ``step`` comes after the first pass that takes them."""
@@ -109,8 +109,8 @@ class Hinting:
 
     def line(self, verdict: Verdict) -> str:
         """Return the line for a hint file; empty if the hypotheses that the proof needs are unknown."""
-        if self.late is not None:
-            return pass_line(statement_key(self._obligation), self.late.name)
+        if self.late:
+            return pass_line(statement_key(self._obligation), self.late)
         hint = self._hint
         if hint is not None:  # the next hint should record any new hypotheses
             old = not self._hypotheses() <= (hint.known or frozenset())

@@ -11,6 +11,7 @@ all hypotheses of the module's obligations, used or not: every other hypothesis 
 that files of two branches can be merged line by line.
 
 If only a late pass of the portfolio proves an obligation, its line names that pass instead: ``KEY @split``.
+The pass that chooses instances from models is followed by those (``instantiation/record.py``).
 
 The cache stores the hints that are not in a file.  Learning what a proof needs takes a little more time than
 the proof alone.  It pays only if the obligation is proved again later, under other definitions.  So this is
@@ -35,7 +36,7 @@ from tlaverify.solvers.schedule.cache import Cache
 
 _HEAD: Final = "# What proofs need, so that they are found again faster.  Written by: verify ledger update"
 _LINE: Final = re.compile(r"([\w-]{8}) ([\w,.-]+)(?: =([\w-]*))?")
-_PASS: Final = re.compile(r"([\w-]{8}) @([\w -]+)")
+_PASS: Final = re.compile(r"([\w-]{8}) @([\w -]+(?:\[.*\])?)")
 _KNOWN: Final = re.compile(r"= ([\w-]+)")
 _NOTHING: Final = "."
 _WHOLE: Final = "?"

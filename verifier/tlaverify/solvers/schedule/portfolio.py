@@ -14,7 +14,8 @@ A portfolio is a TOML file:
     budget = 2.0                  # nominal seconds for each query
     seed = 1                      # added to the run's seed
     after_budget = true           # only if an earlier query has used up its budget, or all passes say this
-    extra = true                  # its work does not count towards the total; a trial leaves it out
+    extra = true                  # it has a total of its own; a trial leaves it out
+    restarts = 2                  # repeat a query that runs out, with the next seed and twice the budget
 """
 
 from __future__ import annotations
@@ -32,7 +33,7 @@ from tlaverify.solvers.schedule.options import Options
 PassKind = Literal["smt", "ptl", "finite"]
 
 _PASS_KEYS = frozenset(
-    {"name", "kind", "encoding", "solver", "options", "budget", "seed", "after_budget", "extra"}
+    {"name", "kind", "encoding", "solver", "options", "budget", "seed", "after_budget", "extra", "restarts"}
 )
 
 
@@ -53,6 +54,7 @@ class Pass:
     seed: int = 0
     after_budget: bool = False
     extra: bool = False
+    restarts: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -131,6 +133,7 @@ def _build_pass(entry: Mapping[str, Any]) -> Pass:
         seed=int(entry.get("seed", 0)),
         after_budget=bool(entry.get("after_budget", False)),
         extra=bool(entry.get("extra", False)),
+        restarts=int(entry.get("restarts", 0)),
     )
 
 

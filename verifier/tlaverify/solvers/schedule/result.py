@@ -41,7 +41,7 @@ class Attempt:
     @property
     def weakened(self) -> bool:
         """Whether the encoding drops facts, so that a model of the query is not a model of the obligation."""
-        return self.encoding.partition("/")[0] in (*HORIZONS, "numeric", "uninterpreted")
+        return self.encoding.partition("/")[0] in (*HORIZONS, "numeric", "uninterpreted", "sorted")
 
 
 @dataclass(frozen=True, slots=True)

@@ -15,6 +15,7 @@ from itertools import count
 from pathlib import Path
 from typing import Final, cast
 
+from tlaverify.encodings.encode import INSTANTIATED
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Level
 from tlaverify.kernel.verdict import (
@@ -34,7 +35,7 @@ from tlaverify.kernel.work import OutOfWork
 from tlaverify.obligations.ptl.decide import Exhausted, Satisfiable
 from tlaverify.solvers.driver import Driver, OptionValue
 from tlaverify.solvers.remote import ContextRequest, Contexts
-from tlaverify.solvers.request import Request, reason_text, request_key
+from tlaverify.solvers.request import Request, reason_text, request_key, unknown
 from tlaverify.solvers.schedule.cache import disagreement, is_cacheable, is_reusable
 from tlaverify.solvers.schedule.calls import WorkerCall
 from tlaverify.solvers.schedule.hinted import HINT, HintedProof, Hinting
@@ -174,6 +175,7 @@ class PortfolioRun:
     wasted   by family of encodings, nominal seconds for those that were given up as too large.
     sought   the search for a counterexample has run.
     hinting  the use of hints.
+    instances  the record of those that ``_instantiate`` has found, or is to use.
     series   the number of the context that the easy queries share; 0 if there is none.
     """
 
@@ -193,6 +195,7 @@ class PortfolioRun:
     sought: bool = False
     encode_seconds: float = 0.0
     hinting: Hinting = field(init=False)
+    instances: str = ""
     series: int = 0
 
     def __post_init__(self) -> None:
@@ -237,13 +240,15 @@ class PortfolioRun:
                 return self._temporal(step)
             case "finite":
                 return self._search_counterexample()
-        if step.extra and self._skips_extra_passes():
+        if not step.extra:
+            return self._smt(step)
+        if self._skips_extra_passes():
             return None
-        spent, written = self.spent, self.written
+        # A table tries such a pass alone, and the step that it writes must succeed after all others, too.
+        before, self.spent, self.written = (self.spent, self.written), 0.0, 0.0
         verdict = self._smt(step)
-        if step.extra:
-            self.extra += self.spent - spent + self.written - written
-            self.spent, self.written = spent, written
+        self.extra += self.spent + self.written
+        self.spent, self.written = before
         return verdict
 
     def _skips_extra_passes(self) -> bool:
@@ -259,7 +264,7 @@ class PortfolioRun:
         """Try the hint for the obligation, before the first pass that takes hints."""
         found = self.hinting.prove(step)
         if found is None and (late := self.hinting.late_pass(step)) is not None:
-            found = self._run_isolated(late)
+            found = self._run_isolated(*late)
         if found is not None:
             self.spent = self.tools.plan.portfolio.total  # the cost of a proof without the hint is unknown
         elif self.hinting.may_share_context(step):
@@ -276,19 +281,19 @@ class PortfolioRun:
             return
         drivers = self.tools.plan.drivers
         others = (a for a in self.attempts if a.name != step.name and a.solver in drivers)
-        if sum(cost(a, drivers[a.solver]) for a in others) >= _LATE_PASS_SECONDS:
-            self._run_isolated(step)
+        if self.instances or sum(cost(a, drivers[a.solver]) for a in others) >= _LATE_PASS_SECONDS:
+            self._run_isolated(step, self.instances)
 
-    def _run_isolated(self, step: Pass) -> HintedProof | None:
+    def _run_isolated(self, step: Pass, instances: str) -> HintedProof | None:
         """Run one pass with a budget of its own.  If it fails, no verdict, budget or report mentions it."""
 
         def progress(_: object, seconds: float) -> None:
             self.progress(Started(Attempt(HINT, HINT)), seconds)
 
-        run = PortfolioRun(self.tools, self.obligation, (), progress)
+        run = PortfolioRun(self.tools, self.obligation, (), progress, instances=instances)
         if not isinstance(verdict := run._smt(step), Proved):
             return None
-        self.hinting.late = step
+        self.hinting.late = step.name + run.instances
         return HintedProof(verdict, tuple(run.attempts), run.encode_seconds)
 
     def _asking(self, seconds: float) -> None:
@@ -352,7 +357,40 @@ class PortfolioRun:
     def _smt(self, step: Pass) -> Verdict | None:
         if self._seconds_for(step) is None:  # no query would be asked, so none is written
             return None
-        return self._ask_all(step, self._queries(step).queries)
+        is_searched = step.encoding == INSTANTIATED
+        return self._ask_all(step, self._instantiate(step) if is_searched else self._queries(step).queries)
+
+    def _instantiate(self, step: Pass) -> tuple[Query, ...]:
+        """Search for the instances of a ground proof, unless ``instances`` has those of an earlier search."""
+        from tlaverify.solvers.schedule.instantiate import InstantiatingPass  # few runs need it
+
+        if self._has_died(step, step.encoding):
+            return ()
+        plan, driver = self.tools.plan, self.tools.plan.drivers[step.solver]
+        units, attempt = driver.units(step.budget), Attempt(step.name, step.encoding)
+        search = InstantiatingPass(
+            units, driver.units(plan.portfolio.total), plan.memory, plan.seed + step.seed
+        )
+        self.progress(Started(attempt), hang_timeout(plan.portfolio.total, plan.timeout))
+        started = time.process_time()
+        try:
+            found = (
+                search.replay(self.obligation, self.instances)
+                if self.instances
+                else search.search(self.obligation)
+            )
+        except Exception as problem:
+            cause, note = _encoder_failure(problem)
+            self._finish(replace(attempt, note=note, cause=cause))
+            return ()
+        finally:
+            self.encode_seconds += time.process_time() - started
+            self.extra += search.work / driver.units_per_second
+        if not found:
+            outcome = unknown(driver, self.tools.engine(step.solver).version, search.failure)
+            self._finish(replace(attempt, solver=step.solver, budget=units, outcome=outcome))
+        self.instances = search.write_record() if found else ""
+        return found
 
     def _ask_all(self, step: Pass, queries: tuple[Query, ...]) -> Verdict | None:
         """The verdict if the pass's solver finds all queries unsatisfiable."""
@@ -374,7 +412,13 @@ class PortfolioRun:
         mark = text_digest(query.text)
         if mark in self.settled:
             return self.settled[mark]
-        return None if self._was_tried(step, query, mark) else self._run(step, query, mark)
+        answer = None if self._was_tried(step, query, mark) else self._run(step, query, mark)
+        # The time of a search for models has a heavy tail, so several short ones succeed more often.
+        for _ in range(step.restarts):
+            if answer is not None and answer[0].cause is Cause.BUDGET:
+                step = replace(step, seed=step.seed + 1, budget=2 * step.budget)
+                answer = self._run(step, query, mark)
+        return answer
 
     def _seconds_for(self, step: Pass) -> float | None:
         """The nominal seconds for the next query of the pass; None if too few are left."""

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import itertools
 from collections.abc import Hashable, Iterator, Mapping, Sequence
+from math import inf
 from typing import Final
 from weakref import WeakKeyDictionary
 
@@ -35,6 +36,8 @@ _UNDECIDED_COST: Final = 100
 """Cost of an undecided ASSUME against ``_MAX_CHECKS``: the evaluator may have used all its steps on it."""
 _MAX_WORK: Final = 2 * SECOND
 """If a choice fails so slowly, a set is too large, and the next choice will fail, too."""
+_MAX_EXAMPLE_WORK: Final = SECOND // 4
+"""A search that needs no states ends much sooner, or lists the relations on a set in vain."""
 _MAX_CHOICES: Final = 20
 _PROBE_STATES: Final = 200
 """A choice of constants is accepted if this many states can be explored without an error."""
@@ -73,6 +76,7 @@ def small_instances(
     if explores:
         found = _instances(chooser)
     elif key not in known:  # a search that fails takes longest, so it is not repeated
+        chooser.deadline = METER.spent + _MAX_EXAMPLE_WORK
         found = tuple(_with(chooser.system, first, size) for first in itertools.islice(chooser.choose(()), 1))
     else:
         found = ()
@@ -133,6 +137,7 @@ class _Chooser:
     """Chooses values for the constants.
 
     families  the constants whose elements are subsets of another constant.
+    deadline  the meter's value at which the search ends.
     """
 
     def __init__(
@@ -147,6 +152,7 @@ class _Chooser:
         self._model = {**examples, **self._atoms} if whole else None  # if no smaller constants are found
         self._left = _MAX_CHECKS // 10 if whole else _MAX_CHECKS
         self._centred: Sequence[Symbol] = ()
+        self.deadline = inf
         self.families = tuple(c for c in self._open() if self._candidates.base(c) is not None)
 
     def choose(self, centred: Sequence[Symbol]) -> Iterator[Constants]:
@@ -176,7 +182,7 @@ class _Chooser:
             return
         first, *rest = order
         for value in self._values(first, chosen):
-            if self._left <= 0:
+            if self._left <= 0 or METER.spent > self.deadline:
                 return
             self._left -= 1
             now = {**chosen, first: value}

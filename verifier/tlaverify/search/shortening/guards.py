@@ -16,10 +16,8 @@ from dataclasses import replace
 from itertools import compress
 from typing import Final
 
-from tlaverify.induction.graph.consequences import can_change_premise, has_overlapping_lemmas
 from tlaverify.induction.graph.graph import print_formula
 from tlaverify.induction.graph.minimise import check_edits
-from tlaverify.induction.graph.names import name_lemma, suggest_titles
 from tlaverify.induction.graph.outline import Outline
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.written import WrittenGraph
@@ -28,6 +26,8 @@ from tlaverify.kernel.binders import exists, forall, open_bind, placeholder
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import conjuncts, substitute
 from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, conjunction, ref
+from tlaverify.search.shortening.consequences import can_change_premise, has_overlapping_lemmas
+from tlaverify.search.shortening.names import name_lemma, suggest_titles
 
 _ELEMENT: Final = placeholder("element")
 

@@ -1,0 +1,67 @@
+"""Sorts, built sets and instances from models prove cells, and their steps check again without the table."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from tlaverify.frontends.cli.start import run
+
+Ask = Callable[[str], Any]
+
+
+@pytest.mark.parametrize("module", ["Lineage", "Shuffle", "Junction", "Gossip"])
+def test_a_set_or_function_that_no_term_names_is_built(ask: Ask, module: str) -> None:
+    found = ask(f"{module}.tla -p Inv --write")
+    assert found["exit"] == 0
+    assert run(["check", found["written"], "--only", "proofs", "--jobs", "1", "--no-cache"]) == 0
+
+
+def test_a_model_with_sorts_gives_the_size_of_a_counterexample(ask: Ask) -> None:
+    """It needs five nodes, which no fixed scope has."""
+    found = ask("Relay.tla -p Inv")
+    assert found["exit"] == 10 and found["false"] == {"Short/Connect"}
+
+
+CHAIN = r"""---- MODULE Chain ----
+CONSTANTS Node, Link, Start
+ASSUME Given == Start \in Node /\ Link \subseteq Node \X Node
+THEOREM Onwards == (\A a \in Node : \E b \in Node : <<a, b>> \in Link)
+                     => \E b, c \in Node : <<Start, b>> \in Link /\ <<b, c>> \in Link
+  BY Given
+====
+"""
+
+
+@pytest.mark.parametrize("encoding", ["sorted", "instantiated"])
+def test_each_method_is_a_pass_of_check(ask: Ask, encoding: str, capsys: pytest.CaptureFixture[str]) -> None:
+    command = ["check", "Chain.tla", "--encoding", encoding, "--jobs", "1", "--no-cache", "--json"]
+    Path("Chain.tla").write_text(CHAIN, encoding="utf-8")
+    assert run(command) == 0
+    assert f"{encoding}/" in json.dumps(json.loads(capsys.readouterr().out))
+    Path("Chain.tla").write_text(CHAIN.replace("<<b, c>>", "<<c, Start>>"), encoding="utf-8")
+    assert run(command) != 0
+
+
+def test_a_boolean_variable_gets_an_instance(ask: Ask) -> None:
+    theorem = r"THEOREM ASSUME NEW P(_), NEW Q, \A b \in BOOLEAN : P(b) => Q, P(TRUE) PROVE Q OBVIOUS"
+    Path("Flag.tla").write_text(f"---- MODULE Flag ----\n{theorem}\n====", encoding="utf-8")
+    assert run(["check", "Flag.tla", "--encoding", "instantiated", "--jobs", "1", "--no-cache"]) == 0
+
+
+def test_a_model_that_was_only_found_nearby_is_explored_briefly(ask: Ask) -> None:
+    lines = ["EXTENDS Naturals", "VARIABLE x", "Bad == 0", "Init == x = 1", "Next == x' = x + 1"]
+    lines += ["Spec == Init /\\ [][Next]_x", r"Inv == x \in Nat /\ x # Bad"]
+    Path("Far.tla").write_text("\n".join(["---- MODULE Far ----", *lines, "===="]), encoding="utf-8")
+    Path("MCFar.cfg").write_text("SPECIFICATION Spec CONSTANT Bad <- Other INVARIANT Inv", encoding="utf-8")
+    wrapper = "---- MODULE MCFar ----\nEXTENDS Far\nOther == {}\n===="
+    Path("MCFar.tla").write_text(wrapper.format(100), encoding="utf-8")
+    assert ask("Far.tla -p Inv")["exit"] == 10
+    Path("MCFar.tla").write_text(wrapper.format(10**9), encoding="utf-8")
+    found = ask("Far.tla -p Inv")
+    assert found["exit"] == 0 and "is true in the first" in found["notes"][-1]
+    assert ask("Far.tla -p Inv --config MCFar.cfg --max-states 1000")["exit"] == 11

@@ -1,0 +1,8 @@
+"""Make a proof that a search has found shorter and easier to read.  The result is checked again.
+
+names         the names of lemmas
+consequences  the conjuncts that others imply
+guards        lemmas under the condition that other lemmas have
+counting      lemmas about cardinalities that tlapm can instantiate
+reasons       which action needs each lemma
+"""
