@@ -158,3 +158,55 @@ def test_a_violation_with_the_constants_of_the_model_is_shown_once(verify: Verif
     code, output = verify("infer Counters.tla")
     assert code == 10
     assert output.count("initial state") == 1 and "other constants" not in output
+
+
+COUNTER = ["CONSTANT N", "VARIABLE v", "ASSUME N > 0", "Init == v = 0", "Next == v' = v + N"]
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        ["Used == INSTANCE Counter WITH N <- 1, v <- x", "Unused == INSTANCE Counter WITH N <- J, v <- x"],
+        ["---- MODULE Inner ----", "CONSTANT N", "ASSUME N > 0", "====", "INSTANCE Inner WITH N <- J"],
+    ],
+    ids=["second-instance", "nested-module"],
+)
+def test_an_instance_that_the_steps_do_not_use_narrows_nothing(lines: list[str], tmp_path: Path) -> None:
+    init, step = ("Used!Init", "Used!Next") if lines[0].startswith("Used") else ("x = 0", "x' = x")
+    own = ["CONSTANT J", "VARIABLE x", r"ASSUME J \in Nat", *lines, f"Init == {init}"]
+    own += [rf"Next == {step} \/ x' = J - 1", r"Inv == x \in Nat"]
+    for name, body in (("Counter", COUNTER), ("M", own)):
+        text = "\n".join([f"---- MODULE {name} ----", "EXTENDS Integers", *body, "===="])
+        (tmp_path / f"{name}.tla").write_text(text)
+    (tmp_path / "M.cfg").write_text("INIT Init NEXT Next CONSTANT J = 2 INVARIANT Inv")
+    assert run(["inductive", str(tmp_path / "M.tla"), "--no-cache"]) == 10
+
+
+USE_COUNTER = "INSTANCE Counter WITH N <- J, v <- x"
+NESTED = ["---- MODULE Inner ----", "CONSTANT N", "ASSUME N > 0", "====", "INSTANCE Inner WITH N <- J"]
+
+
+@pytest.mark.parametrize(
+    ("helper", "lines", "code"),
+    [
+        ([], [f"C == {USE_COUNTER}", "Init == C!Init", "Next == C!Next"], 0),
+        ([], [f"C == {USE_COUNTER}", r"Init == x = 0 \/ C!Init", r"Next == x' = x \/ C!Next"], 10),
+        ([f"LOCAL {USE_COUNTER}"], ["INSTANCE Helper", "INSTANCE Counter WITH N <- 1, v <- x"], 10),
+        (
+            [*NESTED, "Init == x = 0", "Next == x' = x"],
+            ["H == INSTANCE Helper", "Init == H!Init", "Next == H!Next"],
+            10,
+        ),
+    ],
+    ids=["the-specification", "only-mentioned", "two-unnamed", "nested-in-named"],
+)
+def test_only_the_instance_that_is_the_specification_may_narrow(
+    helper: list[str], lines: list[str], code: int, tmp_path: Path
+) -> None:
+    declared = ["CONSTANT J", "VARIABLE x"]
+    own = [*declared, r"ASSUME J \in Nat", *lines, r"Inv == x \in Nat /\ J > 0"]
+    for name, body in (("Counter", COUNTER), ("Helper", declared + helper), ("M", own)):
+        text = "\n".join([f"---- MODULE {name} ----", "EXTENDS Integers", *body, "===="])
+        (tmp_path / f"{name}.tla").write_text(text)
+    (tmp_path / "M.cfg").write_text("INIT Init NEXT Next CONSTANT J = 2 INVARIANT Inv")
+    assert run(["inductive", str(tmp_path / "M.tla"), "--no-cache"]) == code

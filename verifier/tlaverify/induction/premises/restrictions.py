@@ -7,10 +7,11 @@ is an admin.  A proof that assumes such an accident would miss the bugs that the
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
 from itertools import islice
+from pathlib import Path
 from typing import Final
 
 from tlaverify.induction.premises.constant_types import list_domains
@@ -22,7 +23,7 @@ from tlaverify.induction.problem.additions import as_parsed
 from tlaverify.induction.problem.families import state_majority
 from tlaverify.kernel.binders import map_body
 from tlaverify.kernel.mentions import reached, reached_subterms, symbols_in
-from tlaverify.kernel.rewrite import map_children, subterms
+from tlaverify.kernel.rewrite import beta, map_children, subterms
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import (
     Apply,
@@ -78,20 +79,34 @@ class AssumptionFilter:
     def _list_intended(self) -> Iterator[Term]:
         """The ASSUMEs of instantiated modules that need no proof.
 
-        Those of a module that defines both the initial states and steps belong to the specification.  Any
-        other must not narrow the module's own ASSUMEs, and is only a guess unless the steps use that module.
+        Those of the instance that defines Init and Next belong to the specification.  Any other must not
+        narrow the module's own ASSUMEs, and is only a guess unless the steps use that instance.
         """
         system, own = self._system, StatedConstants(self._system, instances=False)
 
-        def list_files(formula: Term, level: Level) -> set[str]:
-            used = (system.own.get(s) for s in symbols_in(formula, system.own) if s.level is level)
-            return {definition.place.path for definition in used if definition and definition.place}
+        def list_instances(symbols: Iterable[Symbol]) -> set[tuple[str, str]]:
+            """The file and the name of each instance that defines one of the symbols."""
+            used = map(system.own.get, symbols)
+            return {(d.place.path, d.symbol.name.rpartition("!")[0]) for d in used if d and d.place}
 
-        stepping = list_files(system.next, Level.ACTION)
-        defining = stepping & list_files(system.init, Level.STATE)
+        def list_aliases(formula: Term) -> Iterator[Symbol]:
+            while isinstance(formula, Apply) and (d := system.own.get(formula.op)) and not d.recursive:
+                yield formula.op
+                formula = beta(d.operator, formula.args)
+
+        stepping = list_instances(s for s in symbols_in(system.next, system.own) if s.level is Level.ACTION)
+        defining = list_instances(list_aliases(system.init)) & list_instances(list_aliases(system.next))
         for formula, fact in list_instantiated_assumptions(system.module).items():
-            may_stand = self._may_guess or fact.place.path in stepping
-            if fact.place.path in defining or (may_stand and not own.speak_about(formula)):
+            # A file and a name tell neither a nested module from its parent, nor two unnamed instances apart.
+            copies = (
+                f for f in system.module.instantiated_assumes if (f.place, f.name) == (fact.place, fact.name)
+            )
+            is_clear = Path(fact.path).stem == fact.module and all(
+                f.statement == fact.statement for f in copies
+            )
+            instance = (fact.place.path, fact.name.rpartition("!")[0]) if is_clear else None
+            may_stand = self._may_guess or instance in stepping
+            if instance in defining or (may_stand and not own.speak_about(formula)):
                 yield formula
 
     def select(self, formulas: Sequence[Term]) -> tuple[Term, ...]:
