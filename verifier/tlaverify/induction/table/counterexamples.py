@@ -31,6 +31,7 @@ from tlaverify.induction.finite.decider import replay_on_text
 from tlaverify.induction.graph.cells import CellKey
 from tlaverify.induction.table.columns import list_columns
 from tlaverify.induction.table.conjuncts import CandidateInvariant
+from tlaverify.induction.table.nearby import NearbySearch
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Symbol, Term, builtin, ref
 from tlaverify.language.semantics.naming import NamesAt
@@ -53,7 +54,7 @@ class Scopes(Enum):
     """Where to search. The values name the failures in the cache."""
 
     SMALLEST = "smallest scopes"
-    LARGER = "three elements and three numbers, and the sizes and numbers in a model of the query"
+    LARGER = "three elements and three numbers, the sizes in a model of the query, and near reachable states"
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,6 +97,7 @@ class CounterexampleSearch:
         self._system, self._checker, self._where, self._on_search = system, checker, where, on_search
         self._formulas: Final = {c.name: c.formula for c in candidate.conjuncts}
         self._columns: Final = list_columns(system)
+        self._nearby: Final = NearbySearch(system)
 
     def refine(self, key: CellKey, premises: Sequence[str], scopes: Scopes) -> Refinement:
         """Add premises until there is no small counterexample, or one in which the whole candidate holds."""
@@ -140,7 +142,12 @@ class CounterexampleSearch:
         def search() -> Counterexample | None:
             self._on_search()
             bounds, from_models = (QUICK, 0) if scopes is Scopes.SMALLEST else (SCOPES[-1:], 1)
-            return find_counterexample(obligation, bounds, _QUICK_BUDGET, from_models, self._where)
+            found = find_counterexample(obligation, bounds, _QUICK_BUDGET, from_models, self._where)
+            if found or scopes is not Scopes.LARGER or self._columns[key.column].action is None:
+                return found
+            target = self._formulas[key.conjunct]
+            invariant = [*given, *(self._formulas[name] for name in premises), target]
+            return self._nearby.find(obligation, invariant, target, key.column - 1)
 
         return self._checker.search_unless_failed(scopes.value, obligation, search)
 
