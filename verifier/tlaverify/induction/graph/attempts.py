@@ -81,15 +81,6 @@ class OpenCell:
         used = symbols_in(conjunction(terms), builder.problem.system.definitions)
         return builder.sizes.occur_in(terms) or any(helper in used for helper in builder.scope.large_helpers)
 
-    @cached_property
-    def counts(self) -> bool:
-        return self.builder.sizes.are_counted_in(self.builder.list_terms(self.key, self.plan))
-
-    @property
-    def counts_in_actions(self) -> bool:
-        """Whether the cell is a row that needs a ground proof for each action."""
-        return self.ground is not None and self.builder.can_split(self.key) and self.counts
-
     @property
     def is_large_row(self) -> bool:
         """Whether the cell encodes many actions.  It is split if its proof matters."""
@@ -141,7 +132,8 @@ def try_other_encodings(cell: OpenCell) -> Iterator[CellPlan]:
     if any(find_choices((term,), builder.problem.system) for term in terms):
         yield replace(plan, facts=(OPERATORS,), effort=replace(UNTYPED, factor=MOST_PASSES.factor))
     # If the typed encoding gives up at once, the untyped one is quick, too.
-    if not (cell.is_cut_short or plan.quorums or cell.counts_in_actions):
+    will_be_split = cell.ground and builder.can_split(cell.key)
+    if not (cell.is_cut_short or plan.quorums or will_be_split):
         yield replace(plan, effort=UNTYPED)
     # Theorems about quorums yield new members without end, unless the encoding has a horizon.
     if plan.quorums and cell.is_cut_short:
@@ -164,8 +156,13 @@ def write_ground_proof(cell: OpenCell) -> Iterator[CellPlan]:
     goal = unfold_head(builder.graph.rows[cell.key.conjunct].formula, builder.problem.system.own)
     if cell.is_cut_short and is_builtin(goal, "/\\"):  # its quantifiers would stay, and with them the loop
         return
-    is_wanted = cell.counts and not cell.quorum_facts
-    if is_wanted and cell.ground and (plan := cell.ground(builder, cell.key, cell.plan)):
+    counts = builder.sizes.are_counted_in(builder.list_terms(cell.key, cell.plan))
+    if (
+        cell.ground
+        and counts
+        and not cell.quorum_facts
+        and (plan := cell.ground(builder, cell.key, cell.plan))
+    ):
         yield replace(plan, effort=FIRST_PASSES)
 
 
