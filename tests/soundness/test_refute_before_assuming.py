@@ -183,6 +183,7 @@ def test_an_instance_that_the_steps_do_not_use_narrows_nothing(lines: list[str],
 
 
 USE_COUNTER = "INSTANCE Counter WITH N <- J, v <- x"
+ONE = "INSTANCE Counter WITH N <- 1, v <- x"
 NESTED = ["---- MODULE Inner ----", "CONSTANT N", "ASSUME N > 0", "====", "INSTANCE Inner WITH N <- J"]
 
 
@@ -191,14 +192,27 @@ NESTED = ["---- MODULE Inner ----", "CONSTANT N", "ASSUME N > 0", "====", "INSTA
     [
         ([], [f"C == {USE_COUNTER}", "Init == C!Init", "Next == C!Next"], 0),
         ([], [f"C == {USE_COUNTER}", r"Init == x = 0 \/ C!Init", r"Next == x' = x \/ C!Next"], 10),
-        ([f"LOCAL {USE_COUNTER}"], ["INSTANCE Helper", "INSTANCE Counter WITH N <- 1, v <- x"], 10),
+        ([f"LOCAL {USE_COUNTER}"], ["INSTANCE Helper", ONE], 10),
+        ([f"LOCAL {USE_COUNTER}"], ["INSTANCE Helper", ONE, f"Q == {ONE}"], 10),
+        (
+            [f"LOCAL {USE_COUNTER}"],
+            ["INSTANCE Helper", f"C == {ONE}", "Init == C!Init", "Next == C!Next"],
+            10,
+        ),
         (
             [*NESTED, "Init == x = 0", "Next == x' = x"],
             ["H == INSTANCE Helper", "Init == H!Init", "Next == H!Next"],
             10,
         ),
     ],
-    ids=["the-specification", "only-mentioned", "two-unnamed", "nested-in-named"],
+    ids=[
+        "the-specification",
+        "only-mentioned",
+        "two-unnamed",
+        "merged-copy",
+        "named-and-local",
+        "nested-in-named",
+    ],
 )
 def test_only_the_instance_that_is_the_specification_may_narrow(
     helper: list[str], lines: list[str], code: int, tmp_path: Path
@@ -210,3 +224,12 @@ def test_only_the_instance_that_is_the_specification_may_narrow(
         (tmp_path / f"{name}.tla").write_text(text)
     (tmp_path / "M.cfg").write_text("INIT Init NEXT Next CONSTANT J = 2 INVARIANT Inv")
     assert run(["inductive", str(tmp_path / "M.tla"), "--no-cache"]) == code
+
+
+def test_an_extended_module_is_not_taken_for_its_instance(tmp_path: Path) -> None:
+    helper = ["EXTENDS Integers", "CONSTANT J", "VARIABLE v", "LOCAL INSTANCE Counter WITH N <- J"]
+    own = ["EXTENDS Counter", "CONSTANT J", r"ASSUME J \in Nat", "INSTANCE Helper", "Inv == J > 0"]
+    for name, body in (("Counter", ["EXTENDS Integers", *COUNTER]), ("Helper", helper), ("M", own)):
+        (tmp_path / f"{name}.tla").write_text("\n".join([f"---- MODULE {name} ----", *body, "===="]))
+    (tmp_path / "M.cfg").write_text("INIT Init NEXT Next CONSTANT J = 2 N = 1 INVARIANT Inv")
+    assert run(["inductive", str(tmp_path / "M.tla"), "--no-cache"]) == 10

@@ -90,20 +90,19 @@ class AssumptionFilter:
             return {(d.place.path, d.symbol.name.rpartition("!")[0]) for d in used if d and d.place}
 
         def list_aliases(formula: Term) -> Iterator[Symbol]:
-            while isinstance(formula, Apply) and (d := system.own.get(formula.op)) and not d.recursive:
+            while isinstance(formula, Apply) and not formula.args:
+                if not (definition := system.own.get(formula.op)) or definition.recursive:
+                    return
                 yield formula.op
-                formula = beta(d.operator, formula.args)
+                formula = beta(definition.operator, ())
 
         stepping = list_instances(s for s in symbols_in(system.next, system.own) if s.level is Level.ACTION)
         defining = list_instances(list_aliases(system.init)) & list_instances(list_aliases(system.next))
+        facts = (*system.module.assumes, *system.module.instantiated_assumes)
         for formula, fact in list_instantiated_assumptions(system.module).items():
-            # A file and a name tell neither a nested module from its parent, nor two unnamed instances apart.
-            copies = (
-                f for f in system.module.instantiated_assumes if (f.place, f.name) == (fact.place, fact.name)
-            )
-            is_clear = Path(fact.path).stem == fact.module and all(
-                f.statement == fact.statement for f in copies
-            )
+            # A file and a name tell neither a nested module from its parent, nor two copies of a module.
+            is_single = all(f.statement == fact.statement for f in facts if f.place == fact.place)
+            is_clear = is_single and Path(fact.path).stem == fact.module
             instance = (fact.place.path, fact.name.rpartition("!")[0]) if is_clear else None
             may_stand = self._may_guess or instance in stepping
             if instance in defining or (may_stand and not own.speak_about(formula)):
