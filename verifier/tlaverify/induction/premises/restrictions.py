@@ -89,15 +89,19 @@ class AssumptionFilter:
             used = map(system.own.get, symbols)
             return {(d.place.path, d.symbol.name.rpartition("!")[0]) for d in used if d and d.place}
 
-        def list_aliases(formula: Term) -> Iterator[Symbol]:
-            while isinstance(formula, Apply) and not formula.args:
-                if not (definition := system.own.get(formula.op)) or definition.recursive:
-                    return
+        def list_implied(formula: Term) -> Iterator[Symbol]:
+            """The definitions without parameters that are conjuncts of the formula."""
+            if not isinstance(formula, Apply):
+                return
+            definition = system.own.get(formula.op)
+            if definition and not (formula.args or definition.recursive):
                 yield formula.op
-                formula = beta(definition.operator, ())
+                yield from list_implied(beta(definition.operator, ()))
+            for part in formula.args if is_builtin(formula, "/\\") else ():
+                yield from list_implied(part)
 
         stepping = list_instances(s for s in symbols_in(system.next, system.own) if s.level is Level.ACTION)
-        defining = list_instances(list_aliases(system.init)) & list_instances(list_aliases(system.next))
+        defining = list_instances(list_implied(system.init)) & list_instances(list_implied(system.next))
         facts = (*system.module.assumes, *system.module.instantiated_assumes)
         for formula, fact in list_instantiated_assumptions(system.module).items():
             # A file and a name tell neither a nested module from its parent, nor two copies of a module.
