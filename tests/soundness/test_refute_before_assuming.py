@@ -233,3 +233,13 @@ def test_an_extended_module_is_not_taken_for_its_instance(tmp_path: Path) -> Non
         (tmp_path / f"{name}.tla").write_text("\n".join([f"---- MODULE {name} ----", *body, "===="]))
     (tmp_path / "M.cfg").write_text("INIT Init NEXT Next CONSTANT J = 2 N = 1 INVARIANT Inv")
     assert run(["inductive", str(tmp_path / "M.tla"), "--no-cache"]) == 10
+
+
+def test_a_type_from_an_unused_instance_narrows_no_order(tmp_path: Path) -> None:
+    own = ["CONSTANTS J, H", "VARIABLE x", "ASSUME J <= H", "C == INSTANCE Typed WITH K <- J"]
+    own += ["Init == x = 0", "Next == x' = x", r"Inv == x = 0 /\ J >= 0"]
+    for name, body in (("Typed", ["CONSTANT K", r"ASSUME K \in Nat"]), ("M", own)):
+        text = "\n".join([f"---- MODULE {name} ----", "EXTENDS Integers", *body, "===="])
+        (tmp_path / f"{name}.tla").write_text(text)
+    (tmp_path / "M.cfg").write_text("INIT Init NEXT Next CONSTANT J = 2 H = 3 INVARIANT Inv")
+    assert run(["inductive", str(tmp_path / "M.tla"), "--no-cache"]) == 10

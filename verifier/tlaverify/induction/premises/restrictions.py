@@ -102,6 +102,7 @@ class AssumptionFilter:
 
         stepping = list_instances(s for s in symbols_in(system.next, system.own) if s.level is Level.ACTION)
         defining = list_instances(list_implied(system.init)) & list_instances(list_implied(system.next))
+        mentioned = {constant for part in own.parts for constant in own.list_constants(part)}
         facts = (*system.module.assumes, *system.module.instantiated_assumes)
         for formula, fact in list_instantiated_assumptions(system.module).items():
             # A file and a name tell neither a nested module from its parent, nor two copies of a module.
@@ -109,7 +110,7 @@ class AssumptionFilter:
             is_clear = is_single and Path(fact.path).stem == fact.module
             instance = (fact.place.path, fact.name.rpartition("!")[0]) if is_clear else None
             may_stand = self._may_guess or instance in stepping
-            if instance in defining or (may_stand and not own.speak_about(formula)):
+            if instance in defining or (may_stand and mentioned.isdisjoint(own.list_constants(formula))):
                 yield formula
 
     def select(self, formulas: Sequence[Term]) -> tuple[Term, ...]:
