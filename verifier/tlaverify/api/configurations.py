@@ -99,6 +99,9 @@ def selected_records(
         if named and not any(path.is_dir() for path in named):
             own = [config for module in named for config in own_configurations(module) or [module]]
             found[text] = [config for config in own if config in found[text] or config in named]
+        elif named and (guessed := [config for config in found[text] if is_guessed(config)]):
+            message = f"the module of {guessed[0]} is only a guess, and the flags name all that is checked"
+            raise UsageProblem(message, f"name a module instead of {text}")
     if flags != NO_OVERRIDES and len(texts) == 1 and texts[0].endswith(".tla") and not found[texts[0]]:
         files = expand_pattern(texts[0])
         if not configurations(files, folders, ()):  # the flags alone describe the model

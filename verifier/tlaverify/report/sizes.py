@@ -19,7 +19,7 @@ def describe_sizes(
     r"""``for N = 2``, or ``for every nonempty Node with Nil \notin Node``.
 
     fixed    the phrases of ``constants.sizes.list_fixed_sizes``.
-    guesses  the assumptions that only the TLC model suggests.  Each is named.
+    guesses  the assumptions that the user has not stated.  Each is named.
     """
     adjectives: dict[str, list[str]] = {}
     conditions: list[Term] = []

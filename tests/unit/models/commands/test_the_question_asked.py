@@ -286,3 +286,32 @@ class TestWriting:
         self.FILE.write_text(self.FILE.read_text(encoding="utf-8") + "\\* 3fa2b1c9d0e4\n", encoding="utf-8")
         assert folder.verify(f"{self.COMMAND} --assume 'Batch > 0'") == 0
         assert "3fa2b1c9d0e4" in self.FILE.read_text(encoding="utf-8")
+
+
+def test_a_named_specification_or_a_folder_gets_no_guessed_configuration(folder: Folder) -> None:
+    copy("other-config")
+    folder.edit("Heater.tla", "Inv ==", "Spec == Init /\\ [][Next]_heat\nInv ==")
+    assert folder.verify(f"inductive Heater.tla --spec Spec --inv Inv {FIXED}") == 10, folder.output
+    assert folder.verify("check . --init Init --next Next --inv Inv") == 2, folder.output
+    assert "Heater_gentle.cfg is only a guess" in folder.output
+
+
+@pytest.mark.parametrize(("command", "is_edited"), [("inductive", False), ("infer", False), ("infer", True)])
+def test_write_names_each_change_of_the_question(folder: Folder, command: str, is_edited: bool) -> None:
+    copy("lost-assumption")
+    folder.edit("Stock.tla", "\\in Int", "\\in Nat")
+    write = f"{command} Stock.tla -p Inv --write Proof.tla"
+    assert folder.verify(write) == folder.verify(write) == 0, folder.output
+    assert "another question" not in folder.output
+    if is_edited:
+        folder.edit("Proof.tla", "\nEXTENDS", "\n\\* a remark\nEXTENDS")
+    for old, new, changed in [
+        ("stock = 0", "stock = 1", "Init"),
+        ("+ Batch", "+ 2 * Batch", "Next"),
+        ("Batch \\in Nat", "Batch \\in Nat /\\ Batch < 9", "assumption"),
+    ]:
+        before = Path("Proof.tla").read_text(encoding="utf-8")
+        folder.edit("Stock.tla", old, new)
+        assert folder.verify(write) == 0, folder.output
+        assert f"review what has changed: {changed} " in folder.output
+        assert Path("Proof.tla").read_text(encoding="utf-8") != before

@@ -344,4 +344,5 @@ Inv == K > 5 \\/ x < 0
     for name, text in files.items():
         (folder / name).write_text(text, encoding="utf-8")
     assert run(["infer", "Count.tla", "--jobs", "1", *flags]) == 0
-    assert "5 < K  [Abs.tla:4]" in capsys.readouterr().out
+    printed = capsys.readouterr().out
+    assert "5 < K  [Abs.tla:4]" in printed and "for all constants with 5 < K" in printed

@@ -153,8 +153,7 @@ def _print_and_write(
         console.lines([f"{target.path} keeps its finished proof, because this run has not tried all cells"])
         console.lines(next_step_lines(table, width))
         return None
-    target.write(table)
-    console.lines(written_lines(table, target.path, width))
+    console.lines([*target.write(table), *written_lines(table, target.path, width)])
     return str(target.path)
 
 

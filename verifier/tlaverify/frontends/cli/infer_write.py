@@ -20,6 +20,7 @@ from tlaverify.models.states.tlc.find import configurations_of, toolbox_specific
 from tlaverify.search.answers.answer import InferReport
 
 if TYPE_CHECKING:
+    from tlaverify.check.ledger.model import QuestionPart
     from tlaverify.frontends.cli.infer_flags import InferFlags
     from tlaverify.search.repair.workbench import Version
 
@@ -77,11 +78,21 @@ def prepare_proofs(
     bench = Workbench(file, _list_roots(report, settings), Workspace(), prover, status=status)
     failed = (a.check for a in report.answers if a.selected and a.status is not Status.VIOLATED)
     unproved = {c.name for c in failed if c.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY)}
-    recipe = Recipe(_command(report, file), frozenset(unproved - report.proofs.keys()))
+    recipe = Recipe(_command(report, file), frozenset(unproved - report.proofs.keys()), _record(report))
     generated = generate_module(bench, report, recipe)
     if generated is None:
         return report, None
     return describe_written(report, generated, bench), generated.version.text
+
+
+def _record(report: InferReport) -> tuple[QuestionPart, ...]:
+    """The question that the report's proofs answer."""
+    from tlaverify.induction.question.record import record_question
+
+    subject = report.subject
+    proved = [(c.name, c.formula) for c in subject.checks if c.name in report.proofs and c.formula]
+    assumed = {formula: origin for proof in report.proofs.values() for origin, formula in proof.assumptions}
+    return record_question(subject, subject.system, proved, assumed)
 
 
 def _list_roots(report: InferReport, settings: Settings) -> tuple[Path, ...]:
@@ -119,9 +130,12 @@ def write_proofs(
         console.text(f"{file} is not written, because the proofs fail when combined; --property selects one")
         return None
     if file.is_file():
+        from tlaverify.check.proofs.recipe import describe_changed_question
         from tlaverify.induction.table.earlier_proof import require_same_assumptions
 
-        require_same_assumptions(file, read_source(file).text, text)
+        earlier = read_source(file).text
+        require_same_assumptions(file, earlier, text)
+        console.lines(describe_changed_question(earlier, text))
     write_generated(file, text)
     console.text(
         f"written to {file}" + (f", with theorems for {', '.join(proofs)}" if len(proofs) > 1 else "")
@@ -175,6 +189,7 @@ def _update(
     console: Console,
 ) -> str | None:
     from tlaverify.check.ledger.files import definition_digests
+    from tlaverify.check.proofs.recipe import describe_changed_question, update_question
     from tlaverify.search.repair.generate import find_theorem, write_single_proof
     from tlaverify.search.repair.run import Repairer, RepairOptions
     from tlaverify.search.repair.workbench import Workbench
@@ -204,10 +219,15 @@ def _update(
         console.text(f"{file} is not written, because no theorem could be added for {', '.join(missing)}")
         return None
     _note_assumptions(report, version, console)
-    if result.after != result.before:
-        replace_file(file, before, edited(before, result.after))
+    after = update_question(result.after, _record(report))
+    if after != result.before:
+        replace_file(file, before, edited(before, after))
+    console.lines(describe_changed_question(result.before, after))
     console.lines(
-        [f"{'updated' if result.changes else 'unchanged:'} {file}", *(f"  {c}" for c in result.changes)]
+        [
+            f"{'updated' if after != result.before else 'unchanged:'} {file}",
+            *(f"  {c}" for c in result.changes),
+        ]
     )
     return str(file)
 

@@ -94,8 +94,7 @@ def induction_table(
             result = api.inductive(module, invariants, cache=cache, proof_file=file, job=job, **flags)
             table, last = result.table, None
             if target and table and (table.proof or table.draft) and not table.interrupted:
-                target.write(table)
-                last = [*written_lines(table, target.path, _WIDTH)]
+                last = [*target.write(table), *written_lines(table, target.path, _WIDTH)]
         except DiagnosticError as error:
             raise NothingFound(error.diagnostics[0].message) from None
         if table is None:

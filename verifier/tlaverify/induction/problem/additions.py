@@ -22,6 +22,7 @@ from tlaverify.obligations.context import ContextFact
 _FINITE: Final = ("Cardinality", "IsFiniteSet")
 STANDARD_HOMES: Final = {"Nat": "Naturals", "Int": "Integers", **dict.fromkeys(_FINITE, "FiniteSets")}
 """The standard modules that define the operators in added assumptions."""
+IMPLIED: Final = "implied by the ASSUMEs"
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,7 +33,7 @@ class Additions:
     assumed  for each added assumption, its name and its origin: ``--assume`` or a TLC configuration.
     hints    the added predicates.
     extends  the standard modules that the additions need.
-    places   the origins of the formulas that are no guesses, such as an ASSUME of an instantiated module.
+    places   other origins than the configuration: ``IMPLIED``, or the ASSUME of an instantiated module.
     """
 
     module: str = ""

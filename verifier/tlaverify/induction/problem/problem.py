@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from tlaverify.induction.problem.additions import Additions
+from tlaverify.induction.problem.additions import IMPLIED, Additions
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.types import Typing
 from tlaverify.kernel.diagnostic import DiagnosticError
@@ -62,11 +63,6 @@ class Problem:
                 place = self.additions.places.get(statement) if statement in from_model else None
                 yield place or self.additions.assumed.get(name, name), statement
 
-    def list_guesses(self, assumptions: Iterable[tuple[str, Term]]) -> tuple[Term, ...]:
-        """Those of the assumptions, each given with its origin, that only the TLC configuration suggests."""
-        models = {*self.additions.assumed.values()} - {"--assume"}
-        return tuple(formula for origin, formula in assumptions if origin in models)
-
     @property
     def from_model(self) -> tuple[Term, ...]:
         """The assumptions that come from a TLC configuration."""
@@ -83,6 +79,17 @@ class Problem:
     def searched(self) -> Term:
         """The property for which the search finds an invariant."""
         return self.goal if self.plain is None else self.plain
+
+
+def list_guesses(assumptions: Iterable[tuple[str, Term]]) -> tuple[Term, ...]:
+    """Those of the results of ``list_assumptions`` that the user has not stated.  A verdict names them.
+
+    Their origin is a file: the TLC configuration, or an instantiated module, whose ASSUMEs TLAPS would not
+    assume.
+    """
+    return tuple(
+        formula for origin, formula in assumptions if not re.fullmatch(rf"\w*|--assume|{IMPLIED}", origin)
+    )
 
 
 def widen_types(problem: Problem, sets: bool = False) -> Problem:

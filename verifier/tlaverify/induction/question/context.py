@@ -19,7 +19,7 @@ from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.premises.constants import ModelConstants
 from tlaverify.induction.premises.missing_assumptions import IS_FINITE
 from tlaverify.induction.premises.model_assumptions import locate_instantiated_assumptions
-from tlaverify.induction.problem.additions import Additions, add_assumptions, open_module
+from tlaverify.induction.problem.additions import IMPLIED, Additions, add_assumptions, open_module
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import Typing
 from tlaverify.induction.question.goals import SafetyGoal, choose_typing, make_goal, make_problem
@@ -183,8 +183,8 @@ class QuestionContext:
             module = replace(module, variables=self.subject.system.variables)  # it may leave some out
             system = in_module(self.subject.system, module)
             if from_model:
-                implied = dict.fromkeys(self.constants.implied, "implied by the ASSUMEs")
-                places = implied | locate_instantiated_assumptions(system.module)
+                implied = dict.fromkeys(self.constants.implied, IMPLIED)
+                places = locate_instantiated_assumptions(system.module) | implied
                 additions = replace(additions, places=places)
             self._systems[key] = (
                 (system, additions)

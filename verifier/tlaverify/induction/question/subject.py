@@ -68,7 +68,7 @@ class Question:
 
     def list_configurations(self) -> list[Path]:
         """Those that the question may be about, if it names none.  The first is the most likely."""
-        if self.overrides.names_steps and (self.properties or self.lemmas):
+        if (self.specification or self.overrides.names_steps) and (self.properties or self.lemmas):
             return own_configurations(self.file)
         return list(configurations_of(self.file))
 
@@ -79,7 +79,9 @@ class Question:
 
     def list_roots(self, given: Sequence[Path]) -> tuple[Path, ...]:
         """The include folders of the model, and then the given ones.  Raises DiagnosticError."""
-        return (*find_record(self.file, self.choose_configuration(), self.overrides).include, *given)
+        configuration = self.choose_configuration()
+        own = find_record(self.file, configuration, self.overrides).include if configuration else ()
+        return (*own, *given)
 
 
 @dataclass(frozen=True, slots=True)
@@ -156,9 +158,9 @@ def open_subject(question: Question, workspace: Workspace, roots: Sequence[Path]
         plain = replace(question, overrides=replace(question.overrides, cinit=""))
         return replace(open_subject(plain, workspace, roots), initialiser=(text,))
     try:
-        model = _inherit_model(question, own, workspace, roots) or find_model(
-            workspace, question.file, roots, question.choose_configuration(), question.overrides
-        )
+        model = _inherit_model(question, own, workspace, roots)
+        if model is None and (configuration := question.choose_configuration()):
+            model = find_model(workspace, question.file, roots, configuration, question.overrides)
         if model is not None:
             model.checks(model.examples(model.system()))
     except DiagnosticError as error:

@@ -11,6 +11,7 @@ from functools import cache, partial
 from typing import Final, TypeVar
 
 from tlaverify.check.ledger.model import QuestionPart
+from tlaverify.check.proofs.recipe import Recipe
 from tlaverify.check.session.consistency import possibly_vacuous
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.vacuity import VacuityCheck
@@ -28,7 +29,7 @@ from tlaverify.induction.premises.consistency import require_consistent
 from tlaverify.induction.premises.missing_assumptions import guess_assumptions
 from tlaverify.induction.premises.shapes import list_assigned, list_typed
 from tlaverify.induction.problem.additions import list_missing_modules
-from tlaverify.induction.problem.problem import Problem
+from tlaverify.induction.problem.problem import Problem, list_guesses
 from tlaverify.induction.problem.types import Typing, extract_typing
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.record import record_question
@@ -361,7 +362,7 @@ class _Run:
                 scope.specification, scope.print_operand(self._candidate.formula), definitions
             ),
             assumptions=tuple((name, self._show(formula)) for name, formula in assumptions),
-            record=self._record_question([formula for _, formula in assumptions]),
+            record=self._record_question(),
             untyped=tuple(v.name for v in self._system.variables if v not in self._typed),
             properties=tuple(list_properties(self._context, self._given)),
             added_types=self._candidate.added,
@@ -380,18 +381,18 @@ class _Run:
             asked=self._asked,
             in_model=in_model,
             fixed_sizes=list_fixed_sizes(self._system, (formula for _, formula in assumptions)),
-            guesses=self._problem.list_guesses(assumptions),
+            guesses=list_guesses(assumptions),
             step_only=starts_from_candidate(self._system, [self._candidate.formula]),
             left_out=tuple(list_left_out(question, subject)),
         )
 
-    def _record_question(self, assumed: Sequence[Term]) -> tuple[QuestionPart, ...]:
+    def _record_question(self) -> tuple[QuestionPart, ...]:
         added = self._problem.additions.assumed
         origins = {
             f.hypothesis.statement: added.get(f.hypothesis.name, "ASSUME") for f in self._system.assumptions
         }
         constants = self._fixed.decider.constants.record() if self._options.fixed_constants else None
-        assumptions = {formula: origins[formula] for formula in assumed}
+        assumptions = {formula: origins[formula] for formula in self._list_assumed()}
         return record_question(self._context.subject, self._system, self._given, assumptions, constants)
 
     def _on_refuted(self, key: CellKey) -> None:
@@ -463,7 +464,9 @@ class _Run:
             "--write",
             self._trials.path.name,
         )
-        return self._module.write_file(self._list_omitted(), command)
+        return self._module.write_file(
+            self._list_omitted(), Recipe(command, question=self._record_question())
+        )
 
     def _list_unproved_theorems(self) -> Iterator[Diagnostic]:
         for name, state in self.cells.theorems.unproved.items():

@@ -174,7 +174,7 @@ class InductionTable:
     in_model     the result of exploring the TLC model.
     left_out     the properties and theorems that the question does not cover, each with the reason.
     fixed_sizes  the sizes to which the module or the user limits the answer, such as ``N = 2``.
-    guesses      the assumptions that only the TLC model suggests.
+    guesses      the assumptions that the user has not stated.
     step_only    whether the initial predicate only restates the candidate.
     """
 

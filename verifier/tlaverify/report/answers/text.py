@@ -10,7 +10,7 @@ from tlaverify.check.session.consistency import fact_label
 from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.trace_text import path_lines
 from tlaverify.induction.premises.model_assumptions import list_instantiated_assumptions
-from tlaverify.induction.problem.problem import Problem
+from tlaverify.induction.problem.problem import Problem, list_guesses
 from tlaverify.kernel.term import Term, builtin, is_builtin
 from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.kernel.words import plural
@@ -136,7 +136,7 @@ def _proof_lines(
     if not left:
         assumed = found.list_assumptions(problem)
         fixed = list_fixed_sizes(problem.system, (formula for _, formula in assumed))
-        scope = describe_sizes(fixed, problem.list_guesses(assumed))
+        scope = describe_sizes(fixed, list_guesses(assumed))
         yield from textwrap.wrap(proved_sentence(name, found, scope), width)
         return
     if found.checked.interrupted:

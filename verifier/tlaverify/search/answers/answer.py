@@ -36,7 +36,7 @@ class ProofAttempt:
     temporal     for a temporal property, its reduction. The first two fields are then about its premises.
     proved_for   without a proof for every size: orders or values of constants, that give a proof.
     fixed_sizes  the sizes to which the module or the user limits the proof, such as ``N = 2``.
-    guesses      the assumptions that only the TLC model suggests.
+    guesses      the assumptions that the user has not stated.
     """
 
     problem: Problem | None = None

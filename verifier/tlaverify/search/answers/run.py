@@ -28,6 +28,7 @@ from tlaverify.induction.engine.turns import (
 )
 from tlaverify.induction.graph.facts.helpers import is_large
 from tlaverify.induction.problem.choices import find_choices
+from tlaverify.induction.problem.problem import list_guesses
 from tlaverify.induction.question.assertions import calls_assert, note_sample, sample_assertions
 from tlaverify.induction.question.opening import open_exploration
 from tlaverify.induction.question.pacing import RUN_SECONDS, PacedExploration, has_assertions
@@ -622,9 +623,8 @@ class _Session:
         if attempt.proved:
             note_progress()
             assumed = [formula for _, formula in attempt.assumptions]
-            model, fixed = self._subject.model, list_fixed_sizes(self._subject.system, assumed)
-            guesses = tuple(f for origin, f in attempt.assumptions if model and origin == model.name)
-            attempt = replace(attempt, fixed_sizes=fixed, guesses=guesses)
+            fixed = list_fixed_sizes(self._subject.system, assumed)
+            attempt = replace(attempt, fixed_sizes=fixed, guesses=list_guesses(attempt.assumptions))
             self._proofs[check] = (
                 Proof() if self._exploration is None else self._exploration.proof(check, assumed)
             )

@@ -93,17 +93,17 @@ class TableProof:
             )
         return builder.write_module(omitted, (*self._corollaries, *more))
 
-    def write_file(self, omitted: Mapping[CellKey, str], command: Sequence[str]) -> str:
+    def write_file(self, omitted: Mapping[CellKey, str], recipe: Recipe) -> str:
         """The text of the file, with all that the user has written."""
         own = [*self._outline.own, *self._late]
         module = self.write_needed(omitted, [word for unit in own for word in (unit.name, *list_words(unit))])
         theorems = [u.name for u in module.units if u.keyword in ("LEMMA", "THEOREM") and u.proof is not None]
         listed = wrap(", ".join(theorems), WIDTH, initial_indent=THEOREMS, subsequent_indent=THEOREMS)
-        recipe = ModuleUnit("", "", "", verbatim="\n".join([Recipe(tuple(command)).comment(), *listed]))
-        module = replace(module, units=(recipe, *module.units, *self._late))
+        header = ModuleUnit("", "", "", verbatim="\n".join([recipe.comment(), *listed]))
+        module = replace(module, units=(header, *module.units, *self._late))
         earlier = recipe_of("\n".join(piece.text for piece in (self._file.head, *self._file.pieces)))
         # No other file has a formula from --assume.
-        unassumed = (f"ASSUME {text}" for text in earlier.values("--assume") if text not in command)
+        unassumed = (f"ASSUME {text}" for text in earlier.values("--assume") if text not in recipe.words)
         retired = [*self._retired, *self._list_dropped(module), *unassumed]
         return self._file.write(module, {unit.verbatim for unit in own}, retired)
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from tlaverify.check.proofs.comments import Comment
-from tlaverify.check.proofs.recipe import auxiliary_theorems
+from tlaverify.check.proofs.recipe import auxiliary_theorems, describe_changed_question
 from tlaverify.check.session.module_files import create_file, edited, replace_file, require_generated
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.check.session.workspace import Workspace
@@ -42,13 +42,16 @@ class ProofTarget:
         """Whether the file exists, and was written without an open cell."""
         return self.before is not None and Comment.OPEN.encode() not in self.before
 
-    def write(self, table: InductionTable) -> None:
-        """Write the table's proof or draft.  Raises UsageProblem, also if the file has changed meanwhile."""
+    def write(self, table: InductionTable) -> list[str]:
+        """Write the table's proof or draft.  Returns a note for the user if the question has changed.
+
+        Raises UsageProblem, also if the file has changed meanwhile.
+        """
         text = table.proof or table.draft
         assert text is not None
         if self.before is None:
             create_file(self.path, text.encode())
-            return
+            return []
         earlier = self.before.decode("utf-8", "replace").replace("\r\n", "\n")
         lost = self.is_finished and find_lost_claim(earlier.partition("\n====")[0], table.claim)
         if lost and not (keeps_properties(earlier, text) and self._has_obsolete_lemmas(table)):
@@ -60,6 +63,7 @@ class ProofTarget:
                 message = f"{self.path} is not replaced: it has a finished proof with {flag}"
                 raise UsageProblem(message, "give that flag again, or name another file with --write FILE")
         replace_file(self.path, self.before, edited(self.before, text))
+        return describe_changed_question(earlier, text)
 
     def _has_obsolete_lemmas(self, table: InductionTable) -> bool:
         """Whether a change of the specification has made them unreadable or false, or has led to a repair."""
