@@ -83,6 +83,7 @@ def copy(case: str) -> None:
         ("spelled-out-fairness", "check M.tla", 11, "is vacuous"),
         ("spelled-out-init", "check M.tla", 11, "no state satisfies the initial predicate"),
         pytest.param("large-init", "check M.tla", 0, "vacuity is not ruled out", marks=pytest.mark.slow),
+        ("two-instances", "inductive S.tla", 10, "is false"),
         ("no-faults", "check M.tla", 0, "1 theorem"),
         pytest.param("error-after-the-proof", "infer Reply.tla", 11, "<<0, 0>>", marks=pytest.mark.slow),
     ],
@@ -293,6 +294,7 @@ def test_a_named_specification_or_a_folder_gets_no_guessed_configuration(folder:
     folder.edit("Heater.tla", "Inv ==", "Spec == Init /\\ [][Next]_heat\nInv ==")
     assert folder.verify(f"inductive Heater.tla --spec Spec --inv Inv {FIXED}") == 10, folder.output
     assert folder.verify("check . --init Init --next Next --inv Inv") == 2, folder.output
+    assert folder.verify("infer . --spec Spec -p Inv") == 2, folder.output
     assert "Heater_gentle.cfg is only a guess" in folder.output
 
 
@@ -302,7 +304,7 @@ def test_write_names_each_change_of_the_question(folder: Folder, command: str, i
     folder.edit("Stock.tla", "\\in Int", "\\in Nat")
     write = f"{command} Stock.tla -p Inv --write Proof.tla"
     assert folder.verify(write) == folder.verify(write) == 0, folder.output
-    assert "another question" not in folder.output
+    assert "another question" not in folder.output and "for constants of every size" in folder.output
     if is_edited:
         folder.edit("Proof.tla", "\nEXTENDS", "\n\\* a remark\nEXTENDS")
     for old, new, changed in [
@@ -315,3 +317,15 @@ def test_write_names_each_change_of_the_question(folder: Folder, command: str, i
         assert folder.verify(write) == 0, folder.output
         assert f"review what has changed: {changed} " in folder.output
         assert Path("Proof.tla").read_text(encoding="utf-8") != before
+
+
+def test_write_follows_added_properties_and_fairness(folder: Folder) -> None:
+    copy("lost-assumption")
+    folder.edit("Stock.tla", "\\in Int", "\\in Nat \\ {0}")
+    folder.edit("Stock.tla", "_stock\n", "_stock /\\ WF_stock(Next)\nLive == <>(stock > 0)\n")
+    write = "infer Stock.tla --write Proof.tla -p "
+    assert folder.verify(write + "Inv") == folder.verify(write + "Live") == 0, folder.output
+    assert "review what has changed: Live, fairness " in folder.output
+    folder.edit("Stock.tla", "WF_", "SF_")
+    assert folder.verify(write + "Inv") == 0, folder.output
+    assert "review what has changed: fairness " in folder.output

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import shlex
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from hashlib import sha256
 from textwrap import wrap
@@ -24,6 +24,7 @@ QUESTION: Final = "\\* Digests of the question: "
 """Begins the comments with the parts of the gate's record, so that a changed question shows in a review."""
 CONTINUED: Final = " \\\n\\*     "
 """Joins the lines of a long command."""
+_DIGEST: Final = r"(\w+)=([0-9a-f]{8})"
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,9 +47,7 @@ class Recipe:
         for flag in flags:
             fits = len(text.rpartition("\n")[2] + f" {flag} \\") <= WIDTH
             text += (" " if fits else CONTINUED) + flag
-        digests = ", ".join(f"{name}={digest}" for name, digest in _digest_parts(self.question).items())
-        listed = wrap(digests, WIDTH, initial_indent=QUESTION, subsequent_indent=QUESTION)
-        return "\n".join([text, *listed])
+        return "\n".join([text, *_write_digests(_digest_parts(self.question))])
 
     def values(self, flag: str) -> tuple[str, ...]:
         """The values of a flag such as ``--hint``."""
@@ -75,22 +74,29 @@ def _digest_parts(question: Iterable[QuestionPart]) -> dict[str, str]:
     return {name: sha256(ascii(sorted(own)).encode()).hexdigest()[:8] for name, own in meanings.items()}
 
 
-def update_question(text: str, question: Iterable[QuestionPart]) -> str:
-    """The module with new digests for these parts.  It may answer more, so the other digests stay."""
-    digests = _digest_parts(question)
+def _write_digests(digests: Mapping[str, str]) -> list[str]:
+    entries = ", ".join(f"{name}={digest}" for name, digest in digests.items())
+    return wrap(entries, WIDTH, initial_indent=QUESTION, subsequent_indent=QUESTION)
 
-    def update(line: str) -> str:
-        return re.sub(r"(\w+)=(\w+)", lambda entry: f"{entry[1]}={digests.get(entry[1], entry[2])}", line)
 
-    return "\n".join(update(line) if line.startswith(QUESTION) else line for line in text.split("\n"))
+def _read_digests(text: str) -> set[tuple[str, str]]:
+    lines = (line for line in text.split("\n") if line.startswith(QUESTION))
+    return {entry for line in lines for entry in re.findall(_DIGEST, line)}
+
+
+def replace_question(text: str, question: Iterable[QuestionPart]) -> str:
+    """The module with the digests of this question instead of its own, if it has any."""
+    generated = rf"(?:^{re.escape(QUESTION)}(?:{_DIGEST},? ?)+\n)+"
+    lines = "".join(f"{line}\n" for line in _write_digests(_digest_parts(question)))
+    return re.sub(generated, lambda _: lines, text, count=1, flags=re.MULTILINE)
 
 
 def describe_changed_question(earlier: str, new: str) -> list[str]:
     """A note if two versions of a generated module answer different questions; otherwise no line."""
-    before, now = listed_after(QUESTION, earlier), listed_after(QUESTION, new)
+    before, now = _read_digests(earlier), _read_digests(new)
     if not before or before == now:
         return []
-    names = sorted({entry.partition("=")[0] for entry in before ^ now})
+    names = sorted({name for name, _ in before ^ now})
     return [f"note: the file answered another question; review what has changed: {', '.join(names)}"]
 
 

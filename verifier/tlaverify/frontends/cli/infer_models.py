@@ -35,6 +35,7 @@ from tlaverify.models.states.tlc.find import (
     is_guessed,
     module_for,
     module_of,
+    own_configurations,
 )
 from tlaverify.models.states.tlc.project import record_of, settings_above
 
@@ -73,6 +74,11 @@ def answer_models(
         (file, config) for file, config in dict.fromkeys(found) if config or file not in paired.values()
     ]
     guessed = [(c, file) for file, c in models if c and is_guessed(c) and not paired.get(c) and file.exists()]
+    if flags.property and (flags.spec or flags.record().names_steps):
+        for file, config in models:
+            if config and config not in (*paths, *own_configurations(file)):
+                message = f"{config} is only a guess, and the flags name all that is checked"
+                raise UsageProblem(message, f"name only {file}, or the configuration itself")
     own = replace(settings, jobs=1, cluster="")
     tasks = [_Task(file, replace(flags, config=configuration), own) for file, configuration in models]
     jobs = min(settings.jobs or os.cpu_count() or 1, len(tasks))

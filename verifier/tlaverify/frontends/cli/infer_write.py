@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Callable, Iterable
+from contextlib import suppress
 from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -14,6 +15,8 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.frontends.cli.config import Settings, UsageProblem
 from tlaverify.frontends.cli.console import Console
+from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.term import Term
 from tlaverify.language.syntax.source import read_source
 from tlaverify.models.modelcheck.results import CheckKind, Status
 from tlaverify.models.states.tlc.find import configurations_of, toolbox_specification
@@ -85,14 +88,27 @@ def prepare_proofs(
     return describe_written(report, generated, bench), generated.version.text
 
 
-def _record(report: InferReport) -> tuple[QuestionPart, ...]:
-    """The question that the report's proofs answer."""
+def _record(report: InferReport, version: Version | None = None) -> tuple[QuestionPart, ...]:
+    """The question that the report's proofs answer, or that an updated module answers."""
+    from tlaverify.check.ledger.model import QuestionPart
     from tlaverify.induction.question.record import record_question
+    from tlaverify.induction.question.subject import find_check
+    from tlaverify.language.semantics.meaning import statement_digest
+    from tlaverify.search.repair.generate import name_theorem
 
-    subject = report.subject
-    proved = [(c.name, c.formula) for c in subject.checks if c.name in report.proofs and c.formula]
+    subject, system = report.subject, report.subject.system
+    proved = [check for check in subject.checks if check.name in report.proofs]
     assumed = {formula: origin for proof in report.proofs.values() for origin, formula in proof.assumptions}
-    return record_question(subject, subject.system, proved, assumed)
+    if version is not None:  # it may have theorems and ASSUMEs from other runs
+        theorems = {theorem.name for theorem in version.module.theorems}
+        for name in system.module.exports.keys() - report.proofs.keys():
+            if name_theorem(name) in theorems:
+                with suppress(DiagnosticError):  # the theorem's name is an accident
+                    proved.append(find_check(system.module, name)[0])
+        assumed = {a.statement: "" for a in version.module.assumes if isinstance(a.statement, Term)}
+    parts = record_question(subject, system, [(c.name, c.formula) for c in proved if c.formula], assumed)
+    fairness = system.fairness if any(check.kind is CheckKind.PROPERTY for check in proved) else ()
+    return *parts, *(QuestionPart("fairness", statement_digest(f, system.definitions.get)) for f in fairness)
 
 
 def _list_roots(report: InferReport, settings: Settings) -> tuple[Path, ...]:
@@ -189,7 +205,7 @@ def _update(
     console: Console,
 ) -> str | None:
     from tlaverify.check.ledger.files import definition_digests
-    from tlaverify.check.proofs.recipe import describe_changed_question, update_question
+    from tlaverify.check.proofs.recipe import describe_changed_question, replace_question
     from tlaverify.search.repair.generate import find_theorem, write_single_proof
     from tlaverify.search.repair.run import Repairer, RepairOptions
     from tlaverify.search.repair.workbench import Workbench
@@ -219,7 +235,7 @@ def _update(
         console.text(f"{file} is not written, because no theorem could be added for {', '.join(missing)}")
         return None
     _note_assumptions(report, version, console)
-    after = update_question(result.after, _record(report))
+    after = replace_question(result.after, _record(report, version))
     if after != result.before:
         replace_file(file, before, edited(before, after))
     console.lines(describe_changed_question(result.before, after))
@@ -249,4 +265,4 @@ def _command(report: InferReport, file: Path) -> tuple[str, ...]:
         ("write", file.name),
     )
     words = (word for flag, value in given if value for word in (f"--{flag}", value))
-    return "verify", "infer", near(question.file), *words
+    return "verify", "infer", near(question.file), *question.overrides.flags(), *words

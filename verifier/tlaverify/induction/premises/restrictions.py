@@ -79,8 +79,8 @@ class AssumptionFilter:
     def _list_intended(self) -> Iterator[Term]:
         """The ASSUMEs of instantiated modules that need no proof.
 
-        Those of the instance that defines Init and Next belong to the specification.  Any other must not
-        narrow the module's own ASSUMEs, and is only a guess unless the steps use that instance.
+        Those of the instance that defines Init and Next belong to the specification.  Any other must narrow
+        neither them nor the module's own, and is only a guess unless the steps use that instance.
         """
         system, own = self._system, StatedConstants(self._system, instances=False)
 
@@ -102,15 +102,19 @@ class AssumptionFilter:
 
         stepping = list_instances(s for s in symbols_in(system.next, system.own) if s.level is Level.ACTION)
         defining = list_instances(list_implied(system.init)) & list_instances(list_implied(system.next))
-        mentioned = {constant for part in own.parts for constant in own.list_constants(part)}
         facts = (*system.module.assumes, *system.module.instantiated_assumes)
+        instances: dict[Term, tuple[str, str] | None] = {}
         for formula, fact in list_instantiated_assumptions(system.module).items():
             # A file and a name tell neither a nested module from its parent, nor two copies of a module.
             is_single = all(f.statement == fact.statement for f in facts if f.place == fact.place)
             is_clear = is_single and Path(fact.path).stem == fact.module
-            instance = (fact.place.path, fact.name.rpartition("!")[0]) if is_clear else None
+            instances[formula] = (fact.place.path, fact.name.rpartition("!")[0]) if is_clear else None
+        specified = [formula for formula, instance in instances.items() if instance in defining]
+        yield from specified
+        mentioned = {constant for part in (*own.parts, *specified) for constant in own.list_constants(part)}
+        for formula, instance in instances.items():
             may_stand = self._may_guess or instance in stepping
-            if instance in defining or (may_stand and mentioned.isdisjoint(own.list_constants(formula))):
+            if may_stand and mentioned.isdisjoint(own.list_constants(formula)):
                 yield formula
 
     def select(self, formulas: Sequence[Term]) -> tuple[Term, ...]:

@@ -54,7 +54,7 @@ class Problem:
         """The assumptions that a proof may use, except ``unused``, each with its name or origin.
 
         The origin is ``--assume``, a file such as ``Queue.cfg``, or the place of an ASSUME of an instantiated
-        module.  The name is empty for an unnamed ASSUME.
+        module.  An unnamed ASSUME has a name such as ``line 4``.
         """
         from_model = self.from_model
         for fact in self.system.assumptions:
@@ -87,9 +87,8 @@ def list_guesses(assumptions: Iterable[tuple[str, Term]]) -> tuple[Term, ...]:
     Their origin is a file: the TLC configuration, or an instantiated module, whose ASSUMEs TLAPS would not
     assume.
     """
-    return tuple(
-        formula for origin, formula in assumptions if not re.fullmatch(rf"\w*|--assume|{IMPLIED}", origin)
-    )
+    stated = re.compile(rf"\w*|line [0-9#]+|--assume|{IMPLIED}")
+    return tuple(formula for origin, formula in assumptions if not stated.fullmatch(origin))
 
 
 def widen_types(problem: Problem, sets: bool = False) -> Problem:

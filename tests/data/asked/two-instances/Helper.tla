@@ -1,0 +1,6 @@
+---- MODULE Helper ----
+EXTENDS Integers
+CONSTANT K
+ASSUME K > 5
+Twice == 2 * K
+====
