@@ -47,13 +47,17 @@ _LOOK: Final = 0.05
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """``settled`` counts the cells that are proved, or that hold if only that was asked."""
+    """``settled`` counts the cells that are proved, or that hold if only that was asked.
+
+    is_proved  whether all cells are proved, so that the answer rests on no fixed constants.
+    """
 
     code: int
     settled: int
     cells: int
     cpu: float
     megabytes: int
+    is_proved: bool
 
     @property
     def has_verdict(self) -> bool:
@@ -113,7 +117,8 @@ def measure(row: dict[str, str], folder: Path, limit: float, verify: Sequence[st
         statuses = list_statuses(output.read())
     wanted = ("proved", "holds") if "--fixed-constants" in options or not process.returncode else ("proved",)
     settled, cpu = sum(status in wanted for status in statuses), max(cpu, usage.ru_utime + usage.ru_stime)
-    return Outcome(process.returncode, settled, len(statuses), cpu, usage.ru_maxrss // 1024)
+    is_proved = set(statuses) == {"proved"}
+    return Outcome(process.returncode, settled, len(statuses), cpu, usage.ru_maxrss // 1024, is_proved)
 
 
 def list_statuses(output: str) -> list[str]:
@@ -125,9 +130,12 @@ def list_statuses(output: str) -> list[str]:
 
 def compare(pairs: dict[str, Sequence[Outcome]]) -> bool:
     """Print the totals.  Returns whether this revision has each verdict of the other."""
-    both = [pair for pair in pairs.values() if not any(outcome.code for outcome in pair)]
-    own, other = (sum(pair[side].cpu for pair in both) for side in (0, 1))
-    print(f"\nboth pass {len(both)}: {own:.1f} s against {other:.1f} s, {own / (other or 1):.2f}")
+    passed = [pair for pair in pairs.values() if not any(outcome.code for outcome in pair)]
+    proved = [pair for pair in passed if all(outcome.is_proved for outcome in pair)]
+    print()
+    for verb, both in (("pass", passed), ("prove", proved)):
+        own, other = (sum(pair[side].cpu for pair in both) for side in (0, 1))
+        print(f"both {verb} {len(both)}: {own:.1f} s against {other:.1f} s, {own / (other or 1):.2f}")
     gained = [name for name, (new, old) in pairs.items() if new.has_verdict and not old.has_verdict]
     lost = [name for name, (new, old) in pairs.items() if old.has_verdict and new.code != old.code]
     print(f"gained: {', '.join(gained) or 'none'}\nlost: {', '.join(lost) or 'none'}")

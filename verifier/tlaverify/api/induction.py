@@ -8,11 +8,9 @@ from pathlib import Path
 from typing import Final
 
 from tlaverify.api.job import Job, Module
-from tlaverify.check.proofs.draft import Draft
 from tlaverify.check.session.caching import open_caches
 from tlaverify.check.session.exits import Exit, refusal_exit
-from tlaverify.check.session.prove import CancellableProver, Prover
-from tlaverify.check.session.snapshot import Snapshot
+from tlaverify.check.session.prove import CancellableProver
 from tlaverify.induction.question.subject import Question
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.run import check_candidate
@@ -130,7 +128,6 @@ def inductive(
         proof_file=proof_file,
         status=job.report,
         on_cells=on_cells,
-        prove_steps=_prove_steps,
         fixed_constants=fixed_constants,
         wants_proof=proof_file is not None,
         only=(only,) if isinstance(only, str) else tuple(only),
@@ -153,10 +150,3 @@ def inductive(
         if caches is not None:
             caches.outcomes.close()
     return InductiveResult(table, (*table.warnings, *warnings), table.interrupted)
-
-
-def _prove_steps(module: Snapshot, steps: Sequence[str], prover: Prover) -> dict[str, Draft] | None:
-    """The search of ``verify prove``.  Few tables need it, so it is loaded on first use."""
-    from tlaverify.search.proof_search.open_steps import prove_open_steps
-
-    return prove_open_steps(module, steps, prover)

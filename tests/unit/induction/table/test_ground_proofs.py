@@ -36,6 +36,7 @@ def edit(name: str, old: str, new: str) -> None:
         ("Parcels.tla -p IndInv", "day + 1", "day"),
         ("Calls.tla -p IndInv", "![a][b] = Tail(@), ", ""),
         ("Pagers.tla -p IndInv", "paged[n] = {} /\\ ", ""),
+        pytest.param("Even.tla -p Inv", "2 * y", "y", marks=pytest.mark.slow),
     ],
 )
 def test_the_written_proof_checks_and_the_twin_is_refuted(

@@ -6,7 +6,8 @@ import json
 import re
 import shlex
 import shutil
-from collections.abc import Sequence
+from collections.abc import Iterator
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -16,11 +17,14 @@ from lxml import html
 
 from tlaverify import api
 from tlaverify.api.documents.inductive import inductive_document
-from tlaverify.check.proofs.draft import ByProof, Draft
+from tlaverify.check.proofs.draft import ByProof
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.frontends.cli.start import run
+from tlaverify.induction.graph.cells import CellKey, CellPlan
 from tlaverify.induction.question.subject import Question
+from tlaverify.induction.table import loop
+from tlaverify.induction.table.open_table import OpenTable
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.run import check_candidate
 from tlaverify.report.schemas import read_schema
@@ -282,18 +286,20 @@ def test_the_names_of_lemmas_avoid_those_of_bound_variables(capsys: Capture) -> 
     ("fact", "open_", "objection"),
     [("Large", [], "Powers!Large (Powers.tla), which is omitted"), ("<1>Lemma2", ["Lemma2", "Lemma3"], "")],
 )
-def test_a_searched_proof_cannot_rest_on_something_open(fact: str, open_: list[str], objection: str) -> None:
+def test_a_tactic_cannot_rest_on_something_open(
+    fact: str, open_: list[str], objection: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
     Path("Powers.tla").write_text(POWERS, encoding="utf-8")
     lemmas = (r"x \in Nat", "Power(x) > x", "x < Power(x) \\/ x < 0")
 
-    def complete(_module: object, steps: Sequence[str], _prover: Prover) -> dict[str, Draft]:
+    def cite_fact(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
         names = ("Next", "Lemma1", "Lemma2", "Lemma3")
-        return {step: ByProof((fact,), names) for step in steps}
+        yield replace(table.graph.plans[key], draft=ByProof((fact,), names))
 
-    faulty = InductiveOptions(prove_steps=complete)
+    monkeypatch.setattr(loop, "COSTLY", [cite_fact])
     with Prover(api.Options(jobs=1, budget=0.02)) as prover:
         question = Question(Path("Powers.tla"), lemmas=lemmas)
-        table = check_candidate(question, prover, faulty, Workspace())
+        table = check_candidate(question, prover, InductiveOptions(), Workspace())
     assert [cell.conjunct for cell in table.cells if cell.is_open] == open_
     assert table.proof is None and objection in table.objection
 

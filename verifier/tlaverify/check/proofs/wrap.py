@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from functools import lru_cache
 from typing import Final
 
 WIDTH: Final = 100
@@ -38,7 +39,12 @@ _LONGEST_WORD: Final = 16
 
 def wrapped(statement: str, width: int) -> list[str]:
     """The lines of the statement, of at most ``width`` columns where that is possible."""
-    return [part for line in statement.split("\n") for part in _parts(line, width)]
+    return [part for line in statement.split("\n") for part in _list_parts(line, width)]
+
+
+@lru_cache(4096)  # a generated module is written for each trial, for the certificate and for the file
+def _list_parts(line: str, width: int) -> tuple[str, ...]:
+    return tuple(_parts(line, width))
 
 
 def _parts(line: str, width: int) -> Iterator[str]:

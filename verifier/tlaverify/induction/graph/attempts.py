@@ -8,6 +8,7 @@ from enum import IntEnum, auto
 from functools import cached_property
 from typing import Final, TypeAlias
 
+from tlaverify.encodings.encode import INSTANTIATED
 from tlaverify.induction.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, NEXT, CellKey, CellPlan, deduplicate
@@ -21,15 +22,13 @@ from tlaverify.induction.problem.counting import eliminate_counting
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import conjunction, is_builtin
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.solvers.schedule.result import HORIZONS
 
 _ACTION_FACTOR: Final = 1.5
 """A single action gets more than a row, because it cannot be split if it fails."""
 LONGER: Final = Effort("first", 4.75, ("typed-def",))
 """Just below what the first pass has in the whole portfolio, so that ``verify check`` succeeds, too."""
 UNTYPED: Final = Effort("", 0.1, ("untyped",))
-_HORIZONS: Final = Effort("", 0.95, HORIZONS)
-"""These passes have small budgets, so they get nearly all."""
+FROM_MODELS: Final = Effort("", 0.4, (INSTANTIATED,))
 MOST_PASSES: Final = Effort("", 0.3)
 """A failure with this effort takes about one turn of a search."""
 
@@ -118,26 +117,25 @@ def _toggle_operator_facts(cell: OpenCell) -> Iterator[CellPlan]:
         yield replace(cell.plan, facts=(*facts, OPERATORS))
 
 
-def cite_other_facts(cell: OpenCell) -> Iterator[CellPlan]:
+def _cite_other_facts(cell: OpenCell) -> Iterator[CellPlan]:
     yield from _toggle_operator_facts(cell)
     # The pass for cardinalities also finds extrema, and instantiates the equations of helpers.
     if cell.needs_instances and not cell.is_large_row:
         yield replace(cell.plan, effort=FIRST_PASSES)
 
 
-def try_other_encodings(cell: OpenCell) -> Iterator[CellPlan]:
+def _try_other_encodings(cell: OpenCell) -> Iterator[CellPlan]:
     builder, plan = cell.builder, cell.plan
     # With types, one set of candidates for a CHOOSE may get several symbols, so that its facts do not match.
     terms = () if cell.is_large_row else builder.list_terms(cell.key, plan)
     if any(find_choices((term,), builder.problem.system) for term in terms):
         yield replace(plan, facts=(OPERATORS,), effort=replace(UNTYPED, factor=MOST_PASSES.factor))
     # If the typed encoding gives up at once, the untyped one is quick, too.
-    will_be_split = cell.ground and builder.can_split(cell.key)
-    if not (cell.is_cut_short or plan.quorums or will_be_split):
+    if not (cell.is_cut_short or plan.quorums):
         yield replace(plan, effort=UNTYPED)
-    # Theorems about quorums yield new members without end, unless the encoding has a horizon.
+    # Theorems about quorums yield new members without end, unless models choose the instances.
     if plan.quorums and cell.is_cut_short:
-        yield replace(plan, effort=_HORIZONS)
+        yield replace(plan, effort=FROM_MODELS)
 
 
 def cite_triggered_facts(cell: OpenCell) -> Iterator[CellPlan]:
@@ -151,7 +149,7 @@ def cite_triggered_facts(cell: OpenCell) -> Iterator[CellPlan]:
         yield replace(cell.plan, facts=facts, effort=FIRST_PASSES)
 
 
-def write_ground_proof(cell: OpenCell) -> Iterator[CellPlan]:
+def _write_ground_proof(cell: OpenCell) -> Iterator[CellPlan]:
     builder = cell.builder
     goal = unfold_head(builder.graph.rows[cell.key.conjunct].formula, builder.problem.system.own)
     if cell.is_cut_short and is_builtin(goal, "/\\"):  # its quantifiers would stay, and with them the loop
@@ -173,18 +171,18 @@ def try_harder(cell: OpenCell) -> Iterator[CellPlan]:
         whole = replace(cell, plan=cell.with_all_premises())
         yield whole.plan
         yield from _toggle_operator_facts(whole)
-        yield from write_ground_proof(whole)
+        yield from _write_ground_proof(whole)
 
 
 def vary_plan(cell: OpenCell, depth: Depth) -> Iterator[CellPlan]:
     """The attempts of a search, which knows the premises of its lemmas and has its own counterexamples."""
-    yield from cite_other_facts(cell)
+    yield from _cite_other_facts(cell)
     if depth >= Depth.BRIEF:
-        yield from try_other_encodings(cell)
-        yield from cite_triggered_facts(cell) if depth >= Depth.PATIENT else ()
-        # A guessed lemma is often false, so it gets a ground proof only when single queries have failed.
-        yield from write_ground_proof(cell)
+        yield from _try_other_encodings(cell)
     if depth >= Depth.PATIENT:
+        yield from cite_triggered_facts(cell)
+        # A guessed lemma is often false, so it gets a ground proof only when single queries have failed.
+        yield from _write_ground_proof(cell)
         yield from try_harder(cell)
     if depth >= Depth.THOROUGH:
         yield replace(cell.plan, effort=MOST_PASSES)

@@ -25,12 +25,8 @@ WITH_CORES: Final[list[CellTactic]] = [
     tactics.instantiate_at_constants,
     tactics.cite_theorems,
 ]
-PATIENT: Final[list[CellTactic]] = [
-    tactics.cite_guessed_facts,
-    tactics.keep_quantifiers,
-    tactics.assume_next_state,
-]
-COSTLY: Final[list[CellTactic]] = [tactics.wait_longer, tactics.search_proof]
+PATIENT: Final[list[CellTactic]] = [tactics.keep_quantifiers, tactics.assume_next_state]
+COSTLY: Final[list[CellTactic]] = [tactics.wait_longer]
 
 _PATIENCE: Final = 3.0
 """The nominal seconds that a tactic may fail in a row, once it has failed for a few cells."""
@@ -53,10 +49,10 @@ class CellLoop:
     def decide_cells(self) -> None:
         """Raises KeyboardInterrupt, and what ``find_types`` raises."""
         table, fixed = self._table, self._fixed
-        if table.last.counterexamples:  # the user is still adding lemmas, and waits for the next one
+        if table.suspects:  # the user waits for a counterexample, and a first proof takes as long
             self._require_types()
             fixed.replay(table.last.counterexamples, table.keys)
-            self._decide(fixed.decide_briefly, (k for k in table.keys if k.conjunct in table.new_rows))
+            self._decide(fixed.decide_briefly, table.suspects)
         if fixed.decider.is_decisive:
             self._decide(fixed.decide_briefly, table.keys)
             if table.options.fixed_constants:
@@ -94,6 +90,8 @@ class CellLoop:
                     self._require_types()
                 self._try_together(tactic, failed)
             self._decide(self._fixed.decide_briefly, failed)
+            if any(map(table.is_open, failed)):  # the table may now end without a proof anyway
+                self._skip_answered()
             # Several workers can share a batch, but a failure should not have to wait for it.
             columns, size = columns[size:], 1 if failed else 2 * size
 

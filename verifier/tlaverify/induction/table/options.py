@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from tlaverify.check.session.caching import Caches
-from tlaverify.induction.graph.prover import StepSearch
 from tlaverify.induction.table.table import Cell, LiveCells
 
 
@@ -22,7 +21,6 @@ class InductiveOptions:
     cache       the results of earlier runs; None if there is no cache.
     status      is called often with a line about the progress. It may raise KeyboardInterrupt.
     on_cells    is called with the cells so far, before ``status`` reports their number.
-    prove_steps  the search for the few cells that the solvers leave open; None to do without.
     fixed_constants  whether the question is only about the model's constants.  No proof is attempted then.
     wants_proof  whether to prove the cells even if they hold for all constants that the module allows.
     only        the rows, columns or cells (``ROW/COLUMN``) to decide; empty for all.
@@ -37,7 +35,6 @@ class InductiveOptions:
     cache: Caches | None = None
     status: Callable[[str], None] = lambda _: None
     on_cells: Callable[[LiveCells], None] = lambda _: None
-    prove_steps: StepSearch | None = None
     fixed_constants: bool = False
     wants_proof: bool = False
     only: tuple[str, ...] = ()

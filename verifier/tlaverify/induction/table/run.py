@@ -217,6 +217,7 @@ class _Run:
         self._fixed = FixedCells(decider, invariant, search, self._show_progress, self._on_refuted)
         last = load_round(cache.modules, self._problem) if cache else Round()
         self._texts = {conjunct.name: self._show_conjunct(conjunct) for conjunct in candidate.conjuncts}
+        keys = select_cells([*invariant], list_columns(self._system), options.only)
         self.cells = OpenTable(
             self._builder,
             cell_prover,
@@ -224,12 +225,20 @@ class _Run:
             UserTheorems(self._builder, self._trials, self._fixed),
             typed=candidate.types,
             last=last,
-            new_rows={name for name, text in self._texts.items() if last.rows.get(name) != text},
-            keys=select_cells([*invariant], list_columns(self._system), options.only),
+            keys=keys,
+            suspects=self._list_suspects(keys, last),
             options=options,
         )
         self._view = CellView(self.cells, self._module)
         self._graph.plans.update(dict.fromkeys(self._view.keys, CellPlan()))
+
+    def _list_suspects(self, keys: Sequence[CellKey], last: Round) -> list[CellKey]:
+        """The last round's counterexamples and the new lemmas.  A model's invariants are seldom inductive."""
+        if last.counterexamples:
+            new = {name for name, text in self._texts.items() if last.rows.get(name) != text}
+            return [key for key in keys if key in last.counterexamples or key.conjunct in new]
+        question = self._context.question
+        return [] if last.rows or question.properties or question.lemmas else list(keys)
 
     @property
     def is_decided(self) -> bool:

@@ -10,13 +10,12 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
-from tlaverify.encodings.encode import INSTANTIATED
 from tlaverify.induction.engine.effort import FIRST_PASSES, Effort
 from tlaverify.induction.graph import attempts
 from tlaverify.induction.graph.attempts import MOST_PASSES, OpenCell, add_assumptions
 from tlaverify.induction.graph.cells import INIT, WHOLE, CellKey, CellPlan
-from tlaverify.induction.graph.prover import MAX_OPEN_STEPS
 from tlaverify.induction.table.open_table import OpenTable
+from tlaverify.kernel.mentions import symbols_in
 
 _PLAIN: Final = Effort("first", 0.5, ("typed-def",))
 _GLANCE: Final = replace(_PLAIN, factor=0.15)
@@ -27,8 +26,7 @@ _UNTYPED_MARKS: Final = Effort("", 0.6, ("untyped-marks",))
 _MARKS: Final = Effort("", 0.95, ("typed-marks",))
 _SORTED: Final = Effort("", 0.95, ("sorted",))
 _BUILT: Final = Effort("", 0.95, ("typed-built",))
-_SHORT_SEARCH: Final = 0.4
-_FROM_MODELS: Final = Effort("", 0.95, (INSTANTIATED,))
+_LONG_SEARCH: Final = replace(attempts.FROM_MODELS, factor=0.95)
 """Each effort is below the budget of its pass, so that ``verify check`` succeeds, too."""
 
 
@@ -36,7 +34,7 @@ def recall_last_round(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """After an edit, most plans of the last run still work, and their results are cached."""
     plan = table.last.plans.get(key)
     if plan and set(plan.premises) <= table.graph.rows.keys():
-        yield replace(plan, quorums=plan.quorums and table.has_quorums)
+        yield plan
 
 
 def cite_stated_cell(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
@@ -70,32 +68,36 @@ def assume_no_witnesses(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """Most cells need only their own conjunct and universal ones.  Such a query ends quickly."""
     # The smallest step is the cheapest, and survives most edits.
     yield CellPlan(table.make_plan(key).premises, effort=_TWINS)
-    if not table.builder.sizes.concern(key.conjunct):  # these encodings know nothing about counts
+    if not _is_about_counts(table, key):  # these encodings know nothing about counts
         for effort in (_TWINS, _UNTYPED_MARKS):
             yield _make_plain_plan(table, key, table.universal, effort)
 
 
 def assume_all_conjuncts(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """That takes less time than the circuits that select premises."""
-    efforts = [_MARKS, _SORTED, _BUILT] if table.is_relational else [_MARKS, _BUILT]
-    for effort in [FIRST_PASSES] if table.builder.sizes.concern(key.conjunct) else efforts:
+    efforts = [_MARKS]
+    if table.is_relational:
+        efforts.append(_SORTED)
+    goal = symbols_in(table.graph.rows[key.conjunct].formula, table.graph.system.own)
+    if any(symbol.name in ("SUBSET", "[->]") for symbol in goal):
+        efforts.append(_BUILT)
+    for effort in [FIRST_PASSES] if _is_about_counts(table, key) else efforts:
         yield _make_plain_plan(table, key, [*table.graph.rows], effort)
 
 
 def assume_core(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """The conjuncts that a cell needs for fixed constants mostly suffice for all."""
     plan = replace(_make_core_plan(table, key), facts=())
-    yield plan
-    if _open_cell(table, key, plan).needs_instances:
-        yield replace(plan, effort=FIRST_PASSES)
+    yield replace(plan, effort=FIRST_PASSES) if _open_cell(table, key, plan).needs_instances else plan
 
 
 def instantiate_from_models(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     r"""Triggers drown in a chain of ``\A \E`` through quorums and logs."""
     core = table.graph.plans[key]
     if not table.builder.sizes.are_counted_in(table.builder.list_terms(key, core)):
-        for names in (core.premises, ()):
-            yield _make_plain_plan(table, key, [*names], replace(_FROM_MODELS, factor=_SHORT_SEARCH))
+        # Without an answer for fixed constants, nothing tells which conjuncts the cell needs.
+        for names in (core.premises, ()) if table.fixed.is_unrefuted(key) else ((), table.graph.rows):
+            yield _make_plain_plan(table, key, [*names], attempts.FROM_MODELS)
 
 
 def derive_in_one_state(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
@@ -119,15 +121,6 @@ def cite_theorems(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     return table.theorems.list_plans(key)
 
 
-def cite_guessed_facts(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
-    """Theorems about quorums, folds and choices replace their definitions.  Proving them takes seconds."""
-    plan = replace(_make_core_plan(table, key), quorums=table.has_quorums)
-    yield plan
-    yield from attempts.cite_other_facts(cell := _open_cell(table, key, plan))
-    yield from attempts.try_other_encodings(cell)
-    yield replace(cell.with_all_premises(), facts=(), effort=_BUILT)
-
-
 def keep_quantifiers(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """An argument about quorums follows a chain of messages, whose numbers no trigger matches."""
     return table.ground.keep_quantifiers(key)
@@ -137,14 +130,15 @@ def assume_next_state(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """A conjunct that is proved for the action may already have the hard part of the argument."""
     finished = tuple(table.graph.list_finished(key))
     if key.column != INIT and not set(finished) <= set(table.typed):
-        yield add_assumptions(table.builder, key, CellPlan(primed=finished, quorums=table.has_quorums))
+        yield add_assumptions(table.builder, key, CellPlan(primed=finished))
         yield from table.ground.assume_next_state(key)
 
 
 def wait_longer(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """A solver that ran out of resources may only need more, and a core may lack a premise."""
-    plan = replace(_make_core_plan(table, key), quorums=table.has_quorums)
-    yield replace(plan, facts=(), effort=_FROM_MODELS)
+    plan = _make_core_plan(table, key)
+    yield replace(plan, facts=(), effort=_LONG_SEARCH)
+    yield plan
     yield from attempts.cite_triggered_facts(cell := _open_cell(table, key, plan))
     yield from attempts.try_harder(cell)
     yield replace(plan, effort=MOST_PASSES)
@@ -152,11 +146,8 @@ def wait_longer(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     yield replace(cell.with_all_premises(), expanded=True, effort=MOST_PASSES)
 
 
-def search_proof(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
-    """The last few cells may need a proof of several steps, which takes seconds to find."""
-    prove_steps = table.options.prove_steps
-    if prove_steps and len(table.list_open()) <= MAX_OPEN_STEPS:
-        yield from table.prover.search_plans(table.builder, key, prove_steps)
+def _is_about_counts(table: OpenTable, key: CellKey) -> bool:
+    return table.builder.sizes.are_counted_in([table.graph.rows[key.conjunct].formula])
 
 
 def _make_plain_plan(table: OpenTable, key: CellKey, names: list[str], effort: Effort) -> CellPlan:

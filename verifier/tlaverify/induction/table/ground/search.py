@@ -26,7 +26,7 @@ from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Symbol
 
 _QUICK: Final = (Effort("first", 1.5, ("typed-def",)),)
-_PATIENT: Final = (*_QUICK, UNTYPED, Effort("", 0.95, ("untyped-horizon",)), LONGER)
+_PATIENT: Final = (*_QUICK, UNTYPED, LONGER)
 
 _FRAME: Final = Tactic(InstanceReach.OWN, Breadth.GROWTH, _QUICK, hides_numbering=True)
 _INSTANCES: Final = Tactic(InstanceReach.CONSTANTS, Breadth.GROWTH, _QUICK, hides_numbering=True)
