@@ -74,6 +74,7 @@ _STRATEGIES: Final[dict[str, _Strategy]] = {
     "typed-inl": _Strategy(_INLINE),
     "typed-split": _Strategy(_DEF, _BY_CONJUNCT),
     "untyped": _Strategy(_UNTYPED),
+    "untyped-horizon": _Strategy(_UNTYPED, Splitting(horizon=True)),
     "untyped-split": _Strategy(_UNTYPED, _BY_CONJUNCT),
     "uninterpreted": _Strategy(_UNTYPED, Splitting(instances=True), uninterpreted=True),
     "numeric": _Strategy(_DEF, write=_write_numeric),

@@ -8,7 +8,6 @@ from enum import IntEnum, auto
 from functools import cached_property
 from typing import Final, TypeAlias
 
-from tlaverify.encodings.encode import INSTANTIATED
 from tlaverify.induction.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, NEXT, CellKey, CellPlan, deduplicate
@@ -28,7 +27,8 @@ _ACTION_FACTOR: Final = 1.5
 LONGER: Final = Effort("first", 4.75, ("typed-def",))
 """Just below what the first pass has in the whole portfolio, so that ``verify check`` succeeds, too."""
 UNTYPED: Final = Effort("", 0.1, ("untyped",))
-FROM_MODELS: Final = Effort("", 0.4, (INSTANTIATED,))
+HORIZON: Final = Effort("", 0.95, ("untyped-horizon",))
+"""This pass has a small budget, so it gets nearly all."""
 MOST_PASSES: Final = Effort("", 0.3)
 """A failure with this effort takes about one turn of a search."""
 
@@ -133,9 +133,9 @@ def _try_other_encodings(cell: OpenCell) -> Iterator[CellPlan]:
     # If the typed encoding gives up at once, the untyped one is quick, too.
     if not (cell.is_cut_short or plan.quorums):
         yield replace(plan, effort=UNTYPED)
-    # Theorems about quorums yield new members without end, unless models choose the instances.
+    # Theorems about quorums yield new members without end, unless the encoding has a horizon.
     if plan.quorums and cell.is_cut_short:
-        yield replace(plan, effort=FROM_MODELS)
+        yield replace(plan, effort=HORIZON)
 
 
 def cite_triggered_facts(cell: OpenCell) -> Iterator[CellPlan]:

@@ -2,22 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Collection, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Final
 
+from tlaverify.encodings.horizon import needs_skolem_function
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, CellKey, CellPlan
 from tlaverify.induction.graph.graph import ProofGraph
 from tlaverify.induction.graph.prover import CellProver
+from tlaverify.induction.problem.families import guess_family_facts, guess_family_operator_facts
 from tlaverify.induction.table.fixed_cells import FixedCells
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.rounds import Round
 from tlaverify.induction.table.written.theorems import UserTheorems
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.operators import STANDARD_MODULE
-from tlaverify.kernel.term import Bind, Binder, Term, conjunction, is_builtin, is_builtin_of
+from tlaverify.kernel.term import conjunction
+from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import unfold_head
 
 if TYPE_CHECKING:
@@ -71,7 +76,7 @@ class OpenTable:
         r"""The conjuncts whose instances create no witness, as ``\A x : \E y : P`` would."""
         unfold = partial(unfold_head, definitions=self.graph.system.own)
         return [
-            n for n, row in self.graph.rows.items() if not _needs_skolem_function(row.formula, True, unfold)
+            n for n, row in self.graph.rows.items() if not needs_skolem_function(row.formula, True, unfold)
         ]
 
     @cached_property
@@ -82,26 +87,19 @@ class OpenTable:
         return not any(s.name in _UNSORTED for s in symbols_in(whole, system.definitions))
 
     @cached_property
+    def has_quorums(self) -> bool:
+        """Whether facts about quorums that hold in small instances are proved.  They mention no variable."""
+        problem = self.builder.problem
+        with suppress(NotExplored):
+            instances = [small_instances(problem.system, size, explores=False)[0] for size in (3, 2)]
+            of_operators = guess_family_operator_facts(instances, problem.typing.types)
+            self.prover.prove_conjectures(
+                self.builder, of_operators | guess_family_facts(instances, [problem.goal])
+            )
+        return bool(self.graph.families)
+
+    @cached_property
     def ground(self) -> GroundSearch:
         from tlaverify.induction.table.ground.search import GroundSearch  # imported late: few tables need it
 
         return GroundSearch(self.builder, self.prover.trials, self.fixed, self.typed)
-
-
-def _needs_skolem_function(formula: Term, positive: bool, unfold: Callable[[Term], Term]) -> bool:
-    """Whether a solver needs a Skolem function to assert the formula, or its negation.
-
-    unfold  expands the definitions at the top of a term.
-    """
-    formula, needs = unfold(formula), partial(_needs_skolem_function, unfold=unfold)
-    if isinstance(formula, Bind) and formula.binder in (Binder.FORALL, Binder.EXISTS):
-        return (formula.binder is Binder.EXISTS) is positive or needs(formula.body, positive)
-    if is_builtin(formula, "~"):
-        return needs(formula.args[0], not positive)
-    if is_builtin(formula, "=>"):
-        premise, conclusion = formula.args
-        return needs(premise, not positive) or needs(conclusion, positive)
-    if is_builtin_of(formula, ("/\\", "\\/")):
-        return any(needs(part, positive) for part in formula.args)
-    differs = is_builtin(formula, "=") and any(is_builtin(side, "{}") for side in formula.args)
-    return not positive and (differs or is_builtin(formula, "\\subseteq"))

@@ -87,6 +87,7 @@ def _write_plan(plan: CellPlan, problem: Problem) -> dict[str, object]:
         "assumptions": sorted(map(problem.from_model.index, plan.assumptions)),
         "facts": plan.facts,
         "expanded": plan.expanded,
+        "quorums": plan.quorums,
         "effort": plan.effort and (plan.effort.portfolio, plan.effort.factor, plan.effort.encodings),
     }
 
@@ -97,6 +98,7 @@ def _read_plan(entry: Mapping[str, Any], problem: Problem) -> CellPlan:
         assumptions=frozenset(problem.from_model[index] for index in entry["assumptions"]),
         facts=tuple(map(str, entry["facts"])),
         expanded=bool(entry["expanded"]),
+        quorums=bool(entry["quorums"]),
         effort=entry["effort"] and _read_effort(*entry["effort"]),
     )
 

@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
+from tlaverify.encodings.encode import INSTANTIATED
 from tlaverify.induction.engine.effort import FIRST_PASSES, Effort
 from tlaverify.induction.graph import attempts
 from tlaverify.induction.graph.attempts import MOST_PASSES, OpenCell, add_assumptions
@@ -26,7 +27,8 @@ _UNTYPED_MARKS: Final = Effort("", 0.6, ("untyped-marks",))
 _MARKS: Final = Effort("", 0.95, ("typed-marks",))
 _SORTED: Final = Effort("", 0.95, ("sorted",))
 _BUILT: Final = Effort("", 0.95, ("typed-built",))
-_LONG_SEARCH: Final = replace(attempts.FROM_MODELS, factor=0.95)
+_SHORT_SEARCH: Final = Effort("", 0.4, (INSTANTIATED,))
+_LONG_SEARCH: Final = replace(_SHORT_SEARCH, factor=0.95)
 """Each effort is below the budget of its pass, so that ``verify check`` succeeds, too."""
 
 
@@ -34,7 +36,7 @@ def recall_last_round(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """After an edit, most plans of the last run still work, and their results are cached."""
     plan = table.last.plans.get(key)
     if plan and set(plan.premises) <= table.graph.rows.keys():
-        yield plan
+        yield replace(plan, quorums=plan.quorums and table.has_quorums)
 
 
 def cite_stated_cell(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
@@ -97,7 +99,7 @@ def instantiate_from_models(table: OpenTable, key: CellKey) -> Iterator[CellPlan
     if not table.builder.sizes.are_counted_in(table.builder.list_terms(key, core)):
         # Without an answer for fixed constants, nothing tells which conjuncts the cell needs.
         for names in (core.premises, ()) if table.fixed.is_unrefuted(key) else ((), table.graph.rows):
-            yield _make_plain_plan(table, key, [*names], attempts.FROM_MODELS)
+            yield _make_plain_plan(table, key, [*names], _SHORT_SEARCH)
 
 
 def derive_in_one_state(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
@@ -136,9 +138,11 @@ def assume_next_state(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
 
 def wait_longer(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """A solver that ran out of resources may only need more, and a core may lack a premise."""
-    plan = _make_core_plan(table, key)
-    yield replace(plan, facts=(), effort=_LONG_SEARCH)
+    plan = replace(_make_core_plan(table, key), quorums=table.has_quorums)
     yield plan
+    if plan.quorums:  # their theorems yield new members without end
+        yield replace(plan, effort=attempts.HORIZON)
+    yield replace(plan, facts=(), effort=_LONG_SEARCH)
     yield from attempts.cite_triggered_facts(cell := _open_cell(table, key, plan))
     yield from attempts.try_harder(cell)
     yield replace(plan, effort=MOST_PASSES)

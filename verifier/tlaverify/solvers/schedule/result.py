@@ -40,7 +40,7 @@ class Attempt:
     @property
     def weakened(self) -> bool:
         """Whether the encoding drops facts, so that a model of the query is not a model of the obligation."""
-        return self.encoding.partition("/")[0] in ("numeric", "uninterpreted", "sorted")
+        return self.encoding.partition("/")[0] in ("untyped-horizon", "numeric", "uninterpreted", "sorted")
 
 
 @dataclass(frozen=True, slots=True)
