@@ -98,6 +98,7 @@ class CellsTask:
     primed    further premises, which hold in the next state.
     cuts_numbers  whether to take only small numbers if the state is cut anyway.
     withheld  a conjunct that is no premise.  If stuttering preserves it even so, the others imply it.
+    wants_cores  if not, each answer has all premises, and the solver may simplify its clauses with them.
     """
 
     system: FixedSystem
@@ -108,6 +109,7 @@ class CellsTask:
     primed: Mapping[str, Term] = field(default_factory=dict)
     cuts_numbers: bool = False
     withheld: str | None = None
+    wants_cores: bool = True
 
     @property
     def premises(self) -> dict[str, Term]:
@@ -280,6 +282,8 @@ class _Encoding:
             search = ModelSearch(self.grounder, self._system.budget)
             for guard in (self._before.guard, step.guard):
                 search.solver.require(-guard.fails if self.grounder.is_exact else guard.holds)
+            if not self._task.wants_cores:
+                search.solver.require(*self._premises.values())
             is_enabled = not self._is_initial or self._may_have_state(column, step, search)
             self._column = column.number, step, search, is_enabled
         return self._column[1:]
@@ -337,6 +341,8 @@ class _Encoding:
     def _read_premises(
         self, solver: CircuitSolver, fails: Lit, given: Mapping[str, Lit], goal: str
     ) -> list[str]:
+        if not self._task.wants_cores:
+            return list(given)
         optional = [name for name in self._task.optional if name != goal]
         core = solver.read_core()
         # A core would not prefer the premises about the next state, which are there to replace the others.

@@ -111,6 +111,7 @@ class CellDecider:
                 primed=primed or {},
                 cuts_numbers=cuts_numbers,
                 withheld=withheld,
+                wants_cores=not self.only_model,
             )
             for batch in self._split(keys, is_brief)
             for s in systems
