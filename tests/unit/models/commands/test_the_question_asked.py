@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import shutil
 from pathlib import Path
 from typing import Any
@@ -329,3 +330,30 @@ def test_write_follows_added_properties_and_fairness(folder: Folder) -> None:
     folder.edit("Stock.tla", "WF_", "SF_")
     assert folder.verify(write + "Inv") == 0, folder.output
     assert "review what has changed: fairness " in folder.output
+
+
+@pytest.mark.parametrize(
+    ("file", "old", "new"),
+    [
+        ("Helper.tla", "ASSUME K > 5", "ASSUME K > 5\nASSUME K \\in Nat"),
+        ("S.tla", "Init ==", "D == INSTANCE Core WITH K <- 7\nInit =="),
+        ("S.tla", "C!Next", "C!Next \\/ UNCHANGED x"),
+    ],
+)
+def test_no_instance_narrows_another(folder: Folder, file: str, old: str, new: str) -> None:
+    copy("two-instances")
+    folder.edit(file, old, new)
+    assert folder.verify("inductive S.tla") == 10, folder.output
+
+
+@pytest.mark.parametrize("command", ["inductive", "infer"])
+def test_a_remark_beside_the_digests_stays_and_hides_nothing(folder: Folder, command: str) -> None:
+    copy("lost-assumption")
+    folder.edit("Stock.tla", "\\in Int", "\\in Nat")
+    write, proof = f"{command} Stock.tla -p Inv --write Proof.tla", Path("Proof.tla")
+    assert folder.verify(write) == 0, folder.output
+    text = re.sub("(Digests of the question.*)", r"\1 (seen by Ann)", proof.read_text(encoding="utf-8"))
+    proof.write_text(text, encoding="utf-8")
+    folder.edit("Stock.tla", "stock = 0", "stock = 1")
+    assert folder.verify(write) == 0 and "review what has changed: Init " in folder.output, folder.output
+    assert "(seen by Ann)" in proof.read_text(encoding="utf-8")

@@ -84,11 +84,13 @@ def _read_digests(text: str) -> set[tuple[str, str]]:
     return {entry for line in lines for entry in re.findall(_DIGEST, line)}
 
 
-def replace_question(text: str, question: Iterable[QuestionPart]) -> str:
-    """The module with the digests of this question instead of its own, if it has any."""
-    generated = rf"(?:^{re.escape(QUESTION)}(?:{_DIGEST},? ?)+\n)+"
+def with_question(text: str, question: Iterable[QuestionPart]) -> str:
+    """The generated module with the digests of this question, instead of any others.  A remark stays."""
+    old = rf"^{re.escape(QUESTION)}(?:{_DIGEST},? ?)+(?P<remark>.*)\n"
+    text = re.sub(old, lambda m: m["remark"] and f"\\* {m['remark']}\n", text, flags=re.MULTILINE)
     lines = "".join(f"{line}\n" for line in _write_digests(_digest_parts(question)))
-    return re.sub(generated, lambda _: lines, text, count=1, flags=re.MULTILINE)
+    command = rf"^{re.escape(GENERATED)}(?:.*\\\n)*.*\n"
+    return re.sub(command, lambda m: m[0] + lines, text, count=1, flags=re.MULTILINE)
 
 
 def describe_changed_question(earlier: str, new: str) -> list[str]:

@@ -75,10 +75,12 @@ def answer_models(
     ]
     guessed = [(c, file) for file, c in models if c and is_guessed(c) and not paired.get(c) and file.exists()]
     if flags.property and (flags.spec or flags.record().names_steps):
-        for file, config in models:
-            if config and config not in (*paths, *own_configurations(file)):
-                message = f"{config} is only a guess, and the flags name all that is checked"
-                raise UsageProblem(message, f"name only {file}, or the configuration itself")
+        for path in paths:
+            for file, config in _models(path, paired.get(path)):
+                named = file if path.is_dir() else path
+                if config and config not in (path, *own_configurations(named)):
+                    message = f"{config} is only a guess, and the flags name all that is checked"
+                    raise UsageProblem(message, f"name only {named}, or the configuration itself")
     own = replace(settings, jobs=1, cluster="")
     tasks = [_Task(file, replace(flags, config=configuration), own) for file, configuration in models]
     jobs = min(settings.jobs or os.cpu_count() or 1, len(tasks))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from itertools import chain
 from pathlib import Path
@@ -73,7 +73,7 @@ def prepare_proofs(
     """
     if not report.proofs or (report.interrupted and file.exists()) or _must_stay(report, file):
         return report, None
-    from tlaverify.check.proofs.recipe import Recipe
+    from tlaverify.check.proofs.recipe import Recipe, with_question
     from tlaverify.search.repair.generate import generate_module
     from tlaverify.search.repair.workbench import Workbench
     from tlaverify.search.repair.written import describe_written
@@ -81,34 +81,31 @@ def prepare_proofs(
     bench = Workbench(file, _list_roots(report, settings), Workspace(), prover, status=status)
     failed = (a.check for a in report.answers if a.selected and a.status is not Status.VIOLATED)
     unproved = {c.name for c in failed if c.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY)}
-    recipe = Recipe(_command(report, file), frozenset(unproved - report.proofs.keys()), _record(report))
+    recipe = Recipe(_command(report, file), frozenset(unproved - report.proofs.keys()))
     generated = generate_module(bench, report, recipe)
     if generated is None:
         return report, None
-    return describe_written(report, generated, bench), generated.version.text
+    text = with_question(generated.version.text, _list_question(report, generated.version))
+    return describe_written(report, generated, bench), text
 
 
-def _record(report: InferReport, version: Version | None = None) -> tuple[QuestionPart, ...]:
-    """The question that the report's proofs answer, or that an updated module answers."""
+def _list_question(report: InferReport, version: Version) -> Iterator[QuestionPart]:
+    """What the module's generated theorems answer.  They may come from several runs."""
     from tlaverify.check.ledger.model import QuestionPart
     from tlaverify.induction.question.record import record_question
-    from tlaverify.induction.question.subject import find_check
     from tlaverify.language.semantics.meaning import statement_digest
-    from tlaverify.search.repair.generate import name_theorem
+    from tlaverify.models.systems.read import implication, read_claim, read_system
 
-    subject, system = report.subject, report.subject.system
-    proved = [check for check in subject.checks if check.name in report.proofs]
-    assumed = {formula: origin for proof in report.proofs.values() for origin, formula in proof.assumptions}
-    if version is not None:  # it may have theorems and ASSUMEs from other runs
-        theorems = {theorem.name for theorem in version.module.theorems}
-        for name in system.module.exports.keys() - report.proofs.keys():
-            if name_theorem(name) in theorems:
-                with suppress(DiagnosticError):  # the theorem's name is an accident
-                    proved.append(find_check(system.module, name)[0])
-        assumed = {a.statement: "" for a in version.module.assumes if isinstance(a.statement, Term)}
-    parts = record_question(subject, system, [(c.name, c.formula) for c in proved if c.formula], assumed)
-    fairness = system.fairness if any(check.kind is CheckKind.PROPERTY for check in proved) else ()
-    return *parts, *(QuestionPart("fairness", statement_digest(f, system.definitions.get)) for f in fairness)
+    module = version.module
+    assumed = {fact.statement: "" for fact in module.assumes if isinstance(fact.statement, Term)}
+    for theorem in module.theorems:
+        sides = implication(theorem.statement)
+        if sides and theorem.name in version.written and theorem.name not in version.auxiliary:
+            with suppress(DiagnosticError):  # it is about no specification
+                system, name = read_system(module, theorem.id), theorem.id.removesuffix("Holds")
+                yield from record_question(report.subject, system, [(name, sides[1])], assumed)
+                for formula in () if read_claim(module, theorem) else system.fairness:
+                    yield QuestionPart("fairness", statement_digest(formula, system.definitions.get))
 
 
 def _list_roots(report: InferReport, settings: Settings) -> tuple[Path, ...]:
@@ -205,7 +202,7 @@ def _update(
     console: Console,
 ) -> str | None:
     from tlaverify.check.ledger.files import definition_digests
-    from tlaverify.check.proofs.recipe import describe_changed_question, replace_question
+    from tlaverify.check.proofs.recipe import describe_changed_question, with_question
     from tlaverify.search.repair.generate import find_theorem, write_single_proof
     from tlaverify.search.repair.run import Repairer, RepairOptions
     from tlaverify.search.repair.workbench import Workbench
@@ -235,7 +232,7 @@ def _update(
         console.text(f"{file} is not written, because no theorem could be added for {', '.join(missing)}")
         return None
     _note_assumptions(report, version, console)
-    after = replace_question(result.after, _record(report, version))
+    after = with_question(result.after, _list_question(report, version))
     if after != result.before:
         replace_file(file, before, edited(before, after))
     console.lines(describe_changed_question(result.before, after))

@@ -41,6 +41,7 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.language.semantics.scope import FactEntry
 from tlaverify.models.evaluate.values import Boolean, FiniteFunction, Model, Value, boolean
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.constants.sizes import list_bounded
@@ -79,8 +80,8 @@ class AssumptionFilter:
     def _list_intended(self) -> Iterator[Term]:
         """The ASSUMEs of instantiated modules that need no proof.
 
-        Those of the instance that defines Init and Next belong to the specification.  Any other must narrow
-        neither them nor the module's own, and is only a guess unless the steps use that instance.
+        Those of the instance that defines Init and Next belong to the specification.  Any other must be about
+        constants that no other module restricts, and is only a guess unless the steps use that instance.
         """
         system, own = self._system, StatedConstants(self._system, instances=False)
 
@@ -103,18 +104,23 @@ class AssumptionFilter:
         stepping = list_instances(s for s in symbols_in(system.next, system.own) if s.level is Level.ACTION)
         defining = list_instances(list_implied(system.init)) & list_instances(list_implied(system.next))
         facts = (*system.module.assumes, *system.module.instantiated_assumes)
-        instances: dict[Term, tuple[str, str] | None] = {}
-        for formula, fact in list_instantiated_assumptions(system.module).items():
+
+        def find_instance(fact: FactEntry) -> tuple[str, str] | None:
             # A file and a name tell neither a nested module from its parent, nor two copies of a module.
             is_single = all(f.statement == fact.statement for f in facts if f.place == fact.place)
             is_clear = is_single and Path(fact.path).stem == fact.module
-            instances[formula] = (fact.place.path, fact.name.rpartition("!")[0]) if is_clear else None
-        specified = [formula for formula, instance in instances.items() if instance in defining]
-        yield from specified
-        mentioned = {constant for part in (*own.parts, *specified) for constant in own.list_constants(part)}
-        for formula, instance in instances.items():
-            may_stand = self._may_guess or instance in stepping
-            if may_stand and mentioned.isdisjoint(own.list_constants(formula)):
+            return (fact.place.path, fact.name.rpartition("!")[0]) if is_clear else None
+
+        for formula, fact in list_instantiated_assumptions(system.module).items():
+            homes = {find_instance(f) for f in facts if f.statement == fact.statement} - {None}
+            others = (
+                f.statement for f in facts if f.statement != fact.statement and find_instance(f) not in homes
+            )
+            rivals = (*own.parts, *(statement for statement in others if isinstance(statement, Term)))
+            mentioned = {constant for rival in rivals for constant in own.list_constants(rival)}
+            may_stand = self._may_guess or not homes.isdisjoint(stepping)
+            is_free = may_stand and mentioned.isdisjoint(own.list_constants(formula))
+            if is_free or not homes.isdisjoint(defining):
                 yield formula
 
     def select(self, formulas: Sequence[Term]) -> tuple[Term, ...]:
