@@ -10,6 +10,7 @@ from pathlib import Path
 
 from tlaverify.api.check_request import CheckRequest
 from tlaverify.api.model_task import roots_beside
+from tlaverify.check.ledger.causes import Causes
 from tlaverify.check.ledger.coverage import (
     CheckOutcome,
     ConfiguredModel,
@@ -83,7 +84,7 @@ class ExploredModel:
         """An error for each violation, or else one for the unfinished checks."""
         if violated := [o for o in self.outcomes if o.verdict == "violated"]:
             defects = (contradiction(o.check) for o in violated if o.decision.contradictory)
-            return [*(violation_diagnostic(o, {}, known=False) for o in violated), *defects]
+            return [*(violation_diagnostic(o, Causes(), known=False) for o in violated), *defects]
         if self.model is None:
             message = f"{self.name} was not checked, because the run was interrupted"
             return [Diagnostic("unfinished", message)] if self.interrupted else []

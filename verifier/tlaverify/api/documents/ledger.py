@@ -34,6 +34,7 @@ class HarmlessChange:
 class ComparisonJson:
     outcome: GateOutcome
     violations: Sequence[Diagnostic]
+    diagnoses: Sequence[Diagnostic]
     regressions: Sequence[FailingChange]
     restated: Sequence[FailingChange]
     changes: Sequence[HarmlessChange]
@@ -63,6 +64,7 @@ def comparison_document(comparison: Comparison, transcript: Transcript) -> Docum
     result = ComparisonJson(
         outcome=comparison.outcome,
         violations=comparison.violations,
+        diagnoses=comparison.diagnoses,
         regressions=[FailingChange(c.name, diagnostic_of(c)) for c in changes if c.regression],
         restated=[FailingChange(c.name, diagnostic_of(c)) for c in changes if c.restated],
         changes=[HarmlessChange(c.name, c.message) for c in changes if not c.fails],

@@ -3,26 +3,42 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Sequence
-from dataclasses import replace
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field, replace
 from pathlib import Path
+from typing import Final
 
 from tlaverify.api.gate.models import SKIP
 from tlaverify.api.gate.run import GateRun, new_ledgers, read_listed
+from tlaverify.api.job import Job
 from tlaverify.api.suggest_infer import without_theorems
-from tlaverify.check.ledger.compare import Change, changed_definitions, compare, new_module, theorem_of
-from tlaverify.check.ledger.coverage import theorems_of
+from tlaverify.check.ledger.causes import Causes, list_causes
+from tlaverify.check.ledger.compare import Change, compare, new_module, theorem_of
+from tlaverify.check.ledger.coverage import CheckOutcome, SpecTheorem, theorems_of
 from tlaverify.check.ledger.files import ledger_files
 from tlaverify.check.ledger.model import Ledger, Recorded
 from tlaverify.check.ledger.models import model_assumptions
 from tlaverify.check.ledger.outcomes import NEEDS_REPAIR, needs_repair
-from tlaverify.check.ledger.violations import describe_false_lemmas, find_violation, violation_diagnostic
+from tlaverify.check.ledger.violations import (
+    SMALL_STATES,
+    describe_false_lemmas,
+    find_violation,
+    violation_diagnostic,
+)
+from tlaverify.check.proofs.recipe import auxiliary_theorems
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.suggestions import repair_proofs, show_behaviour, write_ledgers
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.term import Level
 from tlaverify.language.semantics.files import named_path
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
 from tlaverify.models.modelcheck.decision import contradiction
+from tlaverify.models.systems.read import implication
+
+_FIRST_STATES: Final = 200
+"""Of each small instance.  They take less time than a table."""
 
 
 def find_changes(work: GateRun) -> list[Change]:
@@ -118,40 +134,86 @@ def _no_ledger_change(folder: Path, hints: tuple[str, ...]) -> Change:
     return Change("ledger", shown, f"there is no ledger in {shown}", hints=hints)
 
 
-def find_violations(work: GateRun, found: Sequence[Change]) -> tuple[list[Diagnostic], list[str]]:
-    """The false properties with their behaviours, and the modules whose proofs they make hopeless.
+@dataclass
+class Explanations:
+    """Why proofs fail.
 
-    A newly unproved theorem that no model checks is explored in small instances.
+    violations  the false properties with their behaviours.
+    false       the modules whose proofs they make hopeless.
+    diagnoses   by module, what the table says about the other broken proofs of invariants.
+    stale       the modules in which nothing but such proofs needs a repair.
     """
+
+    violations: list[Diagnostic] = field(default_factory=list)
+    false: list[str] = field(default_factory=list)
+    diagnoses: dict[str, Diagnostic] = field(default_factory=dict)
+    stale: set[str] = field(default_factory=set)
+
+
+def explain_regressions(work: GateRun, found: Sequence[Change]) -> Explanations:
+    """Find the reason of each newly unproved theorem that no model explains.  Raises KeyboardInterrupt."""
     shown = [failure for failure in work.models.inductive.failures if failure.code == "violated"]
     files: set[str] = set()
     for now, outcomes in work.models.with_verdict("violated"):
         old = work.models.listed.get(named_path(now.model.file))
-        changed = [] if old is None else changed_definitions(old[1], now.ledger)
-        places = {n.partition("!")[2]: now.places[n] for n in changed if n in now.places}
+        causes = list_causes(old[1] if old else None, now.ledger, now.places)
         held = set() if old is None else {c.check for c in old[1].checks if c.verdict != "violated"}
         hints = (show_behaviour(now.name), SKIP) if old is None else (show_behaviour(now.name),)
-        shown += (violation_diagnostic(o, places, hints, o.check.name in held) for o in outcomes)
+        shown += (violation_diagnostic(o, causes, hints, o.check.name in held) for o in outcomes)
         shown += (contradiction(o.check) for o in outcomes if o.decision.contradictory)
         files |= now.model.files
     false = [m.name for m in work.project.modules if files & {os.path.realpath(f) for f in m.files}]
+    explanations = Explanations(shown, false)
     lost = {theorem_of(c.name) for c in found if c.regression}
     doubtful = [t for t in theorems_of(work.project, work.run) if t.id in lost and t.run.verdict != "proved"]
-    ledgers = (
-        {(work.folder / now.ledger.path).resolve(): now for now in new_ledgers(work)} if doubtful else {}
-    )
-    models = [now.model for now in work.models.recorded.values()]
-    for theorem in doubtful:
-        if theorem.module.name not in false and (
-            outcome := find_violation(theorem.module, theorem.unit, models)
-        ):
-            own = ledgers[Path(theorem.module.path).resolve()]
-            before = _ledger_of(work, own)
-            changed = [] if before is None else changed_definitions(before, own.ledger)
-            places = {n.partition("!")[2]: own.places[n] for n in changed if n in own.places}
-            shown.append(violation_diagnostic(outcome, places, known=bool(changed)))
-            false.append(theorem.module.name)
-    return shown, false
+    for own in new_ledgers(work) if doubtful else ():
+        name, path = own.ledger.module, (work.folder / own.ledger.path).resolve()
+        theorems = [t for t in doubtful if Path(t.module.path).resolve() == path]
+        if theorems and name not in false:
+            _explain_module(
+                work, theorems, list_causes(_ledger_of(work, own), own.ledger, own.places), explanations
+            )
+    return explanations
+
+
+def _explain_module(
+    work: GateRun, doubtful: Sequence[SpecTheorem], causes: Causes, found: Explanations
+) -> None:
+    """A short trace is the best answer, and a long search for one is the most costly."""
+    from tlaverify.api import diagnosis as table  # a green run needs none of it
+
+    module, models = doubtful[0].module, [now.model for now in work.models.recorded.values()]
+
+    def explore(units: Iterable[TheoremUnit], states: int) -> CheckOutcome | None:
+        return next(filter(None, (find_violation(module, unit, models, states) for unit in units)), None)
+
+    units = [theorem.unit for theorem in doubtful]
+    claims, diagnosis = table.list_claims(module, units), None
+    outcome = explore((claim.theorem for claim in claims), _FIRST_STATES)
+    if claims and outcome is None:
+        selected = next(m for m in work.project.modules if m.info is not None and m.info.path == module.path)
+        unproved = {name for name in work.open_theorems if name.startswith(f"{module.name}!")}
+        obligations = [o for o in work.project.obligations if theorem_of(o.id) in unproved]
+        diagnosis = table.diagnose(
+            module, claims, obligations, causes.names, Job(work.options, selected.roots)
+        )
+    if isinstance(diagnosis, table.PropertyFalse):
+        outcome = diagnosis.outcome
+    elif isinstance(diagnosis, table.Stale):
+        units = [unit for unit in units if all(unit is not claim.theorem for claim in claims)]
+        found.stale.update([module.name] if _are_lemmas(module, units) else ())
+    if outcome := outcome or explore(units, SMALL_STATES):
+        found.violations.append(violation_diagnostic(outcome, causes, known=causes.has_any))
+        found.false.append(module.name)
+    elif diagnosis is not None and (module.name in found.stale or not isinstance(diagnosis, table.Stale)):
+        found.diagnoses[module.name] = table.report_diagnosis(diagnosis, claims[0], causes, SMALL_STATES)
+
+
+def _are_lemmas(module: ModuleInfo, theorems: Iterable[TheoremUnit]) -> bool:
+    """The table says nothing about a liveness property, a refinement or another specification."""
+    auxiliary = auxiliary_theorems(module.node, module.source.text)
+    sides = (implication(theorem.statement) for theorem in theorems if theorem.name not in auxiliary)
+    return all(level_of(side, module.definitions) < Level.TEMPORAL for pair in sides for side in pair or ())
 
 
 def find_false_lemmas(work: GateRun, found: Sequence[Change], false: Sequence[str]) -> dict[str, list[str]]:

@@ -2,11 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Container, Sequence
+from dataclasses import dataclass, replace
 from enum import Enum
 
-from tlaverify.api.gate.changes import find_changes, find_false_lemmas, find_violations, repair_commands
+from tlaverify.api.gate.changes import (
+    Explanations,
+    explain_regressions,
+    find_changes,
+    find_false_lemmas,
+    repair_commands,
+)
 from tlaverify.api.gate.run import GateRun
 from tlaverify.check.ledger.compare import Change
 from tlaverify.check.ledger.outcomes import condense_changes, needs_repair
@@ -20,7 +26,10 @@ class GateOutcome(Enum):
 
     INTERRUPTED = "interrupted"
     FALSE = "false"
+    NOT_INDUCTIVE = "not inductive"
     NEEDS_REPAIR = "needs repair"
+    """A proof fails, and it is not known whether the specification is to blame."""
+    STALE = "stale"
     REGRESSED = "regressed"
     UNFINISHED = "unfinished"
     RESTATED = "restated"
@@ -36,6 +45,7 @@ class Comparison:
     changes     all differences; those that fail the check come first.
     violations  the false properties, with their behaviours.
     failures    what fails the check: the violations, the failing changes in short, and the unfinished tests.
+    diagnoses   what the table says about the broken proofs of invariants, unless one is false.
     """
 
     work: GateRun
@@ -44,6 +54,7 @@ class Comparison:
     changes: Sequence[Change]
     violations: Sequence[Diagnostic]
     failures: Sequence[Diagnostic]
+    diagnoses: Sequence[Diagnostic] = ()
 
 
 def compare_with_ledgers(work: GateRun, strict: bool = False) -> Comparison:
@@ -53,16 +64,33 @@ def compare_with_ledgers(work: GateRun, strict: bool = False) -> Comparison:
     """
     interrupted = work.run.interrupted
     changes = [] if interrupted else find_changes(work)
-    violations, false_modules = ([], []) if interrupted else find_violations(work, changes)
-    unfinished = work.models.unfinished()
-    lemmas = find_false_lemmas(work, changes, false_modules)
-    failing_changes = condense_changes(changes, repair_commands(work), false_modules, not unfinished, lemmas)
-    failures = [*violations, *failing_changes, *unfinished]
+    why = Explanations() if interrupted else explain_regressions(work, changes)
+    violations, unfinished = why.violations, work.models.unfinished()
+    refuted = {module: found for module, found in why.diagnoses.items() if found.severity == "error"}
+    notes = find_false_lemmas(work, changes, why.false)
+    for module, found in why.diagnoses.items():
+        if module in refuted:
+            refuted[module] = replace(found, notes=(*notes.get(module, ()), *found.notes))
+        else:
+            notes[module] = [found.message, *notes.get(module, ())]
+    hopeless = [*why.false, *refuted]
+    failing_changes = condense_changes(changes, repair_commands(work), hopeless, not unfinished, notes)
+    failures = [*violations, *refuted.values(), *failing_changes, *unfinished]
     code = _exit_code(work, changes, strict)
     if violations and code is Exit.REGRESSED:  # a bug matters more than the proofs that it breaks
         code = Exit.FAILED
     outcome = GateOutcome.INTERRUPTED if interrupted else _outcome(changes, violations, unfinished, code)
-    return Comparison(work, code, outcome, changes, violations, failures=failures)
+    if outcome is GateOutcome.NEEDS_REPAIR and refuted:
+        outcome = GateOutcome.NOT_INDUCTIVE
+    elif outcome is GateOutcome.NEEDS_REPAIR and _are_all_stale(changes, why.stale):
+        outcome = GateOutcome.STALE
+    return Comparison(
+        work, code, outcome, changes, violations, failures, [*(why.diagnoses | refuted).values()]
+    )
+
+
+def _are_all_stale(changes: Sequence[Change], stale: Container[str]) -> bool:
+    return all(change.name.partition("!")[0] in stale for change in changes if change.regression)
 
 
 def _outcome(

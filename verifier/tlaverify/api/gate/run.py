@@ -54,6 +54,7 @@ class GateRun:
     run: Run
     missing: list[Listed] = field(default_factory=list)
     models: ModelSelection = field(default_factory=ModelSelection)
+    options: Options = field(default_factory=Options)
 
     @property
     def open_theorems(self) -> list[str]:
@@ -121,7 +122,7 @@ def run_gate(
         run = replace(run, diagnostics=(*run.diagnostics, *unchecked.values()))
     readable = {m.path.resolve() for m in project.modules if m.info is not None}
     missing = [one for one in listed if one.module is not None and one.module not in readable]
-    return GateRun(gate.ledger_folder, listed, project, run, missing, models=models)
+    return GateRun(gate.ledger_folder, listed, project, run, missing, models=models, options=options)
 
 
 def _module_paths(

@@ -8,7 +8,7 @@ from enum import Enum
 from pathlib import Path
 from typing import Literal
 
-from tlaverify.api.gate.changes import find_regressions, find_violations, repair_commands
+from tlaverify.api.gate.changes import explain_regressions, find_regressions, repair_commands
 from tlaverify.api.gate.run import GateRun, new_ledgers
 from tlaverify.check.ledger.files import (
     inductive_ledger_file,
@@ -84,9 +84,10 @@ def plan_update(work: GateRun, accept_regressions: bool = False) -> UpdatePlan:
     if code is Exit.INTERRUPTED:
         return UpdatePlan(work, code, Refusal.UNRELIABLE)
     if code is Exit.INTERNAL:
-        return UpdatePlan(work, code, Refusal.UNRELIABLE, find_violations(work, ())[0])
+        return UpdatePlan(work, code, Refusal.UNRELIABLE, explain_regressions(work, ()).violations)
     regressions = find_regressions(work)
-    violations, false_modules = find_violations(work, () if accept_regressions else regressions)
+    why = explain_regressions(work, () if accept_regressions else regressions)
+    violations, false_modules = why.violations, why.false
     unfinished = work.models.unfinished()
     if accept_regressions or not (regressions or violations):
         return UpdatePlan(work, code, None, violations, unfinished)

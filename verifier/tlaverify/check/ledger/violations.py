@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import textwrap
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
+from tlaverify.check.ledger.causes import Causes
 from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel
 from tlaverify.check.proofs.recipe import auxiliary_theorems, is_from_table
 from tlaverify.check.session.folders import is_inside
@@ -20,7 +21,7 @@ from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Place
-from tlaverify.kernel.term import is_builtin
+from tlaverify.kernel.term import Term, is_builtin
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.files import named_path
 from tlaverify.language.semantics.naming import NamesAt
@@ -161,12 +162,11 @@ def find_violations(
 
 
 def violation_diagnostic(
-    outcome: CheckOutcome, changed: Mapping[str, Place], hints: tuple[str, ...] = (), known: bool = True
+    outcome: CheckOutcome, causes: Causes, hints: tuple[str, ...] = (), known: bool = True
 ) -> Diagnostic:
     """The violation with its behaviour, in at most 22 lines.  It stands at the last changed action in it.
 
-    changed  the places of the definitions that have changed, by name.
-    known    whether the check held before.
+    known  whether the check held before.
     """
     check, finding = outcome.check, outcome.finding
     if outcome.must_fail and outcome.decision.passed:
@@ -183,25 +183,32 @@ def violation_diagnostic(
     if check.formula is None and check.kind is not CheckKind.DEADLOCK:
         what = trace.fault or f"the check `{check.name}` {now}fails"
     notes = [
+        *causes.describe_assumptions()[:1],
         "\n".join(_trace_lines(trace)),
         *filter(None, [violation.cause, finding.hiding, outcome.obstacle]),
     ]
-    annotation = Annotation(violation.place) if violation.place else _culprit(trace, changed)
+    annotation = Annotation(violation.place) if violation.place else _culprit(trace, causes)
     if not finding.coverage.model and trace.instance.constants:
         hints = (*hints, "if these constants are not intended, exclude them with an ASSUME")
     message = f"{what}, {when} of {finding.coverage.model or 'a small instance'}"
     return Diagnostic("violated", message, (annotation,), notes=tuple(notes), hints=hints)
 
 
-def _culprit(trace: Trace, changed: Mapping[str, Place]) -> Annotation:
+def _culprit(trace: Trace, causes: Causes) -> Annotation:
     system = trace.instance.system
     actions = {action.name: action for action in system.actions}
     taken = [actions[a.name] for a in reversed(trace.actions) if a.name in actions]
-    for term in (*(action.formula for action in taken), system.init, trace.goal, system.next):
-        for symbol in symbols_in(term, system.definitions):
-            if symbol.name in changed:
-                return Annotation(first_line(changed[symbol.name]), "this has changed")
+    terms = *(action.formula for action in taken), system.init, trace.goal, system.next
+    if found := mark_change(system, terms, causes):
+        return found
     return Annotation(first_line(taken[0].place), "the last step") if taken else Annotation(system.place)
+
+
+def mark_change(system: TransitionSystem, terms: Iterable[Term], causes: Causes) -> Annotation | None:
+    """The first changed definition that the terms use, or else a changed ASSUME."""
+    used = (symbol.name for term in terms for symbol in symbols_in(term, system.definitions))
+    places = *map(causes.definitions.get, used), *causes.assumptions.values()
+    return next((Annotation(first_line(place), "this has changed") for place in places if place), None)
 
 
 def first_line(place: Place) -> Place:

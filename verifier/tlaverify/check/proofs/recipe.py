@@ -4,13 +4,11 @@ from __future__ import annotations
 
 import re
 import shlex
-from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
-from hashlib import sha256
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 from textwrap import wrap
 from typing import Final
 
-from tlaverify.check.ledger.model import QuestionPart
 from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import nodes
@@ -33,12 +31,12 @@ class Recipe:
 
     words     the command that has written it.
     unproved  the checks for which no proof was found.  A repair does not search for them again.
-    question  what the command has asked.  ``recipe_of`` cannot recover it from its digests.
+    question  the digests of what the command has asked, by name.  ``recipe_of`` leaves them out.
     """
 
     words: tuple[str, ...] = ()
     unproved: frozenset[str] = frozenset()
-    question: tuple[QuestionPart, ...] = ()
+    question: Mapping[str, str] = field(default_factory=dict)
 
     def comment(self) -> str:
         """The comments with the command and the question.  A long command continues before a flag."""
@@ -47,7 +45,7 @@ class Recipe:
         for flag in flags:
             fits = len(text.rpartition("\n")[2] + f" {flag} \\") <= WIDTH
             text += (" " if fits else CONTINUED) + flag
-        return "\n".join([text, *_write_digests(_digest_parts(self.question))])
+        return "\n".join([text, *_write_digests(self.question)])
 
     def values(self, flag: str) -> tuple[str, ...]:
         """The values of a flag such as ``--hint``."""
@@ -65,15 +63,6 @@ def recipe_of(text: str) -> Recipe:
     return Recipe(words, listed_after(UNPROVED, text))
 
 
-def _digest_parts(question: Iterable[QuestionPart]) -> dict[str, str]:
-    """One digest for each property, and one for each other kind of part.  An origin does not count."""
-    meanings: dict[str, set[str]] = {}
-    for part in sorted(question):
-        is_property = part.kind == "invariant" and part.name.isidentifier()
-        meanings.setdefault(part.name if is_property else part.kind, set()).add(part.meaning or part.name)
-    return {name: sha256(ascii(sorted(own)).encode()).hexdigest()[:8] for name, own in meanings.items()}
-
-
 def _write_digests(digests: Mapping[str, str]) -> list[str]:
     entries = ", ".join(f"{name}={digest}" for name, digest in digests.items())
     return wrap(entries, WIDTH, initial_indent=QUESTION, subsequent_indent=QUESTION)
@@ -84,11 +73,11 @@ def _read_digests(text: str) -> set[tuple[str, str]]:
     return {entry for line in lines for entry in re.findall(_DIGEST, line)}
 
 
-def with_question(text: str, question: Iterable[QuestionPart]) -> str:
+def with_question(text: str, question: Mapping[str, str]) -> str:
     """The generated module with the digests of this question, instead of any others.  A remark stays."""
     old = rf"^{re.escape(QUESTION)}(?:{_DIGEST},? ?)+(?P<remark>.*)\n"
     text = re.sub(old, lambda m: m["remark"] and f"\\* {m['remark']}\n", text, flags=re.MULTILINE)
-    lines = "".join(f"{line}\n" for line in _write_digests(_digest_parts(question)))
+    lines = "".join(f"{line}\n" for line in _write_digests(question))
     command = rf"^{re.escape(GENERATED)}(?:.*\\\n)*.*\n"
     return re.sub(command, lambda m: m[0] + lines, text, count=1, flags=re.MULTILINE)
 

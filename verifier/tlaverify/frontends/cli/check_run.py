@@ -17,6 +17,7 @@ from tlaverify.check.session.transcript import Transcript
 from tlaverify.frontends.cli.check_printer import CheckPrinter, ConsoleObserver
 from tlaverify.frontends.cli.config import Settings, UsageProblem
 from tlaverify.frontends.cli.console import Console, make_console
+from tlaverify.frontends.cli.diagnoses import list_diagnoses
 from tlaverify.frontends.cli.flags import Flags, RunFlags
 from tlaverify.frontends.cli.reply import asked_for, reply
 from tlaverify.frontends.cli.reports import formats_of, sequents_of, write_report
@@ -73,10 +74,15 @@ def run_checks(
         request = replace(request, checkpoints=(settings.cache_dir or user_cache_folder()) / "checkpoints")
     with console.during(""):
         result = check_selection(selection, request, CheckPrinter(settings, run_flags, console), caches)
+    diagnoses = (
+        [] if settings.fail_fast else [*list_diagnoses(result.run, settings.folders.roots, settings, console)]
+    )
     with reporting():
+        console.lines(console.rendered(diagnoses))
         run, project = replace(result.run, interrupted=result.interrupted or stop_requested()), result.project
         code = final_exit(result.exit_code, [result.exit_so_far])
         transcript = transcript_of(replace(result, run=run), settings, code)
+        transcript = replace(transcript, diagnostics=(*transcript.diagnostics, *diagnoses))
         if settings.output_format == "json":
             from tlaverify.report.json_report import run_document
 

@@ -73,7 +73,7 @@ def prepare_proofs(
     """
     if not report.proofs or (report.interrupted and file.exists()) or _must_stay(report, file):
         return report, None
-    from tlaverify.check.proofs.recipe import Recipe, with_question
+    from tlaverify.check.proofs.recipe import Recipe
     from tlaverify.search.repair.generate import generate_module
     from tlaverify.search.repair.workbench import Workbench
     from tlaverify.search.repair.written import describe_written
@@ -85,8 +85,15 @@ def prepare_proofs(
     generated = generate_module(bench, report, recipe)
     if generated is None:
         return report, None
-    text = with_question(generated.version.text, _list_question(report, generated.version))
+    text = _with_question(report, generated.version)
     return describe_written(report, generated, bench), text
+
+
+def _with_question(report: InferReport, version: Version) -> str:
+    from tlaverify.check.proofs.recipe import with_question
+    from tlaverify.induction.question.record import digest_question
+
+    return with_question(version.text, digest_question(_list_question(report, version)))
 
 
 def _list_question(report: InferReport, version: Version) -> Iterator[QuestionPart]:
@@ -202,7 +209,7 @@ def _update(
     console: Console,
 ) -> str | None:
     from tlaverify.check.ledger.files import definition_digests
-    from tlaverify.check.proofs.recipe import describe_changed_question, with_question
+    from tlaverify.check.proofs.recipe import describe_changed_question
     from tlaverify.search.repair.generate import find_theorem, write_single_proof
     from tlaverify.search.repair.run import Repairer, RepairOptions
     from tlaverify.search.repair.workbench import Workbench
@@ -232,7 +239,7 @@ def _update(
         console.text(f"{file} is not written, because no theorem could be added for {', '.join(missing)}")
         return None
     _note_assumptions(report, version, console)
-    after = with_question(result.after, _list_question(report, version))
+    after = _with_question(report, version)
     if after != result.before:
         replace_file(file, before, edited(before, after))
     console.lines(describe_changed_question(result.before, after))

@@ -106,7 +106,7 @@ def _is_harmless(comparison: Comparison) -> bool:
     from tlaverify.api.gate.compare import GateOutcome
     from tlaverify.check.ledger.outcomes import NEEDS_REPAIR
 
-    if comparison.outcome is GateOutcome.NEEDS_REPAIR:
+    if comparison.outcome in (GateOutcome.NEEDS_REPAIR, GateOutcome.STALE):
         return all(NEEDS_REPAIR in " ".join([d.message, *d.hints]) for d in comparison.failures)
     return comparison.outcome is GateOutcome.RESTATED
 
@@ -154,6 +154,10 @@ def _verdict_lines(comparison: Comparison) -> Iterator[str]:
         yield f"{plural(len(unproved), 'theorem')} not proved, as the ledgers say: {names}{more}"
     if outcome is GateOutcome.FALSE:
         yield "a property is false: the specification needs a fix, not the proof"
+    elif outcome is GateOutcome.NOT_INDUCTIVE:
+        yield "an invariant is no longer inductive: this may be a bug, so read the counterexample first"
+    elif outcome is GateOutcome.STALE:
+        yield "the invariants still hold, and only their proofs are stale: verify repair"
     elif outcome is GateOutcome.NEEDS_REPAIR:
         yield f"{NEEDS_REPAIR}: verify repair"
     elif outcome is GateOutcome.REGRESSED:

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Final
 
 from tlaverify.api.documents.project import diff_lines
 from tlaverify.api.documents.repair import repair_document, repair_exit
+from tlaverify.check.ledger.causes import Causes
 from tlaverify.check.ledger.files import definition_digests
 from tlaverify.check.ledger.violations import violation_diagnostic
 from tlaverify.check.session.exits import Exit, first_of
@@ -24,6 +25,7 @@ from tlaverify.check.session.workspace import Workspace
 from tlaverify.frontends.cli.check_run import caches_of
 from tlaverify.frontends.cli.config import Settings, UsageProblem, read_settings
 from tlaverify.frontends.cli.console import Console, make_console
+from tlaverify.frontends.cli.diagnoses import list_diagnoses
 from tlaverify.frontends.cli.reply import asked_for, reply
 from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
@@ -85,8 +87,10 @@ def repair_paths(selectors: Sequence[str], flags: RepairFlags) -> int:
     code = first_of(map(repair_exit, repairs)) if repairs else Exit.NOTHING
     write = flags.write and code is not Exit.INTERRUPTED  # the modules that were left may need the old names
     try:
-        for result, before in results:
+        for file, (result, before) in zip(files, results, strict=True):
             _print(result, console, write, shown)
+            if result.run and not result.violations and not console.machine:
+                console.lines(console.rendered([*list_diagnoses(result.run, file.roots, settings, console)]))
             if write and result.after != result.before:
                 replace_file(result.path, before, edited(before, result.after))
                 written.append(result)
@@ -139,7 +143,7 @@ def _print(result: ModuleRepair, console: Console, write: bool, shown: set[str])
         return result.after.split("\n") if path == str(result.path) else source_lines(path)
 
     for violation in result.violations:
-        diagnostic = violation_diagnostic(violation, {}, known=False)
+        diagnostic = violation_diagnostic(violation, Causes(), known=False)
         if diagnostic.message not in shown:
             shown.add(diagnostic.message)
             console.lines(console.rendered([diagnostic]))

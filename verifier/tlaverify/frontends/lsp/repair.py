@@ -1,4 +1,4 @@
-"""The gate's three outcomes in the editor, and the quick fix that repairs a module."""
+"""The gate's outcomes in the editor, and the quick fix that repairs a module."""
 
 from __future__ import annotations
 
@@ -7,8 +7,8 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
-from tlaverify.check.ledger.files import LedgerProblem, definition_digests, ledger_file, read_ledger
-from tlaverify.check.ledger.record import definition_records, relative_path
+from tlaverify.check.ledger.files import LedgerProblem, ledger_file, read_ledger
+from tlaverify.check.ledger.record import relative_path
 from tlaverify.check.session.prove import Cancellation, Prover
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.frontends.lsp.invariants import Surroundings, shown_behaviour
@@ -16,6 +16,7 @@ from tlaverify.frontends.lsp.proposals import EditProposal, NothingFound
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.language.semantics.meaning import statement_digest
+from tlaverify.solvers.schedule.options import Options
 
 _STATES: Final = 20_000
 """The states of a model that are explored after a check; the quick fix explores more."""
@@ -63,8 +64,16 @@ def outcomes_of(
         return
     if state.snapshot is None or program is None or (ledgers / ledger.path).resolve() != state.path.resolve():
         return
+    from tlaverify.api.diagnosis import diagnose_regression
+    from tlaverify.api.job import Job, ModuleText
+    from tlaverify.check.ledger.causes import find_causes
     from tlaverify.check.ledger.outcomes import NEEDS_REPAIR, RESTATED
-    from tlaverify.check.ledger.violations import find_violations, models_of, violation_diagnostic
+    from tlaverify.check.ledger.violations import (
+        SMALL_STATES,
+        find_violations,
+        models_of,
+        violation_diagnostic,
+    )
 
     module = program.main
     listed = {t.theorem: t for t in ledger.theorems if t.verdict == "proved"}
@@ -91,9 +100,6 @@ def outcomes_of(
         units[t.outline.id] for t in own if t.status is not EditorStatus.PROVED and t.outline.id in units
     ]
     models = models_of(program, workspace, state.snapshot.roots)[0]
-    before = definition_digests(ledgers)
-    records = definition_records(module, program).items()
-    changed = {n.partition("!")[2]: unit.place for n, (d, unit) in records if before.get(n) != d.statement}
     false = find_violations(
         models.values(),
         module=module,
@@ -102,14 +108,18 @@ def outcomes_of(
         thorough=True,
         status=stop_if_cancelled,
     )
-    for outcome in false:
-        found = violation_diagnostic(outcome, changed)
+    reasons = [violation_diagnostic(outcome, find_causes(ledger, program)) for outcome in false]
+    if not reasons:
+        job = Job(Options(jobs=1), texts=[ModuleText(*pair) for pair in texts.items()], token=token)
+        unproved = {f"{module.name}!{unit.id}" for unit in doubtful}
+        reasons += filter(None, [diagnose_regression(state.snapshot, unproved, ledgers, SMALL_STATES, job)])
+    errors = [found for found in reasons if found.severity == "error"]
+    for found in errors:
         where = tuple(
             f"{a.label or 'see'}: {Path(a.place.path).name}, line {a.place.line}" for a in found.annotations
         )
         annotations = (*found.annotations, Annotation(broken[0].outline.head))
         yield replace(found, annotations=annotations, notes=(*where, *found.notes))
-    for theorem in () if false else broken:
-        yield Diagnostic(
-            "ledger-unproved", f"{NEEDS_REPAIR}: verify repair", (Annotation(theorem.outline.head),)
-        )
+    for theorem in () if errors else broken:
+        place, notes = Annotation(theorem.outline.head), tuple(found.message for found in reasons)
+        yield Diagnostic("ledger-unproved", f"{NEEDS_REPAIR}: verify repair", (place,), notes=notes)

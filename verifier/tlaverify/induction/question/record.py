@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from hashlib import sha256
 
 from tlaverify.check.ledger.model import QuestionPart
 from tlaverify.check.ledger.models import list_settings
@@ -53,3 +54,12 @@ def record_question(
         settings = (s for s in list_settings(subject.model) if s.setting.endswith(("<-", "(...)")))
         parts += (QuestionPart("replacement", s.setting.split()[1], s.value) for s in settings)
     return tuple(sorted(set(parts)))
+
+
+def digest_question(question: Iterable[QuestionPart]) -> dict[str, str]:
+    """One digest for each property, and one for each other kind of part.  An origin does not count."""
+    meanings: dict[str, set[str]] = {}
+    for part in sorted(question):
+        is_property = part.kind == "invariant" and part.name.isidentifier()
+        meanings.setdefault(part.name if is_property else part.kind, set()).add(part.meaning or part.name)
+    return {name: sha256(ascii(sorted(own)).encode()).hexdigest()[:8] for name, own in meanings.items()}

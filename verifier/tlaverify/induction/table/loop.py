@@ -61,6 +61,8 @@ class CellLoop:
                 self._skip_answered()
         self._prove_cheaply()
         self._skip_answered()
+        if table.suspects and not fixed.refuted:
+            self._refute(Scopes.SMALLEST)
         self._prove_in_turn(WITH_CORES)
         self._decide(fixed.decide_patiently, table.keys)
         self._refute(Scopes.SMALLEST)

@@ -32,7 +32,7 @@ from tlaverify.induction.problem.additions import list_missing_modules
 from tlaverify.induction.problem.problem import Problem, list_guesses
 from tlaverify.induction.problem.types import Typing, extract_typing
 from tlaverify.induction.question.context import QuestionContext
-from tlaverify.induction.question.record import record_question
+from tlaverify.induction.question.record import digest_question, record_question
 from tlaverify.induction.question.subject import Question
 from tlaverify.induction.table.added_types import find_missing_types, list_untyped
 from tlaverify.induction.table.columns import list_columns
@@ -234,6 +234,8 @@ class _Run:
 
     def _list_suspects(self, keys: Sequence[CellKey], last: Round) -> list[CellKey]:
         """The last round's counterexamples and the new lemmas.  A model's invariants are seldom inductive."""
+        if self._options.fail_fast and not last.counterexamples:
+            return list(keys)
         if last.counterexamples:
             new = {name for name, text in self._texts.items() if last.rows.get(name) != text}
             return [key for key in keys if key in last.counterexamples or key.conjunct in new]
@@ -474,7 +476,7 @@ class _Run:
             self._trials.path.name,
         )
         return self._module.write_file(
-            self._list_omitted(), Recipe(command, question=self._record_question())
+            self._list_omitted(), Recipe(command, question=digest_question(self._record_question()))
         )
 
     def _list_unproved_theorems(self) -> Iterator[Diagnostic]:

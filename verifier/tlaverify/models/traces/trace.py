@@ -77,16 +77,21 @@ def search_instance(
         states = reached.states
         if not states or not is_violated(states[-1]):
             return TraceSearch(instance, None, reached)
-        way = reached.path_to(len(states) - 1)
-        actions = tuple(
-            action_between(instance, reached.actions[n], states[m], states[n]) for m, n in pairwise(way)
-        )
-        given = (*conditions(instance), *_tlc_conditions(instance, [states[n] for n in way], goal))
+        return read_trace(goal, instance, reached, len(states) - 1)
     except NotExplored as error:
         return TraceSearch(instance, error=error)
     except RecursionError:
         deep = NotExplored("the specification is nested too deeply", instance.system.place)
         return TraceSearch(instance, error=deep)
+
+
+def read_trace(goal: Term, instance: Instance, reached: Reached, last: int) -> TraceSearch:
+    """The result of a search whose state with this index violates the goal.  Raises NotExplored."""
+    states, way = reached.states, reached.path_to(last)
+    actions = tuple(
+        action_between(instance, reached.actions[n], states[m], states[n]) for m, n in pairwise(way)
+    )
+    given = (*conditions(instance), *_tlc_conditions(instance, [states[n] for n in way], goal))
     trace = Trace(instance, goal, tuple(_values(instance, states[n]) for n in way), actions, given)
     return (
         TraceSearch(instance, None, reached, doubtful=trace)

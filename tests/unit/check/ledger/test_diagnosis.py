@@ -1,0 +1,92 @@
+"""The gate tells a bug from a stale proof."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from pathlib import Path
+
+import pytest
+
+from tlaverify.frontends.cli.start import run
+
+Capture = pytest.CaptureFixture[str]
+TANK = r"""---- MODULE Tank ----
+EXTENDS Integers, TLAPS
+CONSTANT Size
+ASSUME Large == Size \in Nat /\ Size > 0
+VARIABLES level, clock
+Init == level = 0 /\ clock = 0
+Fill == level < Size /\ level' = level + 1 /\ UNCHANGED clock
+Tick == clock' = clock + 1 /\ UNCHANGED level
+Next == Fill \/ Tick
+Spec == Init /\ [][Next]_<<level, clock>>
+Safe == level < 2 * Size
+Inv == level \in Nat /\ clock \in Nat /\ level <= Size
+THEOREM Safety == Spec => []Safe
+<1>1. Init => Inv BY Large DEF Init, Inv
+<1>2. Inv /\ [Next]_<<level, clock>> => Inv' BY Large DEF Inv, Next, Fill, Tick
+<1>3. Inv => Safe BY Large DEF Inv, Safe
+<1> QED BY <1>1, <1>2, <1>3, PTL DEF Spec
+====
+"""
+LATE_BUG = "Fill == level < Size", r"Fill == (level < Size \/ clock > 100000)"
+
+
+@pytest.fixture(autouse=True)
+def _in_empty_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+
+
+def record_and_edit(name: str, old: str, new: str, capsys: Capture) -> None:
+    assert run(["ledger", "update", "--jobs", "1"]) == 0
+    text = Path(name).read_text(encoding="utf-8")
+    assert old in text
+    Path(name).write_text(text.replace(old, new, 1), encoding="utf-8")
+    capsys.readouterr()
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "code", "outcome", "words"),
+    [
+        (*LATE_BUG, 13, "not inductive", "Fill no longer preserves Inv"),
+        (
+            "Tick ==",
+            "Step == 2\nTick == Step > 0 /\\ clock' = clock + Step /\\ UNCHANGED level\nOld ==",
+            13,
+            "stale",
+            "still preserved by Tick",
+        ),
+        (", Fill, Tick", ", Fill", 13, "stale", "is still inductive"),
+        ("Fill == level < Size /\\", "Fill ==", 10, "false", "Safe is now false"),
+        (" /\\ Size > 0", "", 10, "false", "ASSUME Tank!Large has changed"),
+        ("level < 2 * Size", "level < 2 * Size /\\ clock < 100000", 13, "not inductive", "Tick no longer"),
+    ],
+)
+def test_the_gate_names_the_reason(
+    capsys: Capture, old: str, new: str, code: int, outcome: str, words: str
+) -> None:
+    Path("Tank.tla").write_text(TANK, encoding="utf-8")
+    record_and_edit("Tank.tla", old, new, capsys)
+    assert run(["ledger", "check", "--jobs", "1", "--json", "--budget", "0.2"]) == code
+    printed = capsys.readouterr().out
+    assert json.loads(printed)["outcome"] == outcome and words in printed, printed
+
+
+@pytest.mark.parametrize("command", ["ledger check", "check Tank.tla", "repair --budget 0.1"])
+def test_each_command_shows_the_counterexample(capsys: Capture, command: str) -> None:
+    Path("Tank.tla").write_text(TANK, encoding="utf-8")
+    record_and_edit("Tank.tla", *LATE_BUG, capsys)
+    assert run([*command.split(), "--jobs", "1"]) in (10, 11, 13)
+    printed = capsys.readouterr().out
+    assert "this may be a bug" in printed and "Fill breaks Inv" in printed, printed
+    assert "no trace was found in" in printed and "stale" not in printed
+
+
+@pytest.mark.slow
+def test_a_counterexample_guides_the_search_to_a_third_ballot(capsys: Capture) -> None:
+    shutil.copy(Path(__file__).parents[4] / "specs" / "paxos" / "PaxosHistVar.tla", ".")
+    record_and_edit("PaxosHistVar.tla", "/\\ \\A m \\in S : m.maxVBal =< c", "/\\ TRUE", capsys)
+    assert run(["ledger", "check", "--jobs", "1"]) == 10
+    printed = capsys.readouterr().out
+    assert "the property Inv is now false" in printed and "Phase2a(2)" in printed

@@ -1,0 +1,66 @@
+"""What has changed in a specification since its ledger was written."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+from tlaverify.check.ledger.compare import changed_definitions
+from tlaverify.check.ledger.model import Ledger, ModelLedger
+from tlaverify.check.ledger.models import model_assumptions
+from tlaverify.check.ledger.record import assumption_records, definition_records
+from tlaverify.kernel.sequent import Place
+from tlaverify.language.semantics.program import Program
+
+
+@dataclass(frozen=True, slots=True)
+class Causes:
+    """``definitions`` and ``assumptions`` have the changed ones by name.  One that is gone has no place."""
+
+    definitions: Mapping[str, Place] = field(default_factory=dict)
+    assumptions: Mapping[str, Place | None] = field(default_factory=dict)
+    has_ledger: bool = False
+
+    @property
+    def has_any(self) -> bool:
+        return bool(self.definitions or self.assumptions)
+
+    @property
+    def names(self) -> set[str] | None:
+        """The changed definitions; None if the change may affect any formula."""
+        return set(self.definitions) if self.has_ledger and not self.assumptions else None
+
+    def describe_assumptions(self) -> list[str]:
+        return [
+            f"ASSUME {n} {'has changed' if place else 'is gone'}" for n, place in self.assumptions.items()
+        ]
+
+
+def list_causes(
+    old: Ledger | ModelLedger | None, new: Ledger | ModelLedger, places: Mapping[str, Place]
+) -> Causes:
+    """``places`` has those of the new ledger's entries."""
+    if old is None:
+        return Causes()
+    definitions = {n.partition("!")[2]: places[n] for n in changed_definitions(old, new) if n in places}
+    before, now = _list_assumptions(old), _list_assumptions(new)
+    changed = (name for name in before | now if before.get(name) != now.get(name))
+    return Causes(definitions, {name: places.get(name) for name in changed}, has_ledger=True)
+
+
+def find_causes(old: Ledger, program: Program) -> Causes:
+    """Like ``list_causes``, for a module that has not been recorded."""
+    assumptions = assumption_records(program.main, program)
+    definitions = definition_records(program.main, program)
+    places = {record.assumption: place for record, place in assumptions.items()}
+    places.update((name, unit.place) for name, (_, unit) in definitions.items())
+    new = Ledger(
+        old.module, old.path, tuple(assumptions), tuple(record for record, _ in definitions.values())
+    )
+    return list_causes(old, new, places)
+
+
+def _list_assumptions(ledger: Ledger | ModelLedger) -> dict[str, str]:
+    if isinstance(ledger, ModelLedger):
+        return dict(model_assumptions(ledger))
+    return {record.assumption: record.statement for record in ledger.assumptions}

@@ -1,0 +1,30 @@
+"""Say why the proofs of a run fail, if the ledgers list them as proved."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from pathlib import Path
+
+from tlaverify.check.session.results import Run
+from tlaverify.frontends.cli.config import Settings
+from tlaverify.frontends.cli.console import Console
+from tlaverify.frontends.cli.solver_options import options_of
+from tlaverify.kernel.diagnostic import Diagnostic
+
+
+def list_diagnoses(
+    run: Run, roots: Sequence[Path], settings: Settings, console: Console
+) -> Iterator[Diagnostic]:
+    """At most one for each module, as its file is now.  Ctrl-C ends only this search."""
+    for module in () if run.interrupted or not settings.ledger_folder.is_dir() else run.modules:
+        if unproved := {theorem.outline.id for theorem in module.theorems if theorem.verdict != "proved"}:
+            from tlaverify.api.diagnosis import diagnose_regression  # a green run needs none of these
+            from tlaverify.api.job import Job
+            from tlaverify.check.session.workspace import Workspace
+
+            snapshot, found = Workspace().snapshot(Path(module.path), roots), None
+            job = Job(options_of(settings), on_progress=console.activity)
+            with suppress(KeyboardInterrupt), console.during(f"checking the invariants of {module.name}"):
+                found = diagnose_regression(snapshot, unproved, settings.ledger_folder, 0, job)
+            yield from filter(None, [found])
