@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Container, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import Final, TypeAlias
+from typing import Final, TypeAlias, assert_never
 
 from tlaverify.api.induction import inductive
 from tlaverify.api.job import Job
@@ -269,6 +269,8 @@ def report_diagnosis(diagnosis: Diagnosis, claim: Claim, causes: Causes, explore
             message = f"{invariant} is still {kept}, so only the proof is stale"
         case Undecided(cell):
             message = cell_headline(cell) if cell else "it is not known whether the invariant is inductive"
+        case _:
+            assert_never(diagnosis)
     return Diagnostic("ledger-unproved", message, (Annotation(first_line(claim.theorem.place)),), "note")
 
 

@@ -81,6 +81,7 @@ def inductive(
     max_states: int | None = None,
     cache: Path | None = None,
     proof_file: Path | None = None,
+    on_columns: Callable[[Sequence[str]], None] = lambda _: None,
     on_cells: Callable[[LiveCells], None] = lambda _: None,
     on_counterexample: Callable[[Cell], None] = lambda _: None,
     fixed_constants: bool = False,
@@ -97,6 +98,7 @@ def inductive(
                 this folder, no file is written.
     proof_file  the path that gives the proof module, ``table.proof``, its name. The file is not written.
                 Without it, cells that hold for all constants that the module allows may stay unproved.
+    on_columns  is called with the names of the columns, before their cells.
     on_cells    is called with the unfinished table whenever a query has ended.
     on_counterexample  is called with each false cell as soon as it is found.
     may_guess   whether the proofs may assume what the TLC model only suggests about the constants.
@@ -127,6 +129,7 @@ def inductive(
         max_states=max_states,
         proof_file=proof_file,
         status=job.report,
+        on_columns=on_columns,
         on_cells=on_cells,
         fixed_constants=fixed_constants,
         wants_proof=proof_file is not None,

@@ -21,11 +21,14 @@ def to_markdown(run: Transcript) -> str:
 
 
 def _lines(run: Transcript) -> Iterator[str]:
+    violated = [d for d in run.diagnostics if d.code == "violated"]
+    if violated:  # a false property matters more than the proofs that it breaks
+        yield from ("### False properties", "", *map(_item, violated), "")
     yield f"**{'; '.join(result_lines(run))}**"
     yield ""
     failed = [_item(d) for d in failures(run) if d.code != "omitted"]
     omitted = [f"- **omitted** at {_code(place)}" for m in run.modules if (place := omitted_at(m))]
-    problems = [_item(d) for d in run.diagnostics]
+    problems = [_item(d) for d in run.diagnostics if d not in violated]
     for title, items in (("Not proved", [*failed, *omitted]), ("Errors and warnings", problems)):
         if items:
             yield f"### {title}"

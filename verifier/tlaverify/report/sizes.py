@@ -28,7 +28,8 @@ def describe_sizes(
             adjectives.setdefault(found[0], []).append(found[1])
         else:
             conditions.append(guess)
-    phrases = [*fixed, *(f"every {' '.join(sorted(words))} {name}" for name, words in adjectives.items())]
+    sizes = (phrase for phrase in fixed if phrase.removeprefix("every ") not in adjectives)
+    phrases = [*sizes, *(f"every {' '.join(sorted(words))} {name}" for name, words in adjectives.items())]
     if not conditions:
         return f"for {enumerated(phrases) if phrases else otherwise}"
     return f"for {enumerated(phrases or ['all constants'])} with {enumerated(_show_conditions(conditions))}"

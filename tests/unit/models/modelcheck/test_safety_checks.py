@@ -151,7 +151,7 @@ def test_a_replaced_group_of_actions(explore: Explore) -> None:
     )
     body += "Down == x = 3 /\\ x' = -1\nSigned == x >= 0"
     answer = explore(body, "SPECIFICATION Spec CONSTANT Any1 <- Down INVARIANT Signed")["Signed"]
-    assert summary(answer) == "violated after 4 steps, if Any1 is what the configuration says"
+    assert summary(answer) == "violated after 4 steps, if Any1 has the configuration's definition"
 
 
 def test_a_violation_that_does_not_depend_on_a_replacement(explore: Explore) -> None:

@@ -181,7 +181,8 @@ def test_proved_but_false_in_the_model(ask: Ask) -> None:
     found = ask(str(DATA / "checks" / "Tank.tla"), "-p", "Fits")
     assert (found["exit"], found["trace"]["states"][-1]) == (10, {"litres": "4"})
     assert (
-        "if Capacity is what the configuration says; proved for the specification as written" in found["text"]
+        "if Capacity has the configuration's definition; proved for the specification as written"
+        in found["text"]
     )
 
 

@@ -84,9 +84,8 @@ def compare_with_ledgers(work: GateRun, strict: bool = False) -> Comparison:
         outcome = GateOutcome.NOT_INDUCTIVE
     elif outcome is GateOutcome.NEEDS_REPAIR and _are_all_stale(changes, why.stale):
         outcome = GateOutcome.STALE
-    return Comparison(
-        work, code, outcome, changes, violations, failures, [*(why.diagnoses | refuted).values()]
-    )
+    diagnoses = [*(why.diagnoses | refuted).values()]
+    return Comparison(work, code, outcome, changes, violations, failures, diagnoses=diagnoses)
 
 
 def _are_all_stale(changes: Sequence[Change], stale: Container[str]) -> bool:

@@ -61,6 +61,9 @@ class InductiveFlags(ModelFlags, ProofFlags):
             help="Write the proof, with a LEMMA for each open cell (default: MODULEInductive.tla).",
         ),
     ] = None
+    records: Annotated[
+        bool, typer.Option("--record", help="Add the invariant to the settings, for the gate to check.")
+    ] = False
     reports: Annotated[
         list[Path] | None,
         typer.Option(

@@ -13,12 +13,12 @@ from tlaverify.check.session.caching import user_cache_folder
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.module_files import check_module_name
 from tlaverify.check.session.usage import usage_problems
-from tlaverify.frontends.cli.config import Settings, UsageProblem, read_settings
+from tlaverify.frontends.cli.config import Settings, UsageProblem, find_configuration, read_settings
 from tlaverify.frontends.cli.console import Console, make_console
 from tlaverify.frontends.cli.reply import reply
 from tlaverify.frontends.cli.signals import final_exit, reporting
 from tlaverify.frontends.cli.solver_options import options_of
-from tlaverify.induction.table.table import Cell, LiveCells
+from tlaverify.induction.table.table import Cell, InductionTable, LiveCells
 from tlaverify.induction.table.written.target import ProofTarget
 from tlaverify.report.document import Document, to_json
 from tlaverify.report.inductive.text import (
@@ -44,12 +44,16 @@ def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
     proof_file = None if target is None else ProofTarget.read(target)
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)
     cells: LiveCells = {}
+    columns: list[str] = []
     job = Job(
         replace(options_of(settings), fail_fast=False),
         settings.folders.roots,
-        on_progress=lambda line: console.status(line, live_lines(cells)),
+        on_progress=lambda line: console.status(line, live_lines(cells, columns)),
     )
     printed: list[str] = []
+
+    def set_columns(names: Sequence[str]) -> None:
+        columns[:] = names
 
     def print_counterexample(cell: Cell) -> None:
         if flags.verbose or len(printed) < MAX_DETAILS:
@@ -69,6 +73,7 @@ def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
                 max_states=flags.max_states,
                 cache=(settings.cache_dir or user_cache_folder()) if settings.cache else None,
                 proof_file=target,
+                on_columns=set_columns,
                 on_cells=cells.update,
                 on_counterexample=print_counterexample,
                 fixed_constants=flags.fixed_constants,
@@ -83,6 +88,8 @@ def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
         if console.machine:
             reply(_describe(result, file, flags))  # it stays, even if a file cannot be written
         written = _print_and_write(result, proof_file, flags, console, printed)
+        if result.table is not None and (flags.records or (result.holds and not (written or console.quiet))):
+            _offer_entry(result.table, flags.records, settings, console)
         if console.machine:
             reply(_describe(result, file, flags, written))
         if flags.reports:
@@ -155,6 +162,22 @@ def _print_and_write(
         return None
     console.lines([*target.write(table), *written_lines(table, target.path, width)])
     return str(target.path)
+
+
+def _offer_entry(table: InductionTable, is_wanted: bool, settings: Settings, console: Console) -> None:
+    from tlaverify.api.table_entry import add_entry, find_obstacle
+
+    if is_wanted and not table.passes:  # the exit code belongs to the table
+        console.text("the invariant is not recorded, because it does not pass")
+    elif is_wanted:
+        found = find_configuration(settings.base)
+        file = found[0] if found else settings.base / "tlaverify.toml"
+        with usage_problems():
+            entry = add_entry(table, file)
+        console.lines([f"added to {file.name}:", *(f"  {line}" for line in entry.splitlines())])
+        console.text("verify ledger update records it for the gate")
+    elif not find_obstacle(table):
+        console.text("or add --record, and the gate repeats this check without a written proof")
 
 
 def _write_reports(files: Sequence[Path], result: InductiveResult, document: Document) -> None:

@@ -49,7 +49,7 @@ class CellLoop:
     def decide_cells(self) -> None:
         """Raises KeyboardInterrupt, and what ``find_types`` raises."""
         table, fixed = self._table, self._fixed
-        if table.suspects:  # the user waits for a counterexample, and a first proof takes as long
+        if table.suspects or table.last.counterexamples:  # the user waits for the next counterexample
             self._require_types()
             fixed.replay(table.last.counterexamples, table.keys)
             self._decide(fixed.decide_briefly, table.suspects)

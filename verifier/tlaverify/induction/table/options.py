@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -20,6 +20,7 @@ class InductiveOptions:
     proof_file  where the proof module would stand; it is not written. None: beside the module.
     cache       the results of earlier runs; None if there is no cache.
     status      is called often with a line about the progress. It may raise KeyboardInterrupt.
+    on_columns  is called with the names of the columns.
     on_cells    is called with the cells so far, before ``status`` reports their number.
     fixed_constants  whether the question is only about the model's constants.  No proof is attempted then.
     wants_proof  whether to prove the cells even if they hold for all constants that the module allows.
@@ -34,6 +35,7 @@ class InductiveOptions:
     proof_file: Path | None = None
     cache: Caches | None = None
     status: Callable[[str], None] = lambda _: None
+    on_columns: Callable[[Sequence[str]], None] = lambda _: None
     on_cells: Callable[[LiveCells], None] = lambda _: None
     fixed_constants: bool = False
     wants_proof: bool = False

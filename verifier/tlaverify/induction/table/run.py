@@ -216,6 +216,8 @@ class _Run:
         )
         self._fixed = FixedCells(decider, invariant, search, self._show_progress, self._on_refuted)
         last = load_round(cache.modules, self._problem) if cache else Round()
+        if options.wants_proof:  # the file must not depend on earlier rounds
+            last = replace(last, plans={})
         self._texts = {conjunct.name: self._show_conjunct(conjunct) for conjunct in candidate.conjuncts}
         keys = select_cells([*invariant], list_columns(self._system), options.only)
         self.cells = OpenTable(
@@ -230,10 +232,13 @@ class _Run:
             options=options,
         )
         self._view = CellView(self.cells, self._module)
+        options.on_columns([column.name for column in self._view.columns])
         self._graph.plans.update(dict.fromkeys(self._view.keys, CellPlan()))
 
     def _list_suspects(self, keys: Sequence[CellKey], last: Round) -> list[CellKey]:
         """The last round's counterexamples and the new lemmas.  A model's invariants are seldom inductive."""
+        if self._options.wants_proof:  # the cores, and so the proof, depend on what is decided together
+            return []
         if self._options.fail_fast and not last.counterexamples:
             return list(keys)
         if last.counterexamples:

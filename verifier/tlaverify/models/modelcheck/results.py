@@ -174,8 +174,8 @@ class Coverage:
             return "a small instance"
         but = []
         if self.replaced:
-            mean = "means" if len(self.replaced) == 1 else "mean"
-            but.append(f"{' and '.join(self.replaced)} {mean} something else")
+            verb = "is" if len(self.replaced) == 1 else "are"
+            but.append(f"{' and '.join(self.replaced)} {verb} replaced")
         if self.constraints:
             hold = "holds" if len(self.constraints) == 1 else "hold"
             but.append(f"{' and '.join(self.constraints)} {hold}")

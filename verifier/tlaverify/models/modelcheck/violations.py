@@ -86,7 +86,7 @@ def _readings(model: FiniteModel, states: Sequence[State], goal: Term, false: St
     It depends on neither if the specification as written has the same behaviour, with the same false atom.
     """
     instance = model.instance
-    replaced = [f"{name} is what the configuration says" for name in model.replaced_in([goal])]
+    replaced = [f"{name} has the configuration's definition" for name in model.replaced_in([goal])]
     relied = list(instance.relied)
     if false is not None and relied and _replays(instance.strict(), states, false):
         relied = []

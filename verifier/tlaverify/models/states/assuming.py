@@ -33,7 +33,7 @@ def conditions(instance: Instance) -> tuple[str, ...]:
     Raises NotExplored if an ASSUME is false.
     """
     replaced = [s.name for s in (*instance.constants, *instance.replaced) if s.kind is not Kind.CONSTANT]
-    replacements = [f"{name} is what the configuration says" for name in replaced]
+    replacements = [f"{name} has the configuration's definition" for name in replaced]
     system = instance.system
     replacements += continuations(system)
     given = {s: d for s, d in instance.replaced.items() if s.kind is Kind.CONSTANT}

@@ -13,7 +13,7 @@ from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.meter import Operation, charge, uninterrupted
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition, Place
-from tlaverify.kernel.term import Kind, Str, Symbol, Term
+from tlaverify.kernel.term import Bind, Binder, Kind, Str, Symbol, Term, is_builtin, ref
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.places import Places
 from tlaverify.language.semantics.program import ModuleInfo
@@ -152,11 +152,23 @@ class Instance:
 
     def specified(self) -> Instance:
         """The instance without the configuration's replacements for definitions such as Nat."""
-        constants = {s: v for s, v in self.constants.items() if s.kind is Kind.CONSTANT}
+        constants = {s: v for s, v in self.constants.items() if s.kind is Kind.CONSTANT or self._is_null(s)}
         replaced = {s: d for s, d in self.replaced.items() if s.kind is Kind.CONSTANT}
         if len(constants) == len(self.constants) and len(replaced) == len(self.replaced):
             return self
         return Instance(self.system, constants, replaced, self.reach, self.names, in_order=self.in_order)
+
+    def _is_null(self, symbol: Symbol) -> bool:
+        r"""Whether ``None = None`` only gives a name to the value of ``None == CHOOSE v : v \notin S``."""
+        value, definition = self.constants[symbol], self.system.definitions.get(symbol)
+        if not (definition and isinstance(value, Model) and isinstance(choice := definition.body, Bind)):
+            return False
+        if choice.binder is not Binder.CHOOSE or choice.bounds[0].domain is not None:
+            return False
+        others = [other for name, other in self.constants.items() if name != symbol]
+        is_fresh = not any(value == v or (isinstance(v, frozenset) and value in v) for v in others)
+        denied = choice.body.args[0] if is_builtin(choice.body, "~") else None
+        return is_fresh and is_builtin(denied, "\\in") and denied.args[0] == ref(choice.bounds[0].symbol)
 
     @property
     def relied(self) -> tuple[str, ...]:

@@ -69,6 +69,8 @@ def _headline(run: Transcript) -> str:
         return "Interrupted"
     if not run.obligations and not run.models:
         return "Nothing was checked"
+    if worst := next((d for d in run.diagnostics if d.code == "violated"), None):
+        return worst.message[0].upper() + worst.message[1:]
     if any(d.severity == "error" for d in run.diagnostics):
         return "There are errors"
     if _has_open_check(run):

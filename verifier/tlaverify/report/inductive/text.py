@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import textwrap
 from collections.abc import Collection, Iterator, Sequence
+from itertools import cycle, islice
 from pathlib import Path
+from string import ascii_letters
 from typing import Final
 
 from tlaverify.explain.layout import enumerated
@@ -44,6 +46,7 @@ _MARKS: Final = {
     None: "-",
 }
 _FALSE: Final = " (false)"
+_LIVE_WIDTH: Final = 78
 _MAX_LEMMAS: Final = 12
 MAX_DETAILS: Final = 3
 """The number of traces and open cells that are printed in full, unless all are wanted."""
@@ -133,9 +136,13 @@ def grid_lines(table: InductionTable, rows: Sequence[ConjunctRow], width: int) -
         yield from (*textwrap.wrap(legend, width, initial_indent="  ", subsequent_indent="  "), "")
 
 
-def live_lines(cells: LiveCells) -> Iterator[str]:
-    """An unfinished table, with one character for each cell."""
-    left = max(map(len, cells), default=0)
+def live_lines(cells: LiveCells, columns: Sequence[str]) -> Iterator[str]:
+    """An unfinished table, with one character for each cell.  Letters stand for the columns."""
+    left, letters = max(map(len, cells), default=0), "".join(islice(cycle(ascii_letters), len(columns)))
+    if cells:
+        legend = "  ".join(f"{letter}={name}" for letter, name in zip(letters, columns, strict=True))
+        yield from textwrap.wrap(legend, _LIVE_WIDTH, initial_indent="  ", subsequent_indent="  ")
+        yield f"  {'':{left}}  {letters}"
     for name, row in cells.items():
         yield f"  {name:{left}}  {''.join(_MARKS[status] for status in row)}"
     if cells:

@@ -35,16 +35,24 @@ _MAX_WIDTH: Final = 40
 
 def list_fixed_sizes(system: TransitionSystem, assumed: Iterable[Term]) -> tuple[str, ...]:
     """Phrases such as ``N = 2``, for what the assumptions, an INSTANCE or a definition fix or bound."""
-    phrases = []
+    phrases: list[str] = []
+    limited: set[Symbol] = set()
     for part in (part for formula in assumed for part in all_conjuncts(formula, system.own)):
         if bounded := list_bounded(part, system):
+            limited.update(bounded)
             text = show(unfold_head(part, system.own), ONE_LINE)
             phrases += [text] if len(text) <= _MAX_WIDTH else [f"a bounded {c.name}" for c in bounded]
     fixed = dict(_list_substituted(system)) or dict(_list_fixed_domains(system))
     for name, value in fixed.items():
         text = show(unfold_head(value, system.own), ONE_LINE)
-        is_shown = name != text and len(text) <= _MAX_WIDTH
-        phrases.append(f"{name} = {text}" if is_shown else f"the fixed {name}")
+        is_shown = len(text) <= _MAX_WIDTH
+        if name == text:  # a literal such as 1..2 limits no constant
+            phrases[:0] = (
+                f"every {constant.name}" for constant in system.constants if constant not in limited
+            )
+            phrases.append(f"the indices {text}")
+        else:
+            phrases.append(f"{name} = {text}" if is_shown else f"the fixed {name}")
     return tuple(dict.fromkeys(phrases))
 
 
