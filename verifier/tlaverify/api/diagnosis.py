@@ -31,6 +31,7 @@ from tlaverify.kernel.sequent import Obligation, Sequent
 from tlaverify.kernel.term import Apply, Level, Term, builtin, is_builtin
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.meaning import obligation_digest
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
@@ -105,7 +106,7 @@ def diagnose_regression(
     if not (claims and causes.has_any):
         return None
     obligations = [o for t in snapshot.theorems.values() if t.id in unproved for o in t.obligations]
-    found = diagnose(module, claims, obligations, causes.names, replace(job, roots=snapshot.roots))
+    found = diagnose(module, claims, obligations, causes, replace(job, roots=snapshot.roots))
     return None if found is None else report_diagnosis(found, claims[0], causes, explored)
 
 
@@ -117,18 +118,12 @@ def list_claims(module: ModuleInfo, theorems: Iterable[TheoremUnit]) -> list[Cla
 
 
 def diagnose(
-    module: ModuleInfo,
-    doubtful: Sequence[Claim],
-    obligations: Sequence[Obligation],
-    changed: Container[str] | None,
-    job: Job,
+    module: ModuleInfo, doubtful: Sequence[Claim], obligations: Sequence[Obligation], causes: Causes, job: Job
 ) -> Diagnosis | None:
     """None if the proofs have no step of the form ``Inv /\\ [Next]_v => Inv'``.  Raises KeyboardInterrupt.
 
     doubtful     ``list_claims`` for the module's unproved theorems.
     obligations  those of all its unproved theorems.
-    changed      the names of the definitions that have changed since the proofs held.  It is None if that
-                 is not known, or if an assumption has changed.
     """
     try:
         system = read_system(module, doubtful[0].theorem.id)
@@ -137,11 +132,15 @@ def diagnose(
     if not (parts := _list_inductive_parts(system, obligations)):
         return None
     claimed = [part for claim in doubtful for part in conjuncts(claim.invariant)]
-    if only := _select_columns(system, [*parts, *claimed], changed):
-        # Only actions have changed, so an invariant still implies the properties that it did.
-        others = (claim for claim in doubtful if not _is_implied(system, claim, doubtful, obligations))
-        claimed = [part for claim in others for part in conjuncts(claim.invariant)]
-    table = _fill_table(system, doubtful[0], [*dict.fromkeys((*parts, *claimed))], only, job)
+    is_known = causes.proved and not causes.assumptions
+    only = _select_columns(system, [*parts, *claimed], causes.definitions) if is_known else ()
+    if only:  # only actions have changed, so an invariant still implies the properties that it did
+        others = (claim for claim in doubtful if not _is_implied(system, claim, obligations, causes.proved))
+        claimed = [part for claim in others for part in conjuncts(claim.invariant) if part not in parts]
+        only = () if claimed else only
+    rows = [*dict.fromkeys((*parts, *claimed))]
+    unproved = [*dict.fromkeys(obligation.step.split("!")[1] for obligation in obligations)]
+    table = _fill_table(system, doubtful[0], rows, job, only=only, unproved=unproved)
     if table is None:
         return Undecided()
     if cell := next(table.select_cells(CellStatus.COUNTEREXAMPLE), None):
@@ -158,22 +157,31 @@ def _list_inductive_parts(system: TransitionSystem, obligations: Iterable[Obliga
 
 
 def _is_implied(
-    system: TransitionSystem, claim: Claim, others: Sequence[Claim], obligations: Sequence[Obligation]
+    system: TransitionSystem, claim: Claim, obligations: Sequence[Obligation], proved: Container[str]
 ) -> bool:
-    """Whether the claim's proof derives it from a step that the table checks, or from another claim."""
+    """Whether the claim's proof derives it from a state predicate, by steps that are as they were proved."""
     own = [o for o in obligations if covers(f"{system.module.name}!{claim.theorem.id}", o.step)]
-    if _list_inductive_parts(system, own):
-        return True
-    cited = {h.name for obligation in own for h in obligation.hypotheses}
-    is_about_steps = any(obligation.level is Level.ACTION for obligation in own)
-    return not is_about_steps and any(other.theorem.name in cited for other in others if other.theorem.name)
+    if any(o.level <= Level.STATE and obligation_digest(o) not in proved for o in own):
+        return False
+    for hypothesis in (h for obligation in own for h in obligation.hypotheses):
+        fact = _without_always(hypothesis.statement)
+        sides = fact.args if isinstance(fact, Term) and is_builtin(fact, "<=>") else implication(fact)
+        is_about_states = sides and all(level_of(side, system.definitions) <= Level.STATE for side in sides)
+        if sides and is_about_states and sides[1] == claim.invariant and sides[0] != system.init:
+            return True
+    return False
+
+
+def _without_always(statement: Term | Sequent) -> Term | Sequent:
+    """PTL sees each step as ``[]`` of its statement."""
+    while isinstance(statement, Term) and is_builtin(statement, "[]"):
+        statement = statement.args[0]
+    return statement
 
 
 def _read_consecution(system: TransitionSystem, statement: Term | Sequent) -> Iterator[Term]:
     r"""The conjuncts of P and Q if the statement is ``P /\ [Next]_v => Q'``."""
-    while isinstance(statement, Term) and is_builtin(statement, "[]"):  # as PTL sees a step
-        statement = statement.args[0]
-    if (sides := implication(statement)) is None or not is_builtin(sides[1], "'"):
+    if (sides := implication(_without_always(statement))) is None or not is_builtin(sides[1], "'"):
         return
     premises = list(conjuncts(sides[0]))
     if system.next in premises or builtin("[]_", system.next, system.subscript) in premises:
@@ -183,27 +191,33 @@ def _read_consecution(system: TransitionSystem, statement: Term | Sequent) -> It
 
 
 def _select_columns(
-    system: TransitionSystem, invariants: Sequence[Term], changed: Container[str] | None
+    system: TransitionSystem, invariants: Sequence[Term], changed: Container[str]
 ) -> tuple[str, ...]:
     """The names of the changed actions; none if every cell may be affected."""
 
     def has_changed(*terms: Term) -> bool:
         used = (symbol for term in terms for symbol in symbols_in(term, system.own))
-        return changed is None or any(symbol.name.rpartition("!")[2] in changed for symbol in used)
+        return any(symbol.name.rpartition("!")[2] in changed for symbol in used)
 
     columns = list_columns(with_finer_actions(system, system.definitions))
     named = {symbol for c in columns if c.action for symbol in symbols_in(c.action.closed, system.own)}
-    # A change of Next itself can give an old action other arguments.
-    around = (s for s in symbols_in(system.next, system.own) if s not in named)
-    if has_changed(system.init, *invariants, *system.assumed):
+    # A change of Next itself can give an old action other arguments, and one of Spec another Init.
+    around = (s for s in symbols_in(system.specification, system.own) if s not in named)
+    if has_changed(system.init, system.subscript, *invariants, *system.assumed):
         return ()
-    if changed is not None and any(symbol.name in changed for symbol in around):
+    if any(symbol.name.rpartition("!")[2] in changed for symbol in around):
         return ()
     return tuple(c.name for c in columns if c.action and has_changed(c.action.closed))
 
 
 def _fill_table(
-    system: TransitionSystem, claim: Claim, invariants: Sequence[Term], only: Sequence[str], job: Job
+    system: TransitionSystem,
+    claim: Claim,
+    invariants: Sequence[Term],
+    job: Job,
+    *,
+    only: Sequence[str],
+    unproved: Sequence[str],
 ) -> InductionTable | None:
     names = NamesAt(system.module.scope)
     texts = {show(part, ONE_LINE, names=names): part for part in invariants}
@@ -224,6 +238,7 @@ def _fill_table(
         only=[f"/{name}" for name in only],
         fail_fast=True,
         may_guess=False,
+        unproved=unproved,
         job=replace(job, on_progress=report),
     )
     if result.interrupted and not is_late:

@@ -88,6 +88,7 @@ def inductive(
     only: Sequence[str] = (),
     fail_fast: bool = False,
     may_guess: bool = True,
+    unproved: Sequence[str] = (),
     job: Job | None = None,
 ) -> InductiveResult:
     """Check whether the conjunction of the invariants and the lemmas is inductive.
@@ -102,6 +103,7 @@ def inductive(
     on_cells    is called with the unfinished table whenever a query has ended.
     on_counterexample  is called with each false cell as soon as it is found.
     may_guess   whether the proofs may assume what the TLC model only suggests about the constants.
+    unproved    names of the module's theorems whose proofs are known to fail. They are not checked again.
 
     The other arguments are those of ``verify inductive``.
     """
@@ -136,6 +138,7 @@ def inductive(
         only=(only,) if isinstance(only, str) else tuple(only),
         fail_fast=fail_fast,
         may_guess=may_guess,
+        unproved=tuple(unproved),
         on_counterexample=on_counterexample,
     )
     if caches is not None:

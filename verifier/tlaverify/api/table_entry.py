@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 from tlaverify.api.tables import find_tables
@@ -27,9 +27,15 @@ def find_obstacle(table: InductionTable) -> str:
     if overrides.environment or overrides.data:
         return "the settings cannot hold --env or --data for an invariant"
     module = named_path(question.file)
-    if any({*known.invariants} == {*table.invariants} for known in find_tables([module], [module])):
-        return "the settings already have this invariant"
+    if any({*known.invariants} == {*_list_names(table)} for known in find_tables([module], [module])):
+        return "the settings already have a table for this invariant; edit it to ask another question"
     return ""
+
+
+def _list_names(table: InductionTable) -> Sequence[str]:
+    """The name of a theorem also selects the specification that it is about."""
+    theorem = table.subject.theorem
+    return table.question.properties or ([theorem] if theorem else table.invariants)
 
 
 def add_entry(table: InductionTable, settings: Path) -> str:
@@ -68,7 +74,7 @@ def _list_lines(table: InductionTable, folder: Path) -> Iterator[str]:
     names = NamesAt(subject.system.module.scope)
     values = {
         "module": name_file(question.file),
-        "invariants": [subject.theorem] if subject.theorem else table.invariants,
+        "invariants": _list_names(table),
         "spec": question.specification,
         "config": configuration and name_file(configuration),
         "init": overrides.init,

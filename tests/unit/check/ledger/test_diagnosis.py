@@ -38,11 +38,15 @@ def _in_empty_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
 
 
-def record_and_edit(name: str, old: str, new: str, capsys: Capture) -> None:
-    assert run(["ledger", "update", "--jobs", "1"]) == 0
+def edit(name: str, old: str, new: str) -> None:
     text = Path(name).read_text(encoding="utf-8")
     assert old in text
     Path(name).write_text(text.replace(old, new, 1), encoding="utf-8")
+
+
+def record_and_edit(name: str, old: str, new: str, capsys: Capture) -> None:
+    assert run(["ledger", "update", "--jobs", "1"]) == 0
+    edit(name, old, new)
     capsys.readouterr()
 
 
@@ -73,6 +77,24 @@ def test_the_gate_names_the_reason(
     assert json.loads(printed)["outcome"] == outcome and words in printed, printed
 
 
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        ("Spec == Init /\\", "Spec == Late /\\"),
+        ("Spec => []Safe", "Spec => []Early"),
+        ("vars == <<level, clock>>", "vars == <<level>>"),
+    ],
+)
+def test_a_harmless_edit_hides_no_other(capsys: Capture, old: str, new: str) -> None:
+    more = "vars == <<level, clock>>\nLate == level = 0 /\\ clock = -1\nEarly == clock < 100000\nSpec =="
+    Path("Tank.tla").write_text(TANK.replace("_<<level, clock>>", "_vars").replace("Spec ==", more), "utf-8")
+    edit("Tank.tla", ", Fill, Tick", ", Fill, Tick, vars")
+    record_and_edit("Tank.tla", old, new, capsys)
+    edit("Tank.tla", "level < Size /\\", "level + 1 <= Size /\\")
+    assert run(["ledger", "check", "--jobs", "1", "--budget", "0.2"]) in (10, 13)
+    assert "stale" not in capsys.readouterr().out
+
+
 @pytest.mark.parametrize("command", ["ledger check", "check Tank.tla", "repair --budget 0.1"])
 def test_each_command_shows_the_counterexample(capsys: Capture, command: str) -> None:
     Path("Tank.tla").write_text(TANK, encoding="utf-8")
@@ -81,6 +103,14 @@ def test_each_command_shows_the_counterexample(capsys: Capture, command: str) ->
     printed = capsys.readouterr().out
     assert "this may be a bug" in printed and "Fill breaks Inv" in printed, printed
     assert "no trace was found in" in printed and "stale" not in printed
+
+
+def test_a_generated_proof_is_only_stale(capsys: Capture) -> None:
+    Path("Tank.tla").write_text(TANK[: TANK.index("THEOREM")] + "====", encoding="utf-8")
+    assert run(["inductive", "Tank.tla", "-p", "Inv", "--write", "--jobs", "1"]) == 0
+    record_and_edit("Tank.tla", "Fill == level < Size", "Room == level < Size\nFill == Room", capsys)
+    assert run(["ledger", "check", "--jobs", "1", "--budget", "0.2"]) == 13
+    assert "still preserved by Fill, so only the proof is stale" in capsys.readouterr().out
 
 
 @pytest.mark.slow

@@ -30,6 +30,12 @@ def verify(ask: object, capsys: pytest.CaptureFixture[str]) -> Verify:
     return command
 
 
+def edit(name: str, old: str, new: str) -> None:
+    text = Path(name).read_text("utf-8")
+    assert old in text
+    Path(name).write_text(text.replace(old, new, 1), "utf-8")
+
+
 def keep_only(*names: str) -> None:
     for file in Path().iterdir():
         if file.is_file() and file.stem not in names:
@@ -38,6 +44,25 @@ def keep_only(*names: str) -> None:
 
 def test_a_literal_range_limits_no_constant(verify: Verify) -> None:
     assert "inductive for every Node and the indices 1..2" in verify(0, "inductive Marks.tla")
+
+
+def test_a_constant_of_an_assumption_is_not_called_arbitrary(verify: Verify) -> None:
+    edit("Marks.tla", "CONSTANT Node", 'CONSTANT Node, Mode\nASSUME Mode = "safe"')
+    edit("Marks.cfg", "CONSTANT Node", 'CONSTANT Mode = "safe" Node')
+    assert "inductive for every Node and the indices 1..2" in verify(0, "inductive Marks.tla")
+
+
+def test_two_names_for_one_null_value_are_a_condition(verify: Verify) -> None:
+    edit("Rounds.tla", "====", "Nil == CHOOSE v : v \\notin Value\nSame == None = Nil \\/ decided = {}\n====")
+    edit("Rounds.cfg", "INVARIANT Agreement", "CONSTANT Nil = Nil INVARIANT Same")
+    assert verify(10, "check Rounds.cfg").startswith("if ")
+
+
+def test_a_recorded_theorem_keeps_its_specification(verify: Verify) -> None:
+    keep_only("Marks")
+    other = "Other == Init /\\ [][Next \\/ FALSE]_<<owner, last>>\nTHEOREM Typed == Other => []TypeOK"
+    edit("Marks.tla", "====", f"{other}\n====")
+    assert 'invariants = ["Typed"]' in verify(0, "inductive Marks.tla -p Typed --record")
 
 
 def test_a_name_for_the_null_value_is_no_condition_of_a_violation(verify: Verify) -> None:
@@ -52,10 +77,10 @@ def test_the_gate_repeats_a_recorded_table(verify: Verify) -> None:
     recorded = Path("tlaverify.toml").read_text("utf-8")
     assert recorded.startswith("# mine\njobs = 1\n\n[[inductive]]\n")
     assert "--record" not in verify(0, "inductive Marks.tla")
-    assert "already have this invariant" in verify(2, "inductive Marks.tla --record")
+    assert "already have a table" in verify(2, "inductive Marks.tla --record")
     assert Path("tlaverify.toml").read_text("utf-8") == recorded
     assert "1 inductive check: 1 proved" in verify(0, "ledger update")
-    Path("Marks.tla").write_text(Path("Marks.tla").read_text("utf-8").replace("i > last[n]", "TRUE"), "utf-8")
+    edit("Marks.tla", "i > last[n]", "TRUE")
     assert "LastIsMax" in verify(10, "ledger check")
 
 

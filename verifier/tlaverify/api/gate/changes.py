@@ -194,9 +194,7 @@ def _explain_module(
         selected = next(m for m in work.project.modules if m.info is not None and m.info.path == module.path)
         unproved = {name for name in work.open_theorems if name.startswith(f"{module.name}!")}
         obligations = [o for o in work.project.obligations if theorem_of(o.id) in unproved]
-        diagnosis = table.diagnose(
-            module, claims, obligations, causes.names, Job(work.options, selected.roots)
-        )
+        diagnosis = table.diagnose(module, claims, obligations, causes, Job(work.options, selected.roots))
     if isinstance(diagnosis, table.PropertyFalse):
         outcome = diagnosis.outcome
     elif isinstance(diagnosis, table.Stale):

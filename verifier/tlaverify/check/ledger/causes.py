@@ -15,20 +15,18 @@ from tlaverify.language.semantics.program import Program
 
 @dataclass(frozen=True, slots=True)
 class Causes:
-    """``definitions`` and ``assumptions`` have the changed ones by name.  One that is gone has no place."""
+    """``definitions`` and ``assumptions`` have the changed ones by name.  One that is gone has no place.
+
+    proved  the digests of the obligations that the ledger lists as proved.
+    """
 
     definitions: Mapping[str, Place] = field(default_factory=dict)
     assumptions: Mapping[str, Place | None] = field(default_factory=dict)
-    has_ledger: bool = False
+    proved: frozenset[str] = frozenset()
 
     @property
     def has_any(self) -> bool:
         return bool(self.definitions or self.assumptions)
-
-    @property
-    def names(self) -> set[str] | None:
-        """The changed definitions; None if the change may affect any formula."""
-        return set(self.definitions) if self.has_ledger and not self.assumptions else None
 
     def describe_assumptions(self) -> list[str]:
         return [
@@ -45,7 +43,9 @@ def list_causes(
     definitions = {n.partition("!")[2]: places[n] for n in changed_definitions(old, new) if n in places}
     before, now = _list_assumptions(old), _list_assumptions(new)
     changed = (name for name in before | now if before.get(name) != now.get(name))
-    return Causes(definitions, {name: places.get(name) for name in changed}, has_ledger=True)
+    lines = old.obligations if isinstance(old, Ledger) else ()
+    proved = frozenset(line.statement for line in lines if line.verdict == "proved")
+    return Causes(definitions, {name: places.get(name) for name in changed}, proved)
 
 
 def find_causes(old: Ledger, program: Program) -> Causes:

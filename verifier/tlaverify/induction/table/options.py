@@ -23,6 +23,7 @@ class InductiveOptions:
     on_columns  is called with the names of the columns.
     on_cells    is called with the cells so far, before ``status`` reports their number.
     fixed_constants  whether the question is only about the model's constants.  No proof is attempted then.
+    unproved    the user's theorems that no cell may cite.
     wants_proof  whether to prove the cells even if they hold for all constants that the module allows.
     only        the rows, columns or cells (``ROW/COLUMN``) to decide; empty for all.
     may_guess   whether the proofs may assume what the TLC model only suggests about the constants.
@@ -38,6 +39,7 @@ class InductiveOptions:
     on_columns: Callable[[Sequence[str]], None] = lambda _: None
     on_cells: Callable[[LiveCells], None] = lambda _: None
     fixed_constants: bool = False
+    unproved: tuple[str, ...] = ()
     wants_proof: bool = False
     only: tuple[str, ...] = ()
     may_guess: bool = True

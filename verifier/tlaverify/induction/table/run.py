@@ -231,6 +231,7 @@ class _Run:
             suspects=self._list_suspects(keys, last),
             options=options,
         )
+        self.cells.theorems.unproved.update(dict.fromkeys(options.unproved, "not proved"))
         self._view = CellView(self.cells, self._module)
         options.on_columns([column.name for column in self._view.columns])
         self._graph.plans.update(dict.fromkeys(self._view.keys, CellPlan()))

@@ -166,6 +166,8 @@ class Instance:
         if choice.binder is not Binder.CHOOSE or choice.bounds[0].domain is not None:
             return False
         others = [other for name, other in self.constants.items() if name != symbol]
+        if any(name.kind is not Kind.CONSTANT for name in self.constants if name != symbol):
+            return False  # two such definitions may be equal, and two model values never are
         is_fresh = not any(value == v or (isinstance(v, frozenset) and value in v) for v in others)
         denied = choice.body.args[0] if is_builtin(choice.body, "~") else None
         return is_fresh and is_builtin(denied, "\\in") and denied.args[0] == ref(choice.bounds[0].symbol)

@@ -209,7 +209,7 @@ class UserTheorems:
 
     def audit(self, names: Iterable[str]) -> None:
         """Prove the named theorems, with all that they cite.  The certificate does not rely on this."""
-        if new := tuple(name for name in names if name not in self._audited):
+        if new := tuple(name for name in names if name not in self._audited | self.unproved.keys()):
             self._trials.status(f"checking {', '.join(new)}")
             snapshot, obligations = self._read(self._add_probe(new))
             if obligations:

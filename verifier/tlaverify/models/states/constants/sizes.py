@@ -38,8 +38,8 @@ def list_fixed_sizes(system: TransitionSystem, assumed: Iterable[Term]) -> tuple
     phrases: list[str] = []
     limited: set[Symbol] = set()
     for part in (part for formula in assumed for part in all_conjuncts(formula, system.own)):
+        limited.update(symbols_in(part, system.own))
         if bounded := list_bounded(part, system):
-            limited.update(bounded)
             text = show(unfold_head(part, system.own), ONE_LINE)
             phrases += [text] if len(text) <= _MAX_WIDTH else [f"a bounded {c.name}" for c in bounded]
     fixed = dict(_list_substituted(system)) or dict(_list_fixed_domains(system))
