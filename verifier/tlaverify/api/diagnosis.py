@@ -74,13 +74,13 @@ class Stale:
 
 
 @dataclass(frozen=True, slots=True)
-class Undecided:
+class Unexplained:
     """``cell`` is the first that is open; None if there is no table."""
 
     cell: Cell | None = None
 
 
-Diagnosis: TypeAlias = PropertyFalse | NotPreserved | Stale | Undecided
+Diagnosis: TypeAlias = PropertyFalse | NotPreserved | Stale | Unexplained
 
 
 def diagnose_regression(
@@ -142,13 +142,13 @@ def diagnose(
     unproved = [*dict.fromkeys(obligation.step.split("!")[1] for obligation in obligations)]
     table = _fill_table(system, doubtful[0], rows, job, only=only, unproved=unproved)
     if table is None:
-        return Undecided()
+        return Unexplained()
     if cell := next(table.select_cells(CellStatus.COUNTEREXAMPLE), None):
         return _search_trace(system, doubtful, table, cell)
     asked = [cell for cell in table.cells if not only or cell.column.name in only]
     if cell := min((c for c in asked if c.is_open), key=lambda cell: cell.was_skipped, default=None):
-        return Undecided(cell)
-    return Undecided() if table.objection or table.false_names else Stale(table.title, only)
+        return Unexplained(cell)
+    return Unexplained() if table.objection or table.false_names else Stale(table.title, only)
 
 
 def _list_inductive_parts(system: TransitionSystem, obligations: Iterable[Obligation]) -> list[Term]:
@@ -282,7 +282,7 @@ def report_diagnosis(diagnosis: Diagnosis, claim: Claim, causes: Causes, explore
         case Stale(invariant, columns):
             kept = f"preserved by {enumerated(columns)}" if columns else "inductive"
             message = f"{invariant} is still {kept}, so only the proof is stale"
-        case Undecided(cell):
+        case Unexplained(cell):
             message = cell_headline(cell) if cell else "it is not known whether the invariant is inductive"
         case _:
             assert_never(diagnosis)

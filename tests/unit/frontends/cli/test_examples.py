@@ -21,7 +21,7 @@ NOT_RUN = re.compile(r"<!-- not run: .+? -->\s*```\w*\n.*?```", re.DOTALL)
 TIMES = re.compile(r",? +\d+\.\d+ s( \(solvers \d+\.\d+ s\))?$", re.MULTILINE)
 
 IN_EMPTY_FOLDER = [
-    pytest.param("README.md", "From a TLC model", [10, 0, 0, 13, 0, 0, 10, 0], marks=pytest.mark.slow),
+    pytest.param("README.md", "From a TLC model", [10, 0, 0, 13, 0, 10, 0], marks=pytest.mark.slow),
     pytest.param("docs/tutorial.md", "", [0, 10, 0, 0, 0, 10]),
     pytest.param("docs/quorums.md", "", [10, 10, 0, 0, 0], marks=pytest.mark.slow),
     pytest.param("docs/proofs.md", "", [10, 0, 0, 11, 0], marks=pytest.mark.slow),
@@ -34,7 +34,7 @@ IN_EMPTY_FOLDER = [
 """The page, the start of a section's heading ("" for the whole page), and the exit codes of its commands."""
 
 IN_REPOSITORY = [
-    pytest.param("README.md", "Paxos and the Bakery", [0], marks=pytest.mark.slow),
+    pytest.param("README.md", "Paxos and the Bakery", [0, 0, 10], marks=pytest.mark.slow),
     pytest.param("docs/systems.md", "", [0, 0, 0], marks=pytest.mark.slow),
 ]
 
@@ -45,10 +45,11 @@ def section(page: str, heading: str) -> str:
 
 
 def apply_diff(folder: Path, diff: str) -> None:
-    """Apply a diff with one hunk to the only module that has its old lines."""
+    """Apply a diff with one hunk to the module that it names, or to the only one that has its old lines."""
     lines = diff.splitlines(keepends=True)
+    pattern = lines.pop(0).split()[1] if diff.startswith("--- ") else "*.tla"
     old, new = ("".join(line[1:] for line in lines if line[0] != other) for other in "+-")
-    (module,) = (file for file in folder.glob("*.tla") if old in file.read_text(encoding="utf-8"))
+    (module,) = (file for file in folder.glob(pattern) if old in file.read_text(encoding="utf-8"))
     module.write_text(module.read_text(encoding="utf-8").replace(old, new, 1), encoding="utf-8")
 
 
@@ -110,9 +111,12 @@ def test_examples_in_an_empty_folder(
 
 @pytest.mark.parametrize(("page", "heading", "codes"), IN_REPOSITORY)
 def test_examples_in_the_repository(
-    installed: str, write_golden: bool, page: str, heading: str, codes: list[int]
+    installed: str, tmp_path: Path, write_golden: bool, page: str, heading: str, codes: list[int]
 ) -> None:
-    assert follow(installed, ROOT, page, heading, write_golden) == codes
+    for folder in ("specs", "obligations/ledgers"):  # an example may edit a module
+        shutil.copytree(ROOT / folder, tmp_path / folder)
+    shutil.copy(ROOT / "pyproject.toml", tmp_path)
+    assert follow(installed, tmp_path, page, heading, write_golden) == codes
 
 
 def test_every_example_is_run_or_marked() -> None:

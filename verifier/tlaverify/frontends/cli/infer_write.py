@@ -86,7 +86,7 @@ def prepare_proofs(
     if generated is None:
         return report, None
     text = _with_question(report, generated.version)
-    return describe_written(report, generated, bench), text
+    return describe_written(report, generated, bench, text), text
 
 
 def _with_question(report: InferReport, version: Version) -> str:

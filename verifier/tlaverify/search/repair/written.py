@@ -21,8 +21,10 @@ from tlaverify.search.repair.statements import collect_names, index_units, reach
 from tlaverify.search.repair.workbench import Version, Workbench
 
 
-def describe_written(report: InferReport, generated: GeneratedModule, bench: Workbench) -> InferReport:
-    """Return the report with the lemmas, assumptions and text of the module.  No verdict changes."""
+def describe_written(
+    report: InferReport, generated: GeneratedModule, bench: Workbench, text: str
+) -> InferReport:
+    """Return the report with the lemmas, assumptions and ``text`` of the module.  No verdict changes."""
     version, graph = generated.version, generated.graph
     if graph is None:  # the module has the searches' own proofs
         return report
@@ -33,7 +35,7 @@ def describe_written(report: InferReport, generated: GeneratedModule, bench: Wor
         assert theorem is not None  # the certificate has found it
         support = _find_support(version, theorem)
         assumptions = _list_assumptions(report, attempt, version, support)
-        checked = replace(attempt.checked, text=version.text, module=version.snapshot, results=results)
+        checked = replace(attempt.checked, text=text, module=version.snapshot, results=results)
         outcome, temporal = attempt.outcome, attempt.temporal
         if isinstance(outcome, Synthesised):
             sentences = {lemma.formula: lemma.sentence for lemma in outcome.list_lemmas(name)}
@@ -45,9 +47,7 @@ def describe_written(report: InferReport, generated: GeneratedModule, bench: Wor
             )
             outcome = replace(outcome, checked=checked, written=summary)
         temporal = temporal and replace(temporal, checked=checked)
-        return replace(
-            attempt, outcome=outcome, temporal=temporal, proof=version.text, assumptions=assumptions
-        )
+        return replace(attempt, outcome=outcome, temporal=temporal, proof=text, assumptions=assumptions)
 
     answers = (
         replace(a, attempt=describe(a.check.name, a.attempt)) if a.attempt and a.attempt.proved else a
