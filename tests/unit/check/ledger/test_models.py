@@ -147,7 +147,7 @@ def test_the_three_outcomes_are_short_and_stand_at_the_changed_action(project):
     assert said("--output-format", "github", code=10).startswith(f"::error file={SPEC},line=7,")
     project.edit(SPEC, "n <= Top", "n < Top")
     project.edit(SPEC, "Next == Up", "Down == n > 0 /\\ n' = n - 1\nNext == Down \\/ Up")
-    assert said().endswith("no violation was found, and the proof needs repair: verify repair\n")
+    assert said().endswith("the invariants still hold, and only their proofs are stale: verify repair\n")
     ledgers = {name: data for name, data in project.state().items() if name.startswith("record")}
     assert project.verify("repair", "--write").returncode == 0
     assert ledgers.items() <= project.state().items()

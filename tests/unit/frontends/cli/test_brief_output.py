@@ -60,7 +60,7 @@ def test_from_the_first_proof_to_a_harmless_edit(verify):
     Path("Lock.tla").write_text(edited, encoding="utf-8")
     brief = verify("ledger check", 13)
     assert len(brief) <= 15 and "`Leave` is not declared" in brief[0]
-    assert "no violation was found, and the proof needs repair: verify repair" in brief
+    assert "the invariants still hold, and only their proofs are stale: verify repair" in brief
 
 
 def test_quiet_counts_the_warnings(verify):

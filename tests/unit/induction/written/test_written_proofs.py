@@ -73,7 +73,9 @@ def test_a_stale_lemma_is_named_and_repaired(verify: Verify, in_module: bool) ->
     let_cars_wait()
     said = verify(13, "ledger", "check")
     assert f"the lemma {'Types' if in_module else 'Types_1'} is now false after Arrive(" in said
-    assert "the proof needs repair" in said and "needs a fix" not in said
+    assert (
+        "Arrive no longer preserves Types" in said and "verify repair" in said and "needs a fix" not in said
+    )
     verify(0, "repair", "--write")
     verify(0, "ledger", "update")
     if not in_module:

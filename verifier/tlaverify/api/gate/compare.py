@@ -68,13 +68,16 @@ def compare_with_ledgers(work: GateRun, strict: bool = False) -> Comparison:
     violations, unfinished = why.violations, work.models.unfinished()
     refuted = {module: found for module, found in why.diagnoses.items() if found.severity == "error"}
     notes = find_false_lemmas(work, changes, why.false)
+    repairs = repair_commands(work)
     for module, found in why.diagnoses.items():
         if module in refuted:
-            refuted[module] = replace(found, notes=(*notes.get(module, ()), *found.notes))
+            hint = f"if only a lemma is out of date, {repairs[module]} searches for another"
+            lemmas = notes.get(module, ())
+            refuted[module] = replace(found, notes=(*lemmas, *found.notes), hints=(*found.hints, hint))
         else:
             notes[module] = [found.message, *notes.get(module, ())]
     hopeless = [*why.false, *refuted]
-    failing_changes = condense_changes(changes, repair_commands(work), hopeless, not unfinished, notes)
+    failing_changes = condense_changes(changes, repairs, hopeless, not unfinished, notes)
     failures = [*violations, *refuted.values(), *failing_changes, *unfinished]
     code = _exit_code(work, changes, strict)
     if violations and code is Exit.REGRESSED:  # a bug matters more than the proofs that it breaks
@@ -85,7 +88,9 @@ def compare_with_ledgers(work: GateRun, strict: bool = False) -> Comparison:
     elif outcome is GateOutcome.NEEDS_REPAIR and _are_all_stale(changes, why.stale):
         outcome = GateOutcome.STALE
     diagnoses = [*(why.diagnoses | refuted).values()]
-    return Comparison(work, code, outcome, changes, violations, failures, diagnoses=diagnoses)
+    return Comparison(
+        work, code, outcome, changes, violations=violations, failures=failures, diagnoses=diagnoses
+    )
 
 
 def _are_all_stale(changes: Sequence[Change], stale: Container[str]) -> bool:

@@ -68,9 +68,10 @@ def _write_digests(digests: Mapping[str, str]) -> list[str]:
     return wrap(entries, WIDTH, initial_indent=QUESTION, subsequent_indent=QUESTION)
 
 
-def _read_digests(text: str) -> set[tuple[str, str]]:
+def read_digests(text: str) -> list[tuple[str, str]]:
+    """The names and digests of the question that a generated module answers."""
     lines = (line for line in text.split("\n") if line.startswith(QUESTION))
-    return {entry for line in lines for entry in re.findall(_DIGEST, line)}
+    return [entry for line in lines for entry in re.findall(_DIGEST, line)]
 
 
 def with_question(text: str, question: Mapping[str, str]) -> str:
@@ -84,7 +85,7 @@ def with_question(text: str, question: Mapping[str, str]) -> str:
 
 def describe_changed_question(earlier: str, new: str) -> list[str]:
     """A note if two versions of a generated module answer different questions; otherwise no line."""
-    before, now = _read_digests(earlier), _read_digests(new)
+    before, now = set(read_digests(earlier)), set(read_digests(new))
     if not before or before == now:
         return []
     names = sorted({name for name, _ in before ^ now})

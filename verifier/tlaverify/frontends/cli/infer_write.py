@@ -90,10 +90,14 @@ def prepare_proofs(
 
 
 def _with_question(report: InferReport, version: Version) -> str:
-    from tlaverify.check.proofs.recipe import with_question
+    from tlaverify.check.proofs import recipe
     from tlaverify.induction.question.record import digest_question
 
-    return with_question(version.text, digest_question(_list_question(report, version)))
+    digests = digest_question(_list_question(report, version))
+    if recipe.is_from_table(version.text):  # only the table knows its rows, and compares them
+        steps = {name: digest for name, digest in digests.items() if name in ("Init", "Next")}
+        digests = dict(recipe.read_digests(version.text)) | steps
+    return recipe.with_question(version.text, digests)
 
 
 def _list_question(report: InferReport, version: Version) -> Iterator[QuestionPart]:
