@@ -135,7 +135,9 @@ def diagnose(
     is_known = causes.proved and not causes.assumptions
     only = _select_columns(system, [*parts, *claimed], causes.definitions) if is_known else ()
     if only:  # only actions have changed, so an invariant still implies the properties that it did
-        others = (claim for claim in doubtful if not _is_implied(system, claim, obligations, causes.proved))
+        others = (
+            claim for claim in doubtful if not _is_implied(system, claim, parts, obligations, causes.proved)
+        )
         claimed = [part for claim in others for part in conjuncts(claim.invariant) if part not in parts]
         only = () if claimed else only
     rows = [*dict.fromkeys((*parts, *claimed))]
@@ -157,17 +159,20 @@ def _list_inductive_parts(system: TransitionSystem, obligations: Iterable[Obliga
 
 
 def _is_implied(
-    system: TransitionSystem, claim: Claim, obligations: Sequence[Obligation], proved: Container[str]
+    system: TransitionSystem,
+    claim: Claim,
+    rows: Container[Term],
+    obligations: Sequence[Obligation],
+    proved: Container[str],
 ) -> bool:
-    """Whether the claim's proof derives it from a state predicate, by steps that are as they were proved."""
+    """Whether the claim's proof derives it from the table's rows, by steps that are as they were proved."""
     own = [o for o in obligations if covers(f"{system.module.name}!{claim.theorem.id}", o.step)]
     if any(o.level <= Level.STATE and obligation_digest(o) not in proved for o in own):
         return False
     for hypothesis in (h for obligation in own for h in obligation.hypotheses):
         fact = _without_always(hypothesis.statement)
         sides = fact.args if isinstance(fact, Term) and is_builtin(fact, "<=>") else implication(fact)
-        is_about_states = sides and all(level_of(side, system.definitions) <= Level.STATE for side in sides)
-        if sides and is_about_states and sides[1] == claim.invariant and sides[0] != system.init:
+        if sides and sides[1] == claim.invariant and all(part in rows for part in conjuncts(sides[0])):
             return True
     return False
 

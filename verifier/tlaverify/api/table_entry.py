@@ -26,15 +26,22 @@ def find_obstacle(table: InductionTable) -> str:
         return "the settings cannot hold a --lemma; define it in a module, and name it with --invariant"
     if overrides.environment or overrides.data:
         return "the settings cannot hold --env or --data for an invariant"
+    if _has_unnamed_theorem(table) and not table.subject.system.name.isidentifier():
+        return "the settings can only refer to a theorem or a specification that has a name"
     module = named_path(question.file)
     if any({*known.invariants} == {*_list_names(table)} for known in find_tables([module], [module])):
         return "the settings already have a table for this invariant; edit it to ask another question"
     return ""
 
 
+def _has_unnamed_theorem(table: InductionTable) -> bool:
+    """Such a theorem goes by the number of its line, which any edit can change."""
+    return bool(table.subject.theorem) and not table.subject.theorem.isidentifier()
+
+
 def _list_names(table: InductionTable) -> Sequence[str]:
     """The name of a theorem also selects the specification that it is about."""
-    theorem = table.subject.theorem
+    theorem = "" if _has_unnamed_theorem(table) else table.subject.theorem
     return table.question.properties or ([theorem] if theorem else table.invariants)
 
 
@@ -75,7 +82,7 @@ def _list_lines(table: InductionTable, folder: Path) -> Iterator[str]:
     values = {
         "module": name_file(question.file),
         "invariants": _list_names(table),
-        "spec": question.specification,
+        "spec": subject.system.name if _has_unnamed_theorem(table) else question.specification,
         "config": configuration and name_file(configuration),
         "init": overrides.init,
         "next": overrides.next,

@@ -105,6 +105,20 @@ def test_each_command_shows_the_counterexample(capsys: Capture, command: str) ->
     assert "no trace was found in" in printed and "stale" not in printed
 
 
+def test_a_premise_outside_the_table_is_not_taken_for_granted(capsys: Capture) -> None:
+    step = r"<1>4. Inv /\ [Next]_<<level, clock>> => (Early => Early') BY DEF Inv, Next, Fill, Tick, Early"
+    text = TANK.replace("Tick == ", "Tick == clock < 5000 /\\ ").replace("<1>3, PTL", "<1>3, <1>4, PTL")
+    text = text.replace("Safe == level < 2 * Size", "Early == clock <= 5000\nSafe == ~(clock > 5000)")
+    text = text.replace("Init => Inv BY Large DEF", "Init => Inv /\\ Early BY Large DEF Early,")
+    text = text.replace(
+        "<1>3. Inv => Safe BY Large DEF", f"{step}\n<1>3. Inv /\\ Early => Safe BY DEF Early,"
+    )
+    Path("Tank.tla").write_text(text, encoding="utf-8")
+    record_and_edit("Tank.tla", "clock < 5000", "clock < 6000", capsys)
+    assert run(["ledger", "check", "--jobs", "1", "--budget", "0.2"]) in (10, 13)
+    assert "stale" not in capsys.readouterr().out
+
+
 def test_a_generated_proof_is_only_stale(capsys: Capture) -> None:
     Path("Tank.tla").write_text(TANK[: TANK.index("THEOREM")] + "====", encoding="utf-8")
     assert run(["inductive", "Tank.tla", "-p", "Inv", "--write", "--jobs", "1"]) == 0

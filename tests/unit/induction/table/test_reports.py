@@ -14,6 +14,15 @@ from hypothesis import strategies as st
 from tlaverify.frontends.cli.start import run
 
 Verify = Callable[..., str]
+COUNT = r"""---- MODULE Count ----
+EXTENDS Integers
+VARIABLE x
+Init == x = 0
+Next == x' = x + 1
+Spec == Init /\ [][Next]_x
+Inv == x \in Nat
+Signed == x >= 0
+===="""
 ROUNDS = st.sampled_from(["-p TypeOK", "-p Newest", "-p Newest -p TypeOK", "--only Write", "-x", ""])
 
 
@@ -63,6 +72,24 @@ def test_a_recorded_theorem_keeps_its_specification(verify: Verify) -> None:
     other = "Other == Init /\\ [][Next \\/ FALSE]_<<owner, last>>\nTHEOREM Typed == Other => []TypeOK"
     edit("Marks.tla", "====", f"{other}\n====")
     assert 'invariants = ["Typed"]' in verify(0, "inductive Marks.tla -p Typed --record")
+
+
+def test_an_unnamed_theorem_is_not_recorded_by_its_line(verify: Verify) -> None:
+    keep_only("Marks")
+    Path("Marks.cfg").unlink()
+    edit("Marks.tla", "====", "THEOREM Spec => []TypeOK\n====")
+    assert 'invariants = ["TypeOK"]\n  spec = "Spec"' in verify(0, "inductive Marks.tla --record")
+
+
+def test_infer_hides_no_change_of_the_question_in_the_file_of_a_table(verify: Verify) -> None:
+    Path("Count.tla").write_text(COUNT, "utf-8")
+    table, infer = "inductive Count.tla --write P.tla", "infer Count.tla --write P.tla -p Signed"
+    verify(0, f"{table} -p Inv")
+    verify(0, infer)
+    edit("Count.tla", "x >= 0", "x >= -9")
+    assert "review what has changed: Signed\n" in verify(0, infer)
+    verify(0, f"{table} -p Inv")
+    assert "it proves Inv" in verify(2, f"{table} -p Signed --lemma x\\in(Int)")
 
 
 def test_a_name_for_the_null_value_is_no_condition_of_a_violation(verify: Verify) -> None:

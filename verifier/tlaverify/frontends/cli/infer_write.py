@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from itertools import chain
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeGuard
 
 from tlaverify.check.session.module_files import edited, replace_file, require_generated, write_generated
 from tlaverify.check.session.prove import Prover
@@ -16,7 +16,8 @@ from tlaverify.check.session.workspace import Workspace
 from tlaverify.frontends.cli.config import Settings, UsageProblem
 from tlaverify.frontends.cli.console import Console
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.kernel.term import Term
+from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.term import Apply, Term
 from tlaverify.language.syntax.source import read_source
 from tlaverify.models.modelcheck.results import CheckKind, Status
 from tlaverify.models.states.tlc.find import configurations_of, toolbox_specification
@@ -94,9 +95,8 @@ def _with_question(report: InferReport, version: Version) -> str:
     from tlaverify.induction.question.record import digest_question
 
     digests = digest_question(_list_question(report, version))
-    if recipe.is_from_table(version.text):  # only the table knows its rows, and compares them
-        steps = {name: digest for name, digest in digests.items() if name in ("Init", "Next")}
-        digests = dict(recipe.read_digests(version.text)) | steps
+    if recipe.is_from_table(version.text):  # only the table knows its lemmas, and compares them
+        digests = dict(recipe.read_digests(version.text)) | digests
     return recipe.with_question(version.text, digests)
 
 
@@ -114,9 +114,17 @@ def _list_question(report: InferReport, version: Version) -> Iterator[QuestionPa
         if sides and theorem.name in version.written and theorem.name not in version.auxiliary:
             with suppress(DiagnosticError):  # it is about no specification
                 system, name = read_system(module, theorem.id), theorem.id.removesuffix("Holds")
-                yield from record_question(report.subject, system, [(name, sides[1])], assumed)
-                for formula in () if read_claim(module, theorem) else system.fairness:
+                claim, properties = read_claim(module, theorem), [(name, sides[1])]
+                if claim:  # the table gives an invariant the same name and digest
+                    parts = conjuncts(claim.invariant)
+                    properties = [(p.op.name if _is_name(p) else name, p) for p in parts]
+                yield from record_question(report.subject, system, properties, assumed)
+                for formula in () if claim else system.fairness:
                     yield QuestionPart("fairness", statement_digest(formula, system.definitions.get))
+
+
+def _is_name(term: Term) -> TypeGuard[Apply]:
+    return isinstance(term, Apply) and not term.args
 
 
 def _list_roots(report: InferReport, settings: Settings) -> tuple[Path, ...]:
