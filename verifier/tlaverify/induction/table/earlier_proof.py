@@ -83,7 +83,7 @@ def keeps_properties(earlier: str, new: str) -> bool:
         return {" ".join(stated.split()) for name, stated in theorems if name in own and "Holds" in name}
 
     # If no theorem cites the one about the whole invariant, that is a property, and infer has added others.
-    names = listed_after(GENERATED_THEOREMS, earlier)
+    names = (name for name, _ in _THEOREM.findall(earlier.partition("\n====")[0]))
     whole = (name for name in names if name.rstrip("0123456789") == THEOREMS[-1])
     if not all(re.search(rf"\bBY\b.*\b{name}\b", earlier) for name in whole):
         return False
