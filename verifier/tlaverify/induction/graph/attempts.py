@@ -131,7 +131,8 @@ def _try_other_encodings(cell: OpenCell) -> Iterator[CellPlan]:
     if any(find_choices((term,), builder.problem.system) for term in terms):
         yield replace(plan, facts=(OPERATORS,), effort=replace(UNTYPED, factor=MOST_PASSES.factor))
     # If the typed encoding gives up at once, the untyped one is quick, too.
-    if not (cell.is_cut_short or plan.quorums):
+    will_be_split = cell.ground and builder.can_split(cell.key)
+    if not (cell.is_cut_short or plan.quorums or will_be_split):
         yield replace(plan, effort=UNTYPED)
     # Theorems about quorums yield new members without end, unless the encoding has a horizon.
     if plan.quorums and cell.is_cut_short:
@@ -179,10 +180,10 @@ def vary_plan(cell: OpenCell, depth: Depth) -> Iterator[CellPlan]:
     yield from _cite_other_facts(cell)
     if depth >= Depth.BRIEF:
         yield from _try_other_encodings(cell)
-    if depth >= Depth.PATIENT:
-        yield from cite_triggered_facts(cell)
+        yield from cite_triggered_facts(cell) if depth >= Depth.PATIENT else ()
         # A guessed lemma is often false, so it gets a ground proof only when single queries have failed.
         yield from _write_ground_proof(cell)
+    if depth >= Depth.PATIENT:
         yield from try_harder(cell)
     if depth >= Depth.THOROUGH:
         yield replace(cell.plan, effort=MOST_PASSES)
