@@ -13,22 +13,27 @@ checking inductive invariants", TACAS 2017.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from functools import partial
 from itertools import islice
 from typing import Final
 
 from tlaverify.kernel import rules
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.rules import Fact
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Term, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_builtin, is_builtin_of
 
 _MAX_INSTANCES: Final = 64
 """The largest number of instances of one fact; one with more stays as it is."""
 
 
-def within_horizon(hypotheses: Sequence[Term]) -> list[Fact]:
-    """Replace each forall-exists hypothesis by its instances for the constants of the sequent."""
+def within_horizon(hypotheses: Sequence[Term], wide: bool = False) -> list[Fact]:
+    """Replace each forall-exists hypothesis by its instances for the constants of the sequent.
+
+    wide  if some variables of a hypothesis select the range of an inner quantifier, as s does in
+          ``Quorums(config[s])``, the others stay bound.  So one fact can apply to the witness of another.
+    """
     members: dict[Term, list[tuple[Term, Fact]]] = {}
     closed = {domain for h in hypotheses for domain in _list_closed_sets(h)}
     for h in hypotheses:
@@ -37,7 +42,8 @@ def within_horizon(hypotheses: Sequence[Term]) -> list[Fact]:
     out: list[Fact] = []
     for fact in map(rules.assume, hypotheses):
         for part in rules.split(fact) if needs_skolem_function(fact.term) else (fact,):
-            found = list(islice(_instances(part, members), _MAX_INSTANCES + 1))
+            only_ranges = wide and _has_dependent_range(part.term, members)
+            found = list(islice(_instances(part, members, only_ranges), _MAX_INSTANCES + 1))
             out += found if len(found) <= _MAX_INSTANCES else [part]
     return out
 
@@ -64,16 +70,31 @@ def _list_closed_sets(term: Term) -> Iterator[Term | None]:
         yield from (bound.domain for bound in term.bounds if bound.domain in domains)
 
 
-def _instances(fact: Fact, members: Mapping[Term, Sequence[tuple[Term, Fact]]]) -> Iterator[Fact]:
+def _in_ranges(term: Term) -> set[Symbol]:
+    """The bound variables on which the range of some quantifier depends."""
+    bounds = (bound for part in subterms(term) if isinstance(part, Bind) for bound in part.bounds)
+    return {symbol for bound in bounds if bound.domain is not None for symbol in bound.domain.free}
+
+
+def _has_dependent_range(term: Term, sorts: Container[Term | None]) -> bool:
+    return isinstance(term, Bind) and any(
+        b.domain in sorts and b.symbol in _in_ranges(term) for b in term.bounds
+    )
+
+
+def _instances(
+    fact: Fact, members: Mapping[Term, Sequence[tuple[Term, Fact]]], only_ranges: bool
+) -> Iterator[Fact]:
     """A variable stays bound if no constant is known to be in its domain."""
     term = fact.term
     skipped: list[Term | None] = []
     while isinstance(term, Bind) and term.binder is Binder.FORALL and needs_skolem_function(term.body):
         for bound in term.bounds:
-            if bound.domain is not None and bound.domain in members:
+            is_chosen = not only_ranges or bound.symbol in _in_ranges(term)
+            if is_chosen and bound.domain is not None and bound.domain in members:
                 for value, membership in members[bound.domain]:
                     instance = rules.instantiate(fact, (*skipped, value), (membership,))
-                    yield from _instances(instance, members)
+                    yield from _instances(instance, members, only_ranges)
                 return
             skipped.append(None)
         term = term.body

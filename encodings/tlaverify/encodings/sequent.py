@@ -78,6 +78,7 @@ class Splitting:
                  use equations as rewrite rules.
     sizes        with ``instances``: add facts about the cardinalities of finite sets.
     horizon      instantiate facts with quantifier alternation only for the constants of the sequent.
+    wide         with ``horizon``: leave some of their variables bound (see ``within_horizon``).
     sliced       leave out the variables that nothing reads.
     closed       keep the quantifiers of the goal, so that their witnesses get marks (see ``twins``).
     built        add instances for sets and functions that no term names (see ``built``).
@@ -89,6 +90,7 @@ class Splitting:
     instances: bool = False
     sizes: bool = False
     horizon: bool = False
+    wide: bool = False
     sliced: bool = False
     closed: bool = False
     built: bool = False
@@ -138,7 +140,11 @@ def split(
                     known = tuple(sorted(known, key=_is_type, reverse=True))
                 if how.sliced:
                     known = without_unread_variables(known, last)
-                out.append(OpenSequent(_within_horizon(known) if how.horizon else known, last, s2.constants))
+                out.append(
+                    OpenSequent(
+                        _within_horizon(known, how.wide) if how.horizon else known, last, s2.constants
+                    )
+                )
     return out or [_VALID]
 
 
@@ -155,9 +161,9 @@ def _conclusion(goal: Term) -> Term:
     return _conclusion(goal.args[1]) if is_builtin(goal, "=>") else goal
 
 
-def _within_horizon(hypotheses: tuple[Term, ...]) -> tuple[Term, ...]:
+def _within_horizon(hypotheses: tuple[Term, ...], wide: bool) -> tuple[Term, ...]:
     given = frozenset(hypotheses)
-    return tuple(rules.consequence(fact, given) for fact in within_horizon(hypotheses))
+    return tuple(rules.consequence(fact, given) for fact in within_horizon(hypotheses, wide))
 
 
 def _elaborate(state: Branch, goal: Term, how: Splitting) -> Term:

@@ -21,13 +21,14 @@ from tlaverify.induction.problem.counting import eliminate_counting
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import conjunction, is_builtin
 from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.solvers.schedule.result import HORIZONS
 
 _ACTION_FACTOR: Final = 1.5
 """A single action gets more than a row, because it cannot be split if it fails."""
 LONGER: Final = Effort("first", 4.75, ("typed-def",))
 """Just below what the first pass has in the whole portfolio, so that ``verify check`` succeeds, too."""
 UNTYPED: Final = Effort("", 0.1, ("untyped",))
-HORIZON: Final = Effort("", 0.95, ("untyped-horizon",))
+HORIZON: Final = Effort("", 0.95, HORIZONS)
 """This pass has a small budget, so it gets nearly all."""
 MOST_PASSES: Final = Effort("", 0.3)
 """A failure with this effort takes about one turn of a search."""

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from tlaverify.kernel.sequent import Cited, Obligation, Place
 from tlaverify.kernel.verdict import Cause, Outcome, Proved, Verdict, verdict_on
 
+HORIZONS = ("untyped-horizon", "typed-horizon", "untyped-wide")
 """The encodings that state only some instances of the facts with quantifier alternation."""
 
 
@@ -40,7 +41,7 @@ class Attempt:
     @property
     def weakened(self) -> bool:
         """Whether the encoding drops facts, so that a model of the query is not a model of the obligation."""
-        return self.encoding.partition("/")[0] in ("untyped-horizon", "numeric", "uninterpreted", "sorted")
+        return self.encoding.partition("/")[0] in (*HORIZONS, "numeric", "uninterpreted", "sorted")
 
 
 @dataclass(frozen=True, slots=True)
