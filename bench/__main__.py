@@ -27,6 +27,7 @@ SCRIPTS: Final = {
         "corpus": "check every module with proofs below a folder",
         "public_proofs": "check public modules that were written for tlapm, and time edits of them",
         "find_again": "delete each proof below a folder, and search for it again",
+        "gate_drill": "delete guards and make harmless edits, and see what the gate says",
         "drill_missing": "delete citations at random, and see whether they are named again",
         "infer_bench": "prove the public protocols of will62794/endive",
         "infer_mutants": "refute the same protocols without one of their guards",

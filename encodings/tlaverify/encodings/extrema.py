@@ -21,13 +21,18 @@ from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import Apply, Bind, Binder, Term, is_builtin, ref
 
 
-def extremum_facts(hypotheses: Sequence[Term], goal: Term, lemmas: Lemmas) -> Iterator[Fact]:
-    """Instances of lemmas that say when the sequent's least and greatest elements exist."""
+def extremum_facts(
+    hypotheses: Sequence[Term], goal: Term, lemmas: Lemmas, sizes: bool = False
+) -> Iterator[Fact]:
+    """Instances of lemmas that say when the sequent's least and greatest elements exist.
+
+    sizes  whether facts about finite sets follow.  They show that a part of an interval is finite.
+    """
     choices = closed_choices(hypotheses, goal)
     if not choices:
         return
     parts = (t for whole in (goal, *hypotheses) for t in subterms(whole))
-    counts = any(isinstance(t, Apply) and t.op.scope == "FiniteSets" for t in parts)
+    counts = sizes or any(isinstance(t, Apply) and t.op.scope == "FiniteSets" for t in parts)
     for choice in choices:
         yield from _facts(choice, counts, lemmas)
 
@@ -35,7 +40,7 @@ def extremum_facts(hypotheses: Sequence[Term], goal: Term, lemmas: Lemmas) -> It
 def _facts(choice: Bind, counts: bool, lemmas: Lemmas) -> Iterator[Fact]:
     """The formulas for one CHOOSE.
 
-    counts  whether the sequent mentions finite sets; otherwise no set can be shown to be finite.
+    counts  whether a set may be shown to be finite.
     """
     (bound,), every = open_bind(choice)
     if bound.domain is None or not isinstance(every, Bind) or every.binder is not Binder.FORALL:

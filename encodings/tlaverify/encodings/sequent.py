@@ -190,7 +190,7 @@ def _elaborate(state: Branch, goal: Term, how: Splitting) -> Term:
     for axiom in choice_facts(known, goal):
         state.assume(axiom)
     lemmas = Lemmas()
-    extrema = list(extremum_facts(known, goal, lemmas))
+    extrema = list(extremum_facts(known, goal, lemmas, how.sizes))
     facts = [*extrema, *power_facts(known, goal, lemmas), *function_set_facts(known, goal, lemmas)]
     if how.sizes:
         facts += cardinality_facts(known, goal, lemmas, [f.term for f in (*denials, *extrema)])

@@ -1,17 +1,20 @@
-"""Tell why the proof of an invariant fails: the table decides the cells of the changed actions (ADR 118).
+"""Tell why the proof fails: the table decides the cells of the changed actions (ADR 118).
 
 A diagnosis is advice.  It never makes a theorem count as proved.
 """
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Iterator, Sequence
+import re
+from collections.abc import Container, Iterable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import Path
 from typing import Final, TypeAlias, assert_never
 
 from tlaverify.api.induction import inductive
-from tlaverify.api.job import Job
+from tlaverify.api.job import Job, Module, ModuleText
 from tlaverify.check.ledger.causes import Causes, find_causes
 from tlaverify.check.ledger.coverage import CheckOutcome
 from tlaverify.check.ledger.files import LedgerProblem, ledger_file, read_ledger
@@ -22,13 +25,14 @@ from tlaverify.check.session.results import covers
 from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.explain.layout import enumerated
 from tlaverify.induction.engine.turns import get_seconds_spent
+from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.table.columns import list_columns, with_finer_actions
 from tlaverify.induction.table.table import Cell, CellStatus, InductionTable
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.sequent import Obligation, Sequent
-from tlaverify.kernel.term import Apply, Level, Term, builtin, is_builtin
+from tlaverify.kernel.rewrite import canonical, conjuncts
+from tlaverify.kernel.sequent import Obligation, Place, Sequent
+from tlaverify.kernel.term import Apply, Level, Symbol, Term, builtin, conjunction, is_builtin, negation, ref
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.meaning import obligation_digest
@@ -58,38 +62,62 @@ class PropertyFalse:
 
 @dataclass(frozen=True, slots=True)
 class NotPreserved:
-    """A cell has a counterexample to induction.  No trace was found in so many ``states`` near it."""
+    """A cell has a counterexample to induction.  No trace was found in so many ``states`` near it.
+
+    is_step  whether its row stands for a claim about each step, as in a refinement.
+    """
 
     table: InductionTable
     cell: Cell
-    states: int
+    states: int = 0
+    is_step: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class Stale:
-    """These columns still preserve the invariant, and nothing else has changed."""
+    """These columns still preserve the formulas, and nothing else has changed.
 
-    invariant: str
+    others  the broken theorems about which the table says nothing.
+    """
+
+    place: Place
+    formulas: tuple[str, ...]
     columns: tuple[str, ...]
+    others: tuple[str, ...]
 
 
 @dataclass(frozen=True, slots=True)
 class Unexplained:
     """``cell`` is the first that is open; None if there is no table."""
 
+    place: Place
     cell: Cell | None = None
 
 
 Diagnosis: TypeAlias = PropertyFalse | NotPreserved | Stale | Unexplained
 
 
+@dataclass(frozen=True, slots=True)
+class _Step:
+    r"""A cited step or lemma ``before /\ during /\ [Next]_v => goal``.  ``before`` is about one state."""
+
+    id: str
+    before: tuple[Term, ...]
+    during: tuple[Term, ...]
+    goal: Term
+
+    @property
+    def after(self) -> list[Term]:
+        """The conjuncts of Q if the goal is Q'."""
+        return [*conjuncts(self.goal.args[0])] if is_builtin(self.goal, "'") else []
+
+
 def diagnose_regression(
-    snapshot: Snapshot, unproved: Container[str], ledgers: Path, explored: int, job: Job
-) -> Diagnostic | None:
-    """What the gate would say about the invariants that the module's ledger lists as proved.
+    snapshot: Snapshot, unproved: Container[str], ledgers: Path, job: Job
+) -> tuple[Diagnosis, Causes] | None:
+    """What the gate would say about the theorems that the module's ledger lists as proved.
 
     unproved  the ids of the theorems that are not proved now.
-    explored  as for ``report_diagnosis``.
 
     It is None if the specification is as the ledger has it.  Raises KeyboardInterrupt.
     """
@@ -101,13 +129,12 @@ def diagnose_regression(
     except (LedgerProblem, ValueError):
         return None
     lost = {line.theorem for line in old.theorems if line.verdict == "proved" and line.theorem in unproved}
-    claims = list_claims(module, (t for t in module.theorems if f"{module.name}!{t.id}" in lost))
-    causes = find_causes(old, program)
-    if not (claims and causes.has_any):
+    if not (causes := find_causes(old, program)).has_any:
         return None
+    theorems = [theorem for theorem in module.theorems if f"{module.name}!{theorem.id}" in lost]
     obligations = [o for t in snapshot.theorems.values() if t.id in unproved for o in t.obligations]
-    found = diagnose(module, claims, obligations, causes, replace(job, roots=snapshot.roots))
-    return None if found is None else report_diagnosis(found, claims[0], causes, explored)
+    found = diagnose(module, theorems, obligations, causes, replace(job, roots=snapshot.roots))
+    return None if found is None else (found, causes)
 
 
 def list_claims(module: ModuleInfo, theorems: Iterable[TheoremUnit]) -> list[Claim]:
@@ -118,63 +145,94 @@ def list_claims(module: ModuleInfo, theorems: Iterable[TheoremUnit]) -> list[Cla
 
 
 def diagnose(
-    module: ModuleInfo, doubtful: Sequence[Claim], obligations: Sequence[Obligation], causes: Causes, job: Job
+    module: ModuleInfo,
+    doubtful: Sequence[TheoremUnit],
+    obligations: Sequence[Obligation],
+    causes: Causes,
+    job: Job,
 ) -> Diagnosis | None:
-    """None if the proofs have no step of the form ``Inv /\\ [Next]_v => Inv'``.  Raises KeyboardInterrupt.
+    """None if the proofs cite no step of the form ``Inv /\\ [Next]_v => ...``.  Raises KeyboardInterrupt.
 
-    doubtful     ``list_claims`` for the module's unproved theorems.
+    doubtful     the module's theorems that were proved, and are not now.
     obligations  those of all its unproved theorems.
     """
-    try:
-        system = read_system(module, doubtful[0].theorem.id)
-    except DiagnosticError:
+    claims = list_claims(module, doubtful)
+    theorems = [claim.theorem for claim in claims[:1]] or doubtful
+    if (subject := _find_system(module, theorems)) is None:
         return None
-    if not (parts := _list_inductive_parts(system, obligations)):
+    theorem, system = subject
+    if not (steps := _list_steps(system, obligations)):
         return None
-    claimed = [part for claim in doubtful for part in conjuncts(claim.invariant)]
-    is_known = causes.proved and not causes.assumptions
-    only = _select_columns(system, [*parts, *claimed], causes.definitions) if is_known else ()
-    if only:  # only actions have changed, so an invariant still implies the properties that it did
-        others = (
-            claim for claim in doubtful if not _is_implied(system, claim, parts, obligations, causes.proved)
-        )
-        claimed = [part for claim in others for part in conjuncts(claim.invariant) if part not in parts]
-        only = () if claimed else only
-    rows = [*dict.fromkeys((*parts, *claimed))]
-    unproved = [*dict.fromkeys(obligation.step.split("!")[1] for obligation in obligations)]
-    table = _fill_table(system, doubtful[0], rows, job, only=only, unproved=unproved)
-    if table is None:
-        return Unexplained()
-    if cell := next(table.select_cells(CellStatus.COUNTEREXAMPLE), None):
-        return _search_trace(system, doubtful, table, cell)
-    asked = [cell for cell in table.cells if not only or cell.column.name in only]
-    if cell := min((c for c in asked if c.is_open), key=lambda cell: cell.was_skipped, default=None):
-        return Unexplained(cell)
-    return Unexplained() if table.objection or table.false_names else Stale(table.title, only)
+    rows = [part for step in steps if step.after for part in (*step.before, *step.after)]
+    changed = [o for o in obligations if obligation_digest(o) not in causes.proved]
+    auxiliary = auxiliary_theorems(module.node, module.source.text)
+    outside = [o for o in changed if not any(covers(step.id, o.step) for step in steps)]
+    # If all other steps are as they were proved, the theorems still follow from those that the table decides.
+    is_local = all(o.level is Level.ACTION and _name_theorem(o) in auxiliary for o in outside)
+    only: tuple[str, ...] = ()
+    if is_local and causes.proved and not causes.assumptions:
+        only = _select_columns(system, steps, _list_intact(obligations, changed), causes.definitions)
+    if not only:
+        rows += (part for claim in claims for part in conjuncts(claim.invariant))
+    asker = _Asker(system, theorem, job, only, [*dict.fromkeys(map(_name_theorem, obligations))])
+    about_steps = [s for s in steps if not s.after and any(covers(s.id, o.step) for o in changed)]
+    titles = []
+    for step in [None, *about_steps] if rows else about_steps:
+        if (table := asker.ask_step(step) if step else asker.ask_invariant(rows)) is None:
+            return Unexplained(theorem.place)
+        if cell := next(table.select_cells(CellStatus.COUNTEREXAMPLE), None):
+            return (
+                _search_trace(system, claims, table, cell) if not step else NotPreserved(table, cell, 0, True)
+            )
+        cells = table.rows[0].cells if step else table.cells
+        if asked := [cell for cell in cells if cell.is_open and (not only or cell.column.name in only)]:
+            return Unexplained(theorem.place, min(asked, key=lambda cell: cell.was_skipped))
+        if table.objection or table.false_names:
+            return Unexplained(theorem.place)
+        titles.append(table.title)
+    settled = {*auxiliary, *(claim.theorem.id for claim in claims)}
+    settled.update(t.id for t in module.theorems if _is_initiation(system, t.statement, rows))
+    others = dict.fromkeys(name for o in outside if (name := _name_theorem(o)) not in settled)
+    return Stale(theorem.place, tuple(titles), only, tuple(others)) if titles else None
 
 
-def _list_inductive_parts(system: TransitionSystem, obligations: Iterable[Obligation]) -> list[Term]:
-    statements = {h.statement: None for obligation in obligations for h in obligation.hypotheses}
-    return [*dict.fromkeys(part for statement in statements for part in _read_consecution(system, statement))]
+def _find_system(
+    module: ModuleInfo, theorems: Iterable[TheoremUnit]
+) -> tuple[TheoremUnit, TransitionSystem] | None:
+    for theorem in theorems:
+        with suppress(DiagnosticError):
+            return theorem, read_system(module, theorem.id)
+    return None
 
 
-def _is_implied(
-    system: TransitionSystem,
-    claim: Claim,
-    rows: Container[Term],
-    obligations: Sequence[Obligation],
-    proved: Container[str],
-) -> bool:
-    """Whether the claim's proof derives it from the table's rows, by steps that are as they were proved."""
-    own = [o for o in obligations if covers(f"{system.module.name}!{claim.theorem.id}", o.step)]
-    if any(o.level <= Level.STATE and obligation_digest(o) not in proved for o in own):
-        return False
-    for hypothesis in (h for obligation in own for h in obligation.hypotheses):
-        fact = _without_always(hypothesis.statement)
-        sides = fact.args if isinstance(fact, Term) and is_builtin(fact, "<=>") else implication(fact)
-        if sides and sides[1] == claim.invariant and all(part in rows for part in conjuncts(sides[0])):
-            return True
-    return False
+def _name_theorem(obligation: Obligation) -> str:
+    return obligation.step.split("!")[1]
+
+
+def _list_steps(system: TransitionSystem, obligations: Iterable[Obligation]) -> list[_Step]:
+    found: dict[str, _Step] = {}
+    relations = system.next, builtin("[]_", system.next, system.subscript)
+    for obligation, hypothesis in ((o, h) for o in obligations for h in o.hypotheses):
+        if (sides := implication(_without_always(hypothesis.statement))) is None:
+            continue
+        given, level = [*conjuncts(sides[0])], partial(level_of, definitions=system.definitions)
+        if any(part in relations for part in given) and level(sides[1]) is Level.ACTION:
+            before = tuple(part for part in given if level(part) is Level.STATE)
+            during = tuple(part for part in given if part not in (*before, *relations))
+            name = _find_id(hypothesis.name, obligation)
+            found[name] = _Step(name, before, during, sides[1])
+    return list(found.values())
+
+
+def _find_id(cited: str, obligation: Obligation) -> str:
+    """The id of a theorem or a step, such as ``<2>1``, that the obligation cites."""
+    level = re.match(r"<(\d+)>", cited)
+    return "!".join([*obligation.step.split("!")[: 1 + int(level[1] if level else 0)], cited])
+
+
+def _is_initiation(system: TransitionSystem, statement: Term | Sequent, rows: Container[Term]) -> bool:
+    sides = implication(statement)
+    return sides is not None and sides[0] == system.init and all(p in rows for p in conjuncts(sides[1]))
 
 
 def _without_always(statement: Term | Sequent) -> Term | Sequent:
@@ -184,71 +242,107 @@ def _without_always(statement: Term | Sequent) -> Term | Sequent:
     return statement
 
 
-def _read_consecution(system: TransitionSystem, statement: Term | Sequent) -> Iterator[Term]:
-    r"""The conjuncts of P and Q if the statement is ``P /\ [Next]_v => Q'``."""
-    if (sides := implication(_without_always(statement))) is None or not is_builtin(sides[1], "'"):
-        return
-    premises = list(conjuncts(sides[0]))
-    if system.next in premises or builtin("[]_", system.next, system.subscript) in premises:
-        for part in (*premises, *conjuncts(sides[1].args[0])):
-            if level_of(part, system.definitions) is Level.STATE:
-                yield part
+def _list_intact(obligations: Iterable[Obligation], changed: Sequence[Obligation]) -> set[Term]:
+    """The cited formulas whose own steps are as they were proved."""
+    cited = {_find_id(h.name, o): h.statement for o in obligations for h in o.hypotheses if h.name[:1] == "<"}
+    intact = (stated for name, stated in cited.items() if not any(covers(name, o.step) for o in changed))
+    return {canonical(_flatten(stated)) for stated in intact if isinstance(stated, Term)}
+
+
+def _flatten(formula: Term) -> Term:
+    sides = implication(_without_always(formula))
+    return builtin("=>", conjunction([*conjuncts(sides[0])]), sides[1]) if sides else formula
 
 
 def _select_columns(
-    system: TransitionSystem, invariants: Sequence[Term], changed: Container[str]
+    system: TransitionSystem, steps: Sequence[_Step], intact: Container[Term], changed: Container[str]
 ) -> tuple[str, ...]:
     """The names of the changed actions; none if every cell may be affected."""
 
-    def has_changed(*terms: Term) -> bool:
-        used = (symbol for term in terms for symbol in symbols_in(term, system.own))
-        return any(symbol.name.rpartition("!")[2] in changed for symbol in used)
+    def has_changed(symbols: Iterable[Symbol]) -> bool:
+        return any(symbol.name.rpartition("!")[2] in changed for symbol in symbols)
 
+    def is_stated(action: Term) -> bool:
+        cases = (builtin("=>", conjunction([*step.before, action]), step.goal) for step in steps)
+        return all(canonical(_flatten(case)) in intact for case in cases)
+
+    read = (term for step in steps for term in (*step.before, *step.during, step.goal))
+    shared = conjunction([system.init, system.subscript, *system.assumed, *read])
+    if has_changed(symbols_in(shared, system.own)):
+        return ()
     columns = list_columns(with_finer_actions(system, system.definitions))
-    named = {symbol for c in columns if c.action for symbol in symbols_in(c.action.closed, system.own)}
-    # A change of Next itself can give an old action other arguments, and one of Spec another Init.
-    around = (s for s in symbols_in(system.specification, system.own) if s not in named)
-    if has_changed(system.init, system.subscript, *invariants, *system.assumed):
-        return ()
-    if any(symbol.name.rpartition("!")[2] in changed for symbol in around):
-        return ()
-    return tuple(c.name for c in columns if c.action and has_changed(c.action.closed))
+    actions = {column.name: column.action.closed for column in columns if column.action}
+    used = {name: symbols_in(action, system.own) for name, action in actions.items()}
+    # A change of Next itself can add an old action, or give it other arguments.
+    is_rewired = has_changed(set(symbols_in(system.specification, system.own)).difference(*used.values()))
+    return tuple(n for n in actions if has_changed(used[n]) or (is_rewired and not is_stated(actions[n])))
 
 
-def _fill_table(
-    system: TransitionSystem,
-    claim: Claim,
-    invariants: Sequence[Term],
-    job: Job,
-    *,
-    only: Sequence[str],
-    unproved: Sequence[str],
-) -> InductionTable | None:
-    names = NamesAt(system.module.scope)
-    texts = {show(part, ONE_LINE, names=names): part for part in invariants}
-    named = [text for text, part in texts.items() if isinstance(part, Apply) and text.isidentifier()]
-    deadline, is_late = get_seconds_spent() + _TABLE_SECONDS * job.options.budget, False
+@dataclass(frozen=True)
+class _Asker:
+    """Fills tables for the system of a theorem.  A table is None if it cannot be begun.
 
-    def report(line: str) -> None:
-        nonlocal is_late
-        job.on_progress(line)
-        if not is_late and (is_late := get_seconds_spent() > deadline):
+    only      the columns to decide; none for all.
+    unproved  the theorems that no cell may cite.
+    """
+
+    system: TransitionSystem
+    theorem: TheoremUnit
+    job: Job
+    only: Sequence[str]
+    unproved: Sequence[str]
+
+    def ask_invariant(self, rows: Sequence[Term]) -> InductionTable | None:
+        name = self.system.name if self.system.name.isidentifier() else self.theorem.id
+        return self._fill(Path(self.system.module.path), name, rows, "")
+
+    def ask_step(self, step: _Step) -> InductionTable | None:
+        """The table's only steps are those that violate the goal.  They make a new variable false."""
+        system, show_ = self.system, self._show
+        words = ("Steps", "BadSteps", "allowed", "Allowed" if is_builtin(step.goal, "[]_") else "Satisfied")
+        module, spec, flag, row = (pick_unused_name(w, system.module.scope.names) for w in words)
+        module = system.module.name + module
+        action = " /\\ ".join(f"({show_(t)})" for t in (system.next, *step.during, negation(step.goal)))
+        variables = ", ".join([*(show_(ref(variable)) for variable in system.variables), flag])
+        text = f"""---- MODULE {module} ----
+EXTENDS {system.module.name}
+VARIABLE {flag}
+{spec} == ({show_(system.init)}) /\\ {flag} = TRUE /\\ [][{action} /\\ {flag}' = FALSE]_<<{variables}>>
+{row} == {flag} \\in {{TRUE}}
+===="""
+        path = Path(system.module.path).with_name(f"{module}.tla")
+        table = self._fill(ModuleText(path, text), spec, step.before, row)
+        return table and replace(table, title=show_(step.goal))
+
+    def _fill(self, module: Module, spec: str, rows: Sequence[Term], goal: str) -> InductionTable | None:
+        """``goal`` names a further row, which is then the only one to decide."""
+        texts = {self._show(part): part for part in rows}
+        named = [text for text, part in texts.items() if isinstance(part, Apply) and text.isidentifier()]
+        deadline, is_late = get_seconds_spent() + _TABLE_SECONDS * self.job.options.budget, False
+
+        def report(line: str) -> None:
+            nonlocal is_late
+            self.job.on_progress(line)
+            if not is_late and (is_late := get_seconds_spent() > deadline):
+                raise KeyboardInterrupt
+
+        result = inductive(
+            module,
+            [*filter(None, [goal]), *named],
+            [text for text in texts if text not in named],
+            specification=spec,
+            only=[f"{goal}/{name}" for name in self.only] or [*filter(None, [goal])],
+            fail_fast=True,
+            may_guess=False,
+            unproved=self.unproved,
+            job=replace(self.job, on_progress=report),
+        )
+        if result.interrupted and not is_late:
             raise KeyboardInterrupt
+        return result.table
 
-    result = inductive(
-        Path(system.module.path),
-        named,
-        [text for text in texts if text not in named],
-        specification=system.name if system.name.isidentifier() else claim.theorem.id,
-        only=[f"/{name}" for name in only],
-        fail_fast=True,
-        may_guess=False,
-        unproved=unproved,
-        job=replace(job, on_progress=report),
-    )
-    if result.interrupted and not is_late:
-        raise KeyboardInterrupt
-    return result.table
+    def _show(self, term: Term) -> str:
+        return show(term, ONE_LINE, names=NamesAt(self.system.module.scope))
 
 
 def _search_trace(
@@ -256,8 +350,8 @@ def _search_trace(
 ) -> PropertyFalse | NotPreserved:
     assert cell.refutation is not None
     found, goal = cell.refutation.counterexample, builtin("/\\", *(claim.invariant for claim in doubtful))
-    count = 0
-    for search in search_towards(system, goal, found.constants, found.state, _GUIDED_STATES):
+    count, searches = 0, search_towards(system, goal, found.constants, found.state, _GUIDED_STATES)
+    for search in searches if doubtful else ():
         if (trace := search.trace) is None:
             count += len(search.reached.states) if search.reached else 0
             continue
@@ -274,7 +368,7 @@ def _search_trace(
     return NotPreserved(table, cell, count)
 
 
-def report_diagnosis(diagnosis: Diagnosis, claim: Claim, causes: Causes, explored: int) -> Diagnostic:
+def report_diagnosis(diagnosis: Diagnosis, causes: Causes, explored: int = 0) -> Diagnostic:
     """An error for a trace or a counterexample, and otherwise a note.  All commands share these words.
 
     explored  the number of states of each small instance in which the caller has found no violation.
@@ -284,14 +378,20 @@ def report_diagnosis(diagnosis: Diagnosis, claim: Claim, causes: Causes, explore
             return violation_diagnostic(outcome, causes, known=causes.has_any)
         case NotPreserved():
             return _report_counterexample(diagnosis, causes, explored)
-        case Stale(invariant, columns):
+        case Stale(place, formulas, columns, others):
+            verb = "is" if len(formulas) == 1 else "are"
             kept = f"preserved by {enumerated(columns)}" if columns else "inductive"
-            message = f"{invariant} is still {kept}, so only the proof is stale"
-        case Unexplained(cell):
+            rest = (
+                f"but that says nothing about {enumerated(others)}"
+                if others
+                else "so only the proof is stale"
+            )
+            message = f"{enumerated(formulas)} {verb} still {kept}, {rest}"
+        case Unexplained(place, cell):
             message = cell_headline(cell) if cell else "it is not known whether the invariant is inductive"
         case _:
             assert_never(diagnosis)
-    return Diagnostic("ledger-unproved", message, (Annotation(first_line(claim.theorem.place)),), "note")
+    return Diagnostic("ledger-unproved", message, (Annotation(first_line(place)),), "note")
 
 
 def _report_counterexample(diagnosis: NotPreserved, causes: Causes, explored: int) -> Diagnostic:
@@ -301,11 +401,14 @@ def _report_counterexample(diagnosis: NotPreserved, causes: Causes, explored: in
     place = mark_change(system, (action.closed if action else system.init, *invariants), causes)
     place = place or Annotation(first_line(action.place if action else system.place))
     verb = "implies" if cell.column.kind == "init" else "preserves"
-    message = f"{cell.column.name} no longer {verb} {cell.conjunct}; this may be a bug"
-    lines = [cell_headline(cell), *filter(None, cell_details(cell, _WIDTH))]
-    searched = f"no trace was found in {plural(diagnosis.states, 'state')} on the way there"
-    if explored:
-        searched += f", nor in up to {explored} states of each small instance"
+    claim, lines = f"{verb} {cell.conjunct}", [cell_headline(cell), *filter(None, cell_details(cell, _WIDTH))]
+    hints = [f"{command(table)} shows the whole table; if the change is right, add a lemma there"]
+    if diagnosis.is_step:
+        claim, hints = f"satisfies {table.title}", []
+        lines[0] = lines[0].removesuffix(cell.conjunct) + table.title
+    searches = [f"{plural(diagnosis.states, 'state')} on the way there"] if diagnosis.states else []
+    searches += [f"up to {explored} states of each small instance"] if explored else []
+    searched = f"no trace was found in {', nor in '.join(searches)}" if searches else "no trace was sought"
     notes = *causes.describe_assumptions(), "\n".join(lines), searched
-    hint = f"{command(table)} shows the whole table; if the change is right, add a lemma there"
-    return Diagnostic("ledger-unproved", message, (place,), notes=notes, hints=(hint,))
+    message = f"{cell.column.name} no longer {claim}; this may be a bug"
+    return Diagnostic("ledger-unproved", message, (place,), notes=notes, hints=tuple(hints))

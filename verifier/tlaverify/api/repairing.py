@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping, Sequence, Set
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 
 from tlaverify.api.job import Job, Module, ModuleText
 from tlaverify.check.ledger.files import definition_digests
 from tlaverify.check.session.prove import CancellableProver
+from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.language.syntax.source import read_source, source_of
 from tlaverify.models.modelcheck.exploration import MAX_STATES
-from tlaverify.search.repair.run import ModuleRepair, Repairer, RepairOptions
+from tlaverify.search.repair.run import FalseProperty, ModuleRepair, Repairer, RepairOptions
 from tlaverify.solvers.schedule.options import REFUTER
 
 
@@ -50,16 +52,29 @@ def repair(
         digests=digests,
         others=users,
         max_states=max_states,
-        proofs={},
         skipped=tuple(skip_models),
     )
     with CancellableProver(replace(job.options, refuter=REFUTER)) as prover:
         prover.pool.token = job.token
         try:
-            return Repairer(workspace, prover, options, stored=None, status=job.report, texts=texts).repair(
-                path, source.text, job.roots
+            refutes = partial(has_counterexample, ledgers, job)
+            repairer = Repairer(
+                workspace, prover, options, None, job.report, texts, has_counterexample=refutes
             )
+            return repairer.repair(path, source.text, job.roots)
         except KeyboardInterrupt:
             if not job.token.cancelled:
                 raise
     return ModuleRepair(path, source.text, source.text, notes=("the repair was cancelled",), interrupted=True)
+
+
+def has_counterexample(ledgers: Path | None, job: Job, snapshot: Snapshot, unproved: Set[str]) -> bool:
+    """Whether the table refutes a cell of these theorems.  Raises FalseProperty if that leads to a trace."""
+    from tlaverify.api.diagnosis import NotPreserved, PropertyFalse, diagnose_regression
+
+    assert snapshot.program is not None
+    job = replace(job, texts=[*job.texts, ModuleText(snapshot.path, snapshot.program.main.source.text)])
+    found = diagnose_regression(snapshot, unproved, ledgers, job) if ledgers else None
+    if found and isinstance(found[0], PropertyFalse):
+        raise FalseProperty([found[0].outcome])
+    return found is not None and isinstance(found[0], NotPreserved)

@@ -26,7 +26,8 @@ def find_obstacle(table: InductionTable) -> str:
         return "the settings cannot hold a --lemma; define it in a module, and name it with --invariant"
     if overrides.environment or overrides.data:
         return "the settings cannot hold --env or --data for an invariant"
-    if _has_unnamed_theorem(table) and not table.subject.system.name.isidentifier():
+    is_by_line = any(name.startswith("line ") for name in _list_names(table))
+    if is_by_line or (_has_unnamed_theorem(table) and not table.subject.system.name.isidentifier()):
         return "the settings can only refer to a theorem or a specification that has a name"
     module = named_path(question.file)
     if any({*known.invariants} == {*_list_names(table)} for known in find_tables([module], [module])):

@@ -95,7 +95,9 @@ def test_a_harmless_edit_hides_no_other(capsys: Capture, old: str, new: str) -> 
     assert "stale" not in capsys.readouterr().out
 
 
-@pytest.mark.parametrize("command", ["ledger check", "check Tank.tla", "repair --budget 0.1"])
+@pytest.mark.parametrize(
+    "command", ["ledger check", "check Tank.tla", "explain Tank!Safety", "repair --budget 0.1"]
+)
 def test_each_command_shows_the_counterexample(capsys: Capture, command: str) -> None:
     Path("Tank.tla").write_text(TANK, encoding="utf-8")
     record_and_edit("Tank.tla", *LATE_BUG, capsys)
@@ -103,6 +105,60 @@ def test_each_command_shows_the_counterexample(capsys: Capture, command: str) ->
     printed = capsys.readouterr().out
     assert "this may be a bug" in printed and "Fill breaks Inv" in printed, printed
     assert "no trace was found in" in printed and "stale" not in printed
+
+
+@pytest.mark.parametrize(
+    ("lemma", "old", "new"),
+    [
+        (r"Inv => clock >= 0 BY DEF Inv", "clock >= 0", "clock < 1000000"),
+        (
+            r"Inv /\ Tick => clock' = clock + 1 BY DEF Tick",
+            "Tick == clock' = clock + 1",
+            "Tick == clock' = clock + 2",
+        ),
+    ],
+)
+def test_a_false_lemma_is_no_stale_proof(capsys: Capture, lemma: str, old: str, new: str) -> None:
+    text = TANK.replace("THEOREM", f"LEMMA Mine == {lemma}\nTHEOREM").replace("<1>3, PTL", "<1>3, Mine, PTL")
+    Path("Tank.tla").write_text(text, encoding="utf-8")
+    record_and_edit("Tank.tla", old, new, capsys)
+    edit("Tank.tla", "Fill == level < Size", "Room == level < Size\nFill == Room")
+    assert run(["ledger", "check", "--jobs", "1", "--budget", "0.2"]) in (10, 13)
+    printed = capsys.readouterr().out
+    assert "stale" not in printed and "says nothing about Mine" in printed, printed
+
+
+@pytest.mark.parametrize(
+    ("step", "words"),
+    [
+        ("Again == clock' = clock + 1\nTick == Again", "so only the proof is stale"),
+        ("Tick == clock' = clock + (IF clock > 100000 THEN 2 ELSE 1)", "Tick no longer satisfies [Up]_clock"),
+    ],
+)
+def test_the_step_of_a_refinement_gets_a_diagnosis(capsys: Capture, step: str, words: str) -> None:
+    refinement = r"""Up == clock' = clock + 1
+THEOREM Counts == Spec => [][Up]_clock
+<1>1. Inv /\ [Next]_<<level, clock>> => [Up]_clock BY DEF Inv, Next, Fill, Tick, Up
+<1> QED BY <1>1, Always, PTL DEF Spec
+===="""
+    text = TANK.replace("Safety == Spec => []Safe", "Always == Spec => []Inv").replace("====", refinement)
+    Path("Tank.tla").write_text(text, encoding="utf-8")
+    record_and_edit("Tank.tla", "Tick == clock' = clock + 1", step, capsys)
+    assert run(["ledger", "check", "--jobs", "1", "--budget", "0.2"]) == 13
+    printed = capsys.readouterr().out
+    assert words in printed and ("stale" in printed) == ("stale" in words), printed
+
+
+def test_a_new_action_is_the_only_column(capsys: Capture) -> None:
+    Path("Tank.tla").write_text(TANK[: TANK.index("THEOREM")] + "====", encoding="utf-8")
+    assert run(["inductive", "Tank.tla", "-p", "Inv", "--write", "--jobs", "1"]) == 0
+    record_and_edit(
+        "Tank.tla", "Next == Fill", "Drain == level' = 0 /\\ clock' = clock\nNext == Drain \\/ Fill", capsys
+    )
+    assert run(["ledger", "check", "--jobs", "1"]) == 13
+    assert "still preserved by Drain, so only" in capsys.readouterr().out
+    assert run(["repair", "--jobs", "1"]) == 0
+    assert "the table has proved Inv again" in capsys.readouterr().out
 
 
 def test_a_premise_outside_the_table_is_not_taken_for_granted(capsys: Capture) -> None:

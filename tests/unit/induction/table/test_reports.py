@@ -81,15 +81,57 @@ def test_an_unnamed_theorem_is_not_recorded_by_its_line(verify: Verify) -> None:
     assert 'invariants = ["TypeOK"]\n  spec = "Spec"' in verify(0, "inductive Marks.tla --record")
 
 
-def test_infer_hides_no_change_of_the_question_in_the_file_of_a_table(verify: Verify) -> None:
+def test_no_command_replaces_the_claims_of_another(verify: Verify) -> None:
     Path("Count.tla").write_text(COUNT, "utf-8")
-    table, infer = "inductive Count.tla --write P.tla", "infer Count.tla --write P.tla -p Signed"
-    verify(0, f"{table} -p Inv")
-    verify(0, infer)
-    edit("Count.tla", "x >= 0", "x >= -9")
-    assert "review what has changed: Signed\n" in verify(0, infer)
-    verify(0, f"{table} -p Inv")
+    table, infer = "inductive Count.tla --write P.tla", "infer Count.tla --write P.tla"
+    verify(0, f"{infer} -p Inv")
+    assert "with theorems for Inv, Signed" in verify(0, f"{infer} -p Signed")
+    assert "it proves Spec => []Inv" in verify(2, f"{table} -p Signed")
+    verify(0, f"{table} -p Inv -p Signed")
+    assert "the proof of a table" in verify(2, f"{infer} -p Signed")
+    edit("P.tla", "\n====", "\n\\* Other modules say: BY Safe, PTL\n====")
     assert "it proves Inv" in verify(2, f"{table} -p Signed --lemma x\\in(Int)")
+
+
+@pytest.mark.parametrize("command", ["infer", "inductive"])
+def test_each_command_keeps_the_text_of_the_user(verify: Verify, command: str) -> None:
+    Path("Count.tla").write_text(COUNT, "utf-8")
+    write, mine = (
+        f"{command} Count.tla -p Inv --write P.tla",
+        "\\* Mine.\nLEMMA Zero == Init => x = 0 BY DEF Init",
+    )
+    verify(0, write)
+    edit("P.tla", "\n====", f"\n{mine}\n====")
+    edit("Count.tla", "Next == x' = x + 1", "Up == x' = x + 1\nNext == Up \\/ x' = 0")
+    verify(0, "repair P.tla --write")
+    repaired = Path("P.tla").read_text("utf-8")
+    verify(0, write)
+    verify(0, "check P.tla")
+    text = Path("P.tla").read_text("utf-8")
+    assert mine in text.partition("\n====")[0] and "No longer part" not in text
+    assert command == "infer" or text == repaired
+
+
+def test_a_table_is_written_again_after_a_repair_with_a_search(verify: Verify) -> None:
+    Path("Count.tla").write_text(COUNT, "utf-8")
+    edit("Count.tla", "x + 1", "x + 2")
+    verify(0, "inductive Count.tla -p Inv -p Signed --lemma x%2=0 --write P.tla")
+    edit("Count.tla", "x + 2", "x + 3")
+    verify(0, "repair P.tla --write")
+    verify(0, "inductive Count.tla -p Inv -p Signed --write P.tla")
+    verify(0, "check P.tla")
+
+
+def test_a_theorem_that_only_a_line_names_is_not_recorded(verify: Verify) -> None:
+    Path("Count.tla").write_text(COUNT.replace("====", "THEOREM Spec => [](x \\in Nat)\n===="), "utf-8")
+    assert "that has a name" in verify(2, "inductive Count.tla --record")
+
+
+def test_the_greatest_of_some_indices_needs_no_finite_constant(verify: Verify) -> None:
+    assert "for constants of every size" in verify(0, "inductive Mailbox.tla --write")
+    assert "ASSUME" not in Path("MailboxInductive.tla").read_text("utf-8")
+    edit("Mailbox.tla", "y <= x", "x <= y")
+    assert "Post" in verify(10, "inductive Mailbox.tla")
 
 
 def test_a_name_for_the_null_value_is_no_condition_of_a_violation(verify: Verify) -> None:

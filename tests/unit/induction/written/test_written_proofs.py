@@ -120,7 +120,7 @@ def test_a_finished_proof_survives_infer_and_a_partial_run(verify: Verify) -> No
     verify(0, *WRITE)
     before = PROOF.read_bytes()
     assert "keeps its finished proof" in verify(11, *WRITE, "--only", "Red", "--no-cache")
-    verify(0, "infer", "Bridge.tla", "--write", str(PROOF))
+    verify(2, "infer", "Bridge.tla", "--write", str(PROOF))
     assert PROOF.read_bytes() == before
 
 

@@ -25,17 +25,13 @@ from tlaverify.check.ledger.violations import (
     find_violation,
     violation_diagnostic,
 )
-from tlaverify.check.proofs.recipe import auxiliary_theorems
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.suggestions import repair_proofs, show_behaviour, write_ledgers
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Place
-from tlaverify.kernel.term import Level
 from tlaverify.language.semantics.files import named_path
-from tlaverify.language.semantics.levels import level_of
-from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
+from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.models.modelcheck.decision import contradiction
-from tlaverify.models.systems.read import implication
 
 _FIRST_STATES: Final = 200
 """Of each small instance.  They take less time than a table."""
@@ -190,28 +186,22 @@ def _explain_module(
     units = [theorem.unit for theorem in doubtful]
     claims, diagnosis = table.list_claims(module, units), None
     outcome = explore((claim.theorem for claim in claims), _FIRST_STATES)
-    if claims and outcome is None:
+    if outcome is None:
         selected = next(m for m in work.project.modules if m.info is not None and m.info.path == module.path)
         unproved = {name for name in work.open_theorems if name.startswith(f"{module.name}!")}
         obligations = [o for o in work.project.obligations if theorem_of(o.id) in unproved]
-        diagnosis = table.diagnose(module, claims, obligations, causes, Job(work.options, selected.roots))
+        job = Job(work.options, selected.roots, cache=work.cache)
+        diagnosis = table.diagnose(module, units, obligations, causes, job)
     if isinstance(diagnosis, table.PropertyFalse):
         outcome = diagnosis.outcome
     elif isinstance(diagnosis, table.Stale):
-        units = [unit for unit in units if all(unit is not claim.theorem for claim in claims)]
-        found.stale.update([module.name] if _are_lemmas(module, units) else ())
+        units = [unit for unit in units if diagnosis.others and all(unit is not c.theorem for c in claims)]
+        found.stale.update(() if diagnosis.others else [module.name])
     if outcome := outcome or explore(units, SMALL_STATES):
         found.violations.append(violation_diagnostic(outcome, causes, known=causes.has_any))
         found.false.append(module.name)
-    elif diagnosis is not None and (module.name in found.stale or not isinstance(diagnosis, table.Stale)):
-        found.diagnoses[module.name] = table.report_diagnosis(diagnosis, claims[0], causes, SMALL_STATES)
-
-
-def _are_lemmas(module: ModuleInfo, theorems: Iterable[TheoremUnit]) -> bool:
-    """The table says nothing about a liveness property, a refinement or another specification."""
-    auxiliary = auxiliary_theorems(module.node, module.source.text)
-    sides = (implication(theorem.statement) for theorem in theorems if theorem.name not in auxiliary)
-    return all(level_of(side, module.definitions) < Level.TEMPORAL for pair in sides for side in pair or ())
+    elif diagnosis is not None:
+        found.diagnoses[module.name] = table.report_diagnosis(diagnosis, causes, SMALL_STATES)
 
 
 def find_false_lemmas(work: GateRun, found: Sequence[Change], false: Sequence[str]) -> dict[str, list[str]]:

@@ -28,6 +28,7 @@ from tlaverify.check.session.usage import UsageProblem, usage_problems
 from tlaverify.models.states.tlc.find import module_for
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 
 @dataclass(frozen=True)
@@ -55,6 +56,7 @@ class GateRun:
     missing: list[Listed] = field(default_factory=list)
     models: ModelSelection = field(default_factory=ModelSelection)
     options: Options = field(default_factory=Options)
+    cache: SqliteCache | None = None
 
     @property
     def open_theorems(self) -> list[str]:
@@ -94,7 +96,8 @@ def run_gate(
     known = {} if thorough else _triage_changes(project, listed, options)
     observer.on_proving(project)
     skipped = any(result.verdict == NOT_TRIED for result in known.values())  # no verdicts for a cache
-    caches = load_caches(gate.cache_dir, options, observer.warn) if gate.cache and not skipped else None
+    stored = load_caches(gate.cache_dir, options, observer.warn) if gate.cache else None
+    caches = None if skipped else stored
     with cached_workers(options, caches) as pool:
         run = check_project(
             project,
@@ -122,7 +125,8 @@ def run_gate(
         run = replace(run, diagnostics=(*run.diagnostics, *unchecked.values()))
     readable = {m.path.resolve() for m in project.modules if m.info is not None}
     missing = [one for one in listed if one.module is not None and one.module not in readable]
-    return GateRun(gate.ledger_folder, listed, project, run, missing, models=models, options=options)
+    cache = stored.outcomes if stored else None
+    return GateRun(gate.ledger_folder, listed, project, run, missing, models, options, cache)
 
 
 def _module_paths(

@@ -75,9 +75,7 @@ def read_digests(text: str) -> list[tuple[str, str]]:
 
 
 def with_question(text: str, question: Mapping[str, str]) -> str:
-    """The generated module with the digests of this question, instead of any others.  A remark stays."""
-    old = rf"^{re.escape(QUESTION)}(?:{_DIGEST},? ?)+(?P<remark>.*)\n"
-    text = re.sub(old, lambda m: m["remark"] and f"\\* {m['remark']}\n", text, flags=re.MULTILINE)
+    """The generated module with the digests of this question below its command."""
     lines = "".join(f"{line}\n" for line in _write_digests(question))
     command = rf"^{re.escape(GENERATED)}(?:.*\\\n)*.*\n"
     return re.sub(command, lambda m: m[0] + lines, text, count=1, flags=re.MULTILINE)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
 
@@ -17,14 +17,23 @@ def list_diagnoses(
     run: Run, roots: Sequence[Path], settings: Settings, console: Console
 ) -> Iterator[Diagnostic]:
     """At most one for each module, as its file is now.  Ctrl-C ends only this search."""
-    for module in () if run.interrupted or not settings.ledger_folder.is_dir() else run.modules:
+    for module in () if run.interrupted else run.modules:
         if unproved := {theorem.outline.id for theorem in module.theorems if theorem.verdict != "proved"}:
-            from tlaverify.api.diagnosis import diagnose_regression  # a green run needs none of these
-            from tlaverify.api.job import Job
-            from tlaverify.check.session.workspace import Workspace
+            yield from diagnose_module(Path(module.path), unproved, roots, settings, console)
 
-            snapshot, found = Workspace().snapshot(Path(module.path), roots), None
-            job = Job(options_of(settings), on_progress=console.activity)
-            with suppress(KeyboardInterrupt), console.during(f"checking the invariants of {module.name}"):
-                found = diagnose_regression(snapshot, unproved, settings.ledger_folder, 0, job)
-            yield from filter(None, [found])
+
+def diagnose_module(
+    path: Path, unproved: Container[str], roots: Sequence[Path], settings: Settings, console: Console
+) -> list[Diagnostic]:
+    """``unproved`` has the ids of theorems."""
+    if not settings.ledger_folder.is_dir():
+        return []
+    from tlaverify.api.diagnosis import diagnose_regression, report_diagnosis  # a green run needs none
+    from tlaverify.api.job import Job
+    from tlaverify.check.session.workspace import Workspace
+
+    snapshot, found = Workspace().snapshot(path, roots), None
+    job = Job(options_of(settings), on_progress=console.activity)
+    with suppress(KeyboardInterrupt), console.during(f"checking the invariants of {path.stem}"):
+        found = diagnose_regression(snapshot, unproved, settings.ledger_folder, job)
+    return [report_diagnosis(*found)] if found else []

@@ -16,7 +16,9 @@ from tlaverify.frontends.cli.signals import final_exit
 from tlaverify.frontends.cli.traces import check_module_file, write_file, write_trace
 
 if TYPE_CHECKING:
+    from tlaverify.api.explaining import ExplainResult
     from tlaverify.check.session.explanation import Explanation
+    from tlaverify.frontends.cli.config import Settings
     from tlaverify.frontends.cli.console import Console
 
 
@@ -73,6 +75,8 @@ def verify_explain(selectors: Sequence[str], flags: ExplainFlags) -> int:
     for name in found.contradictory:
         console.text(f"warning: {name}: its facts are contradictory, so they prove anything")
     console.diagnostics(found.conditions)
+    if not (console.machine or found.interrupted):
+        _diagnose(found, settings, console)
     if console.machine:
         reply(explain_document(found))
     if found.interrupted:
@@ -89,6 +93,20 @@ def verify_explain(selectors: Sequence[str], flags: ExplainFlags) -> int:
 command = with_flags(
     ExplainFlags, verify_explain, "SELECTOR", "MODULE!THEOREM!<1>2, one obligation's id, FILE:LINE ..."
 )
+
+
+def _diagnose(found: ExplainResult, settings: Settings, console: Console) -> None:
+    """Say what the gate would say, if a change has broken the proof."""
+    from tlaverify.frontends.cli.diagnoses import diagnose_module
+    from tlaverify.search.repair.regenerate import list_doubtful_theorems
+
+    for module in found.project.modules:
+        steps = [e.obligation.step for e in found.explanations]
+        failing = [step for step in steps if step.startswith(f"{module.name}!")]
+        if failing and module.info is not None:
+            unproved = {f"{module.name}!{name}" for name in list_doubtful_theorems(module.info, failing)}
+            diagnoses = diagnose_module(module.path, unproved, module.roots, settings, console)
+            console.lines(console.rendered(diagnoses))
 
 
 def _write_files(flags: ExplainFlags, explained: Sequence[Explanation], console: Console) -> None:

@@ -21,7 +21,14 @@ from tlaverify.frontends.cli.check_run import caches_of
 from tlaverify.frontends.cli.config import Settings, UsageProblem
 from tlaverify.frontends.cli.console import Console
 from tlaverify.frontends.cli.infer_printer import Printer
-from tlaverify.frontends.cli.infer_write import prepare_proofs, proof_file, write_partial_proofs, write_proofs
+from tlaverify.frontends.cli.infer_write import (
+    prepare_proofs,
+    proof_file,
+    read_target,
+    with_earlier_checks,
+    write_partial_proofs,
+    write_proofs,
+)
 from tlaverify.frontends.cli.reply import reply
 from tlaverify.frontends.cli.signals import final_exit, reporting
 from tlaverify.frontends.cli.solver_options import options_of
@@ -74,6 +81,8 @@ def answer_model(
     """
     question = question_of(file, flags)
     target, report = proof_file(file, flags), None
+    earlier = None if target is None else read_target(target)
+    question = question if earlier is None else with_earlier_checks(question, earlier)
     printer, workspace = Printer(question, flags.verbose, console, writes=target is not None), Workspace()
     try:
         with Prover(options_of(settings)) as prover, ExitStack() as after_search:
@@ -110,8 +119,8 @@ def answer_model(
                 console.text(f"the model must violate `{result.expected.check.name}`, and {outcome}")
             _write_trace(report, flags, console)
             written = None
-            if target is not None:
-                written = write_proofs(report, text, target, prover, settings, console=console)
+            if target is not None and earlier is not None:
+                written = write_proofs(report, text, earlier, prover, settings, console=console)
                 write_partial_proofs(report, target, console)
     except KeyboardInterrupt:
         if report is not None:

@@ -1,16 +1,18 @@
-"""``verify infer --write``: write the proof module of a model, or update it in place."""
+"""``verify infer --write``: write the proof module of a model, and keep what the user has added to it."""
 
 from __future__ import annotations
 
 import os
 import re
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeGuard
 
-from tlaverify.check.session.module_files import edited, replace_file, require_generated, write_generated
+from tlaverify.check.proofs.recipe import Recipe, is_from_table, is_generated, recipe_of, with_question
+from tlaverify.check.session.module_files import write_generated
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.frontends.cli.config import Settings, UsageProblem
@@ -18,7 +20,7 @@ from tlaverify.frontends.cli.console import Console
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Apply, Term
-from tlaverify.language.syntax.source import read_source
+from tlaverify.language.syntax.source import source_of
 from tlaverify.models.modelcheck.results import CheckKind, Status
 from tlaverify.models.states.tlc.find import configurations_of, toolbox_specification
 from tlaverify.search.answers.answer import InferReport
@@ -26,6 +28,8 @@ from tlaverify.search.answers.answer import InferReport
 if TYPE_CHECKING:
     from tlaverify.check.ledger.model import QuestionPart
     from tlaverify.frontends.cli.infer_flags import InferFlags
+    from tlaverify.induction.question.subject import Question
+    from tlaverify.induction.table.written.target import ProofTarget
     from tlaverify.search.repair.workbench import Version
 
 
@@ -49,10 +53,11 @@ def proof_file(module: Path, flags: InferFlags) -> Path | None:
 
 
 def _is_for_other_model(file: Path, model: Path) -> bool:
-    """Whether a generated module belongs to another configuration that still exists."""
-    from tlaverify.check.proofs.recipe import recipe_of
-
-    named = recipe_of(file.read_text(encoding="utf-8", errors="replace")).values("--config")
+    """Whether a generated module belongs to a table, or to another configuration that still exists."""
+    text = file.read_text(encoding="utf-8", errors="replace")
+    if is_from_table(text):
+        return True
+    named = recipe_of(text).values("--config")
     if not named:  # then it belongs to the module after which it is named
         return not file.stem.startswith(re.sub(r"\W", "_", model.stem))
     own = file.parent / named[0]
@@ -60,9 +65,35 @@ def _is_for_other_model(file: Path, model: Path) -> bool:
 
 
 def is_generated_file(file: Path) -> bool:
-    from tlaverify.check.proofs.recipe import is_generated
-
     return file.is_file() and is_generated(file.read_text(encoding="utf-8", errors="replace"))
+
+
+def read_target(file: Path) -> ProofTarget:
+    """Raises UsageProblem if the file is somebody else's."""
+    from tlaverify.induction.table.written.target import ProofTarget
+
+    if is_from_table((target := ProofTarget.read(file)).text):
+        raise UsageProblem(f"{file} is not replaced: it has the proof of a table", "name another file")
+    return target
+
+
+def with_earlier_checks(question: Question, target: ProofTarget) -> Question:
+    """The file is written as a whole, so a question about some checks also asks for those that it has."""
+    earlier = recipe_of(target.text)
+    if not (question.properties and earlier.words):
+        return question
+
+    def join(flag: str, given: Sequence[str]) -> tuple[str, ...]:
+        return tuple(dict.fromkeys((*earlier.values(flag), *given)))
+
+    proved = (name for name in earlier.values("--property") if name not in earlier.unproved)
+    properties = (
+        tuple(dict.fromkeys((*proved, *question.properties))) if "--property" in earlier.words else ()
+    )
+    if properties and {*properties} == {*question.properties}:
+        return question
+    assumed, hints = join("--assume", question.assumed), join("--hint", question.hints)
+    return replace(question, properties=properties, assumed=assumed, hints=hints)
 
 
 def prepare_proofs(
@@ -72,9 +103,9 @@ def prepare_proofs(
 
     There is no text if the module fails, or if ``write_proofs`` would not replace the file.
     """
-    if not report.proofs or (report.interrupted and file.exists()) or _must_stay(report, file):
+    if not report.proofs or (report.interrupted and file.exists()):
         return report, None
-    from tlaverify.check.proofs.recipe import Recipe
+    from tlaverify.induction.question.record import digest_question
     from tlaverify.search.repair.generate import generate_module
     from tlaverify.search.repair.workbench import Workbench
     from tlaverify.search.repair.written import describe_written
@@ -86,22 +117,12 @@ def prepare_proofs(
     generated = generate_module(bench, report, recipe)
     if generated is None:
         return report, None
-    text = _with_question(report, generated.version)
+    text = with_question(generated.version.text, digest_question(_list_question(report, generated.version)))
     return describe_written(report, generated, bench, text), text
 
 
-def _with_question(report: InferReport, version: Version) -> str:
-    from tlaverify.check.proofs import recipe
-    from tlaverify.induction.question.record import digest_question
-
-    digests = digest_question(_list_question(report, version))
-    if recipe.is_from_table(version.text):  # only the table knows its lemmas, and compares them
-        digests = dict(recipe.read_digests(version.text)) | digests
-    return recipe.with_question(version.text, digests)
-
-
 def _list_question(report: InferReport, version: Version) -> Iterator[QuestionPart]:
-    """What the module's generated theorems answer.  They may come from several runs."""
+    """What the module's generated theorems answer."""
     from tlaverify.check.ledger.model import QuestionPart
     from tlaverify.induction.question.record import record_question
     from tlaverify.language.semantics.meaning import statement_digest
@@ -131,44 +152,49 @@ def _list_roots(report: InferReport, settings: Settings) -> tuple[Path, ...]:
     return Path(report.subject.program.main.path).parent, report.question.file.parent, *settings.roots
 
 
-def _must_stay(report: InferReport, file: Path) -> bool:
-    """Whether a person has written or edited the file, or it has theorems for unselected checks."""
-    try:
-        require_generated(file)
-    except UsageProblem:
-        return True
-    return bool(report.question.properties) and _has_other_theorems(file, report.proofs)
-
-
 def write_proofs(
-    report: InferReport, text: str | None, file: Path, prover: Prover, settings: Settings, console: Console
+    report: InferReport,
+    text: str | None,
+    target: ProofTarget,
+    prover: Prover,
+    settings: Settings,
+    console: Console,
 ) -> str | None:
-    """Write the text from ``prepare_proofs``.  Returns the file's path, or None.  Raises UsageProblem.
+    """Write the text from ``prepare_proofs``.  Returns the file's path, or None.  Raises UsageProblem."""
+    from tlaverify.induction.table.written.proof_file import ProofFile, is_proof_file, read_proof_file
+    from tlaverify.search.repair.run import Repairer, RepairOptions
 
-    A generated module that has been edited, or has theorems for checks that are not selected, is repaired in
-    place, and gets the theorems that it lacks.  An interrupted run replaces no module.
-    """
-    proofs = report.proofs
+    proofs, file = report.proofs, target.path
     if not proofs:
         console.text(f"{file} is not written, because the property is not proved")
         return None
     if report.interrupted and file.exists():
         console.text(f"{file} is not replaced, because the run was interrupted")
         return None
-    if text is None and _must_stay(report, file) and is_generated_file(file):
-        return _update(report, file, _list_roots(report, settings), prover, settings, console=console)
-    require_generated(file)
     if text is None:
         console.text(f"{file} is not written, because the proofs fail when combined; --property selects one")
         return None
-    if file.is_file():
-        from tlaverify.check.proofs.recipe import describe_changed_question
-        from tlaverify.induction.table.earlier_proof import require_same_assumptions
-
-        earlier = read_source(file).text
-        require_same_assumptions(file, earlier, text)
-        console.lines(describe_changed_question(earlier, text))
-    write_generated(file, text)
+    earlier = read_proof_file(source_of(file, target.text)) if is_proof_file(target.text) else ProofFile()
+    text, moved = earlier.write_after(source_of(file, text))
+    if any(piece.code.strip() and not piece.is_generated for piece in earlier.pieces):
+        # The user's theorems may cite lemmas that have changed.  This run has explored the models already.
+        options = RepairOptions(max_states=0, skipped=settings.skip_models)
+        repairer = Repairer(Workspace(), prover, options, status=console.status)
+        result = repairer.repair(file, text, _list_roots(report, settings))
+        console.status()
+        if not result.proved:
+            console.text(
+                f"{file} is not written, because its other theorems would fail: verify repair {file}"
+            )
+            return None
+        text = result.after
+    if text == target.text:
+        console.text(f"unchanged: {file}")
+        return str(file)
+    console.lines(target.replace(text))
+    console.lines(
+        f"note: {name} is generated anew; your version is behind the module's end" for name in moved
+    )
     console.text(
         f"written to {file}" + (f", with theorems for {', '.join(proofs)}" if len(proofs) > 1 else "")
     )
@@ -188,80 +214,6 @@ def write_partial_proofs(report: InferReport, file: Path, console: Console) -> N
                 console.text(f"the unfinished proof of {answer.check.name} is not saved: {problem}")
                 continue
             console.text(f"the unfinished proof of {answer.check.name} is in {own}; next: verify prove {own}")
-
-
-def _has_other_theorems(file: Path, proofs: Iterable[str]) -> bool:
-    """Whether the generated module in ``file`` has theorems for checks without a new proof."""
-    from tlaverify.check.proofs.edit import ModuleEditor
-    from tlaverify.check.proofs.recipe import THEOREMS, auxiliary_theorems, listed_after
-    from tlaverify.search.repair.generate import name_theorem
-
-    text = read_source(file).text if file.is_file() else ""
-    others = listed_after(THEOREMS, text) - set(map(name_theorem, proofs))
-    return bool(others and others - auxiliary_theorems(ModuleEditor(text).tree, text))
-
-
-def _note_assumptions(report: InferReport, version: Version, console: Console) -> None:
-    """Name the theorems that assume more in the written module than the table has said."""
-    from tlaverify.search.repair.written import find_unreported_assumptions
-
-    for name in report.proofs:
-        if gained := find_unreported_assumptions(report, name, version):
-            console.text(
-                f"note: in {version.module.name}, the proof of {name} also assumes {', '.join(gained)}"
-            )
-
-
-def _update(
-    report: InferReport,
-    file: Path,
-    roots: tuple[Path, ...],
-    prover: Prover,
-    settings: Settings,
-    console: Console,
-) -> str | None:
-    from tlaverify.check.ledger.files import definition_digests
-    from tlaverify.check.proofs.recipe import describe_changed_question
-    from tlaverify.search.repair.generate import find_theorem, write_single_proof
-    from tlaverify.search.repair.run import Repairer, RepairOptions
-    from tlaverify.search.repair.workbench import Workbench
-
-    before = file.read_bytes()
-    options = RepairOptions(
-        assumed=report.question.assumed,
-        digests=definition_digests(settings.ledger_folder),
-        proofs={
-            name: write_single_proof(report, name, attempt, Workspace(), prover)
-            for name, attempt in report.proofs.items()
-        },
-        max_states=0,
-        skipped=settings.skip_models,
-    )
-    result = Repairer(Workspace(), prover, options, status=console.status).repair(
-        file, read_source(file).text, roots
-    )
-    console.status()
-    # The repair explores no states, because this run has just done that.
-    console.lines([f"note: {note}" for note in result.notes if "no state was explored" not in note])
-    if not result.proved:
-        console.text(f"{file} is not written, because its other theorems stay unproved: verify repair {file}")
-        return None
-    version = Workbench(file, roots, Workspace(), prover).read(result.after)
-    if missing := [n for n in report.proofs if find_theorem(version, report, n) is None]:
-        console.text(f"{file} is not written, because no theorem could be added for {', '.join(missing)}")
-        return None
-    _note_assumptions(report, version, console)
-    after = _with_question(report, version)
-    if after != result.before:
-        replace_file(file, before, edited(before, after))
-    console.lines(describe_changed_question(result.before, after))
-    console.lines(
-        [
-            f"{'updated' if after != result.before else 'unchanged:'} {file}",
-            *(f"  {c}" for c in result.changes),
-        ]
-    )
-    return str(file)
 
 
 def _command(report: InferReport, file: Path) -> tuple[str, ...]:

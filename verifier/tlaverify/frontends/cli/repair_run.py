@@ -5,11 +5,14 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.api.documents.project import diff_lines
 from tlaverify.api.documents.repair import repair_document, repair_exit
+from tlaverify.api.job import Job
+from tlaverify.api.repairing import has_counterexample
 from tlaverify.check.ledger.causes import Causes
 from tlaverify.check.ledger.files import definition_digests
 from tlaverify.check.ledger.violations import violation_diagnostic
@@ -70,9 +73,9 @@ def repair_paths(selectors: Sequence[str], flags: RepairFlags) -> int:
     caches = caches_of(settings, proving, console)
     results: list[tuple[ModuleRepair, bytes]] = []
     with Prover(proving, None if caches is None else caches.outcomes) as prover:
-        repairer = Repairer(
-            Workspace(), prover, options, None if caches is None else caches.modules, console.status
-        )
+        job = Job(proving, on_progress=console.status)
+        refutes = partial(has_counterexample, settings.ledger_folder, job)
+        repairer = Repairer(Workspace(), prover, options, caches, console.status, has_counterexample=refutes)
         try:
             for file in files:
                 results.append(_repair_file(repairer, file))

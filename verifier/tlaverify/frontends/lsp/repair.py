@@ -64,7 +64,7 @@ def outcomes_of(
         return
     if state.snapshot is None or program is None or (ledgers / ledger.path).resolve() != state.path.resolve():
         return
-    from tlaverify.api.diagnosis import diagnose_regression
+    from tlaverify.api.diagnosis import diagnose_regression, report_diagnosis
     from tlaverify.api.job import Job, ModuleText
     from tlaverify.check.ledger.causes import find_causes
     from tlaverify.check.ledger.outcomes import NEEDS_REPAIR, RESTATED
@@ -112,7 +112,8 @@ def outcomes_of(
     if not reasons:
         job = Job(Options(jobs=1), texts=[ModuleText(*pair) for pair in texts.items()], token=token)
         unproved = {f"{module.name}!{unit.id}" for unit in doubtful}
-        reasons += filter(None, [diagnose_regression(state.snapshot, unproved, ledgers, SMALL_STATES, job)])
+        if diagnosed := diagnose_regression(state.snapshot, unproved, ledgers, job):
+            reasons.append(report_diagnosis(*diagnosed, SMALL_STATES))
     errors = [found for found in reasons if found.severity == "error"]
     for found in errors:
         where = tuple(

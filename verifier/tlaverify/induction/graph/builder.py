@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from typing import Final
 
-from tlaverify.check.proofs.comments import Comment
-from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, OpenLeaf, StepsProof
+from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.induction.graph.cells import (
     AND,
@@ -97,6 +96,8 @@ class CellBuilder:
     def state_cell(self, key: CellKey, plan: CellPlan) -> CellProof:
         """The step of a cell, without its proof."""
         text, name = self.outline.system, key.conjunct or f"({AND.join(plan.premises)})"
+        if self._is_whole_column(key, plan):
+            name, plan = self.whole, replace(plan, premises=(self.whole,))
         if key.column == INIT:
             return CellProof(name, plan.premises if plan.implied else (), text.init, in_next_state=False)
         if plan.implied:
@@ -111,6 +112,9 @@ class CellBuilder:
             column=key.column,
         )
 
+    def _is_whole_column(self, key: CellKey, plan: CellPlan) -> bool:
+        return key.conjunct == WHOLE and plan.premises == tuple(self.graph.rows)
+
     def build_cell(self, key: CellKey, plan: CellPlan) -> CellProof:
         if (key, plan) not in self._cells:
             self.scope.adopt(plan.units)
@@ -121,6 +125,7 @@ class CellBuilder:
     def _cite(self, key: CellKey, plan: CellPlan) -> Draft:
         terms = self.list_terms(key, plan)
         definitions = [
+            *([self.whole] if self._is_whole_column(key, plan) else []),
             *self.scope.list_definitions(terms[:1]),
             *self.list_definitions(_list_conjuncts(key, plan)),
         ]
@@ -159,60 +164,36 @@ class CellBuilder:
         self.outline.below[self.safe] = ModuleUnit("THEOREM", self.safe, statement, proof)
         self.outline.theorems[self.safe] = tuple(self.graph.rows)
 
-    def write_module(
-        self, omitted: Mapping[CellKey, str] | None = None, more: Iterable[str] = ()
-    ) -> ProofModule:
-        """``more`` has the names of units to write although no final theorem uses them."""
-        return write_proof(self.write_graph(omitted), self.outline, with_numbers=False, more=more)
+    def write_module(self) -> ProofModule:
+        return write_proof(self.write_graph(), self.outline, with_numbers=False)
 
-    def write_graph(self, omitted: Mapping[CellKey, str] | None = None) -> WrittenGraph:
-        """Build the steps of all rows, and complete the outline.  An open cell shows its last attempt.
-
-        omitted  the cells that instead cite a lemma without a proof, each with the name of its lemma.
-        """
+    def write_graph(self) -> WrittenGraph:
+        """Build the steps of all rows, and complete the outline.  An open cell shows its last attempt."""
         graph = self.graph
-        cells: dict[str, dict[int, CellProof]] = {name: {} for name in (WHOLE, *graph.rows)}
+        cells: dict[str, dict[int, CellProof]] = {name: {} for name in graph.rows}
         for key, plan in graph.plans.items():
-            if omitted and key in omitted:
-                cells[key.conjunct][key.column] = self._omit(key, omitted[key])
-            elif not graph.is_in_proved_column(key):
-                last = graph.failures[key].plan if key in graph.failures else plan
-                cells[key.conjunct][key.column] = self.build_cell(key, last)
+            last = graph.failures[key].plan if key in graph.failures else plan
+            cells[key.conjunct][key.column] = self.build_cell(key, last)
         written = WrittenGraph(graph.system)
         for name, row in graph.rows.items():
             initiation = cells[name].pop(INIT, None)
-            consecution = CellProof(name, proof=OpenLeaf())  # unless it has cells beside the whole columns
-            if cells[name]:
-                consecution = cells[name].get(NEXT) or self._join_cases(cells[name])
+            consecution = cells[name].get(NEXT) or self._join_cases(cells[name])
             written.rows[name] = WrittenRow(
                 row.formula, row.role, row.definition, initiation=initiation, consecution=consecution
             )
-        self._induction.has_stuttering_cells = any(k.column == graph.stuttering_column for k in graph.plans)
-        self._induction.columns = cells[WHOLE]
         self._induction.stuttering = self.prove_stuttering(graph.conjuncts)
         if step_goals := tuple(graph.select(Role.STEP_GOAL)):
             stuttering = self.prove_stuttering(graph.rows)
             self.outline.step_lemmas[self.step_lemma] = StepLemma(self._induction, step_goals, stuttering)
         return written
 
-    def _omit(self, key: CellKey, lemma: str) -> CellProof:
-        cell = self.state_cell(key, CellPlan(tuple(self.graph.rows)))
-        if all(unit.name != lemma for unit in self.outline.own):
-            self.outline.on_own[lemma] = ModuleUnit("LEMMA", lemma, cell.statement, comment=Comment.OPEN)
-        return replace(cell, proof=ByProof((lemma,)))
-
     def _join_cases(self, by_column: Mapping[int, CellProof]) -> CellProof:
-        """The step for the disjunction of the cases' actions."""
-        text, stuttering = self.outline.system, self.graph.stuttering_column
-        cases = [by_column[column] for column in sorted(by_column)]
-        if all(column in by_column for column in range(1, stuttering)):
-            action, definitions = text.step if stuttering in by_column else text.next, text.above_actions
-        else:
-            action, definitions = "(" + " \\/ ".join(case.action for case in cases) + ")", ()
+        """The step for Next, from a case for each action."""
+        text, cases = self.outline.system, [by_column[column] for column in sorted(by_column)]
         premises = deduplicate(name for case in cases for name in case.premises)
         primed = deduplicate(name for case in cases for name in case.primed)
-        row = replace(cases[0], premises=premises, action=action, primed=primed, column=NEXT)
-        return row.split(cases, definitions)
+        row = replace(cases[0], premises=premises, action=text.next, primed=primed, column=NEXT)
+        return row.split(cases, text.above_actions)
 
 
 def _list_conjuncts(key: CellKey, plan: CellPlan) -> tuple[str, ...]:

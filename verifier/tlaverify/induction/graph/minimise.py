@@ -186,17 +186,9 @@ class _Step(ShrinkingLeaf[str]):
         )
 
     def remove(self, names: Collection[str]) -> None:
-        """Remove these citations, and the definitions that only they have led to."""
-        self.obligation, gone = self.without(names), set(names)
+        self.obligation = self.without(names)
         self.idle.update(_add_primed(names))
-        stated = [h.statement for h in self.obligation.hypotheses]
-        if len(terms := [s for s in stated if isinstance(s, Term)]) == len(stated):
-            reached = self._reach_symbols(self.obligation.goal, *terms)
-            gone.update(name for name, symbol in self._symbols.items() if symbol not in reached)
-        self.proof = ByProof(
-            tuple(name for name in self.proof.facts if name not in gone),
-            tuple(name for name in self.proof.definitions if name not in gone),
-        )
+        self.proof = drop_citations(self.proof, self.obligation, names)
 
     def accept(self, citations: Collection[str], result: Result) -> None:
         self.remove(citations)
@@ -226,10 +218,6 @@ class _Step(ShrinkingLeaf[str]):
     def _list_background(self) -> list[str]:
         return [*self._list_next_types(), *self._list_assumptions()]
 
-    def _reach_symbols(self, *terms: Term) -> Collection[Symbol]:
-        known = self.obligation.definitions
-        return symbols_in(conjunction(terms), {s: known[s] for s in self.obligation.visible if s in known})
-
     def _get_conclusion(self) -> Term:
         goal = self.obligation.goal
         return goal.args[1] if is_builtin(goal, "=>") else goal
@@ -249,7 +237,7 @@ class _Step(ShrinkingLeaf[str]):
 
     def _list_lemmas(self) -> list[str]:
         """The expanded lemmas, apart from those without which the search had a counterexample."""
-        shown, lemmas = self._reach_symbols(self._get_conclusion()), self._conjuncts - self._types
+        shown, lemmas = _reach_symbols(self.obligation, self._get_conclusion()), self._conjuncts - self._types
         if self._graph.system.next in self._list_premises():  # a single action may not need them
             conclusion = self._name(self._get_conclusion())
             lemmas -= {lemma for lemma, target in self._graph.reasons if f"{target}'" == conclusion}
@@ -261,7 +249,9 @@ class _Step(ShrinkingLeaf[str]):
         """The added ones go first, so that a step rests on the user's own if it can."""
         facts = [self._facts[name] for name in reversed(self.proof.facts) if name in self._facts]
         others = (h.statement for h in self.obligation.hypotheses if h.name not in self._facts)
-        reached = self._reach_symbols(self.obligation.goal, *(s for s in others if isinstance(s, Term)))
+        reached = _reach_symbols(
+            self.obligation, self.obligation.goal, *(s for s in others if isinstance(s, Term))
+        )
         if any(symbol.scope == "FiniteSets" for symbol in reached):
             # Our encodings know the theorems about finite sets, but tlapm needs their citations.
             facts = [fact for fact in facts if _is_about_constants(fact, self.obligation)]
@@ -276,6 +266,23 @@ class _Step(ShrinkingLeaf[str]):
         stated = symbols_in(self.obligation.goal)
         symbols = ((n, self._symbols.get(n)) for n in self.proof.definitions if n not in self._conjuncts)
         return [name for name, s in symbols if s is not None and s.level <= highest and s not in stated]
+
+
+def drop_citations(proof: ByProof, shorter: Obligation, names: Iterable[str]) -> ByProof:
+    """The proof without these citations, and without the definitions that only they have led to."""
+    gone, stated = set(names), [h.statement for h in shorter.hypotheses]
+    if len(terms := [s for s in stated if isinstance(s, Term)]) == len(stated):
+        reached = _reach_symbols(shorter, shorter.goal, *terms)
+        gone.update(called(symbol, shorter.names) for symbol in shorter.visible if symbol not in reached)
+    return ByProof(
+        tuple(name for name in proof.facts if name not in gone),
+        tuple(name for name in proof.definitions if name not in gone),
+    )
+
+
+def _reach_symbols(obligation: Obligation, *terms: Term) -> Collection[Symbol]:
+    known = obligation.definitions
+    return symbols_in(conjunction(terms), {s: known[s] for s in obligation.visible if s in known})
 
 
 def _is_easy(result: Result) -> bool:

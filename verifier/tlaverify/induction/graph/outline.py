@@ -9,7 +9,7 @@ from typing import Final
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof
 from tlaverify.check.proofs.module import ModuleUnit
-from tlaverify.induction.graph.cells import AuxiliaryUnits, CellProof
+from tlaverify.induction.graph.cells import AuxiliaryUnits
 from tlaverify.induction.graph.graph import print_formula
 from tlaverify.induction.graph.nesting import nest_quantifiers
 from tlaverify.induction.problem.fresh_names import pick_unused_name
@@ -41,8 +41,7 @@ class InductionLemmas:
     """The invariant ``name``, which the lemmas ``initiation`` and ``consecution`` prove inductive.
 
     roots       rows of the graph.  The invariant has all conjuncts that they reach.
-    stuttering  the proof of the stuttering step, unless it ``has_stuttering_cells``.
-    columns     the steps that prove a column for all conjuncts at once.
+    stuttering  the proof of the stuttering step.
     """
 
     name: str
@@ -50,8 +49,6 @@ class InductionLemmas:
     consecution: str
     roots: list[str] = field(default_factory=list)
     stuttering: ByProof = OBVIOUS
-    columns: dict[int, CellProof] = field(default_factory=dict)
-    has_stuttering_cells: bool = False
 
 
 @dataclass
@@ -83,6 +80,7 @@ class Outline:
     libraries    the further modules to extend if a name is used.
     own          the user's units, each also without its proof.  They follow ``above``.
     on_own       the generated lemmas that follow them.
+    labels       those of the steps for the columns, if the consecution goes by action and not by conjunct.
     lists_actions_once  whether a USE expands the actions for all steps of a consecution.
     """
 
@@ -104,6 +102,7 @@ class Outline:
     libraries: dict[str, tuple[str, ...]] = field(default_factory=dict)
     own: dict[ModuleUnit, ModuleUnit] = field(default_factory=dict)
     on_own: dict[str, ModuleUnit] = field(default_factory=dict)
+    labels: tuple[str, ...] = ()
     lists_actions_once: bool = False
 
     def take_name(self, preferred: str) -> str:

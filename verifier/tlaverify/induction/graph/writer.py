@@ -38,19 +38,27 @@ STUTTERING: Final = "0"
 """The label of the stuttering step, which no conjunct can have as its name."""
 
 
-def write_proof(
-    graph: WrittenGraph, outline: Outline, with_numbers: bool = True, more: Iterable[str] = ()
-) -> ProofModule:
-    """The whole module.  Without numbers, the label of a cell is the name of its conjunct.
-
-    more  the names of units to write although no final theorem uses them.
-    """
+def write_proof(graph: WrittenGraph, outline: Outline, with_numbers: bool = True) -> ProofModule:
+    """The whole module.  Without numbers, the label of a cell is the name of its conjunct."""
     units = list(_write_preamble(graph, outline))
     for induction in outline.inductions.values():
         units += _write_induction(graph, outline, induction)
     for name, unit in outline.below.items():
         units.append(_write_step_lemma(graph, outline, name) if name in outline.step_lemmas else unit)
-    return _keep_used(graph, outline, units, (*outline.theorems, *more), with_numbers)
+    return _keep_used(graph, outline, units, outline.theorems, with_numbers)
+
+
+def write_around(
+    lemmas: Iterable[ModuleUnit], graph: ConjunctGraph[Row], outline: Outline, more: Iterable[str]
+) -> ProofModule:
+    """The whole module with these lemmas about its invariant.
+
+    more  the names of units to write although no final theorem uses them.
+    """
+    units = list(_write_preamble(graph, outline))
+    units += (_write_invariant(graph, outline, induction) for induction in outline.inductions.values())
+    units += (*lemmas, *outline.below.values())
+    return _keep_used(graph, outline, units, (*outline.theorems, *more))
 
 
 def write_trial(
@@ -67,8 +75,11 @@ def write_trial(
     for lemma, own in cells.items():
         steps: list[DraftStep] = []
         cases: dict[str, list[DraftStep]] = {}
+        if whole := own.get(CellKey(WHOLE, INIT)):
+            units.append(ModuleUnit("LEMMA", lemma, whole.statement, whole.draft))
+            continue
         for key, cell in own.items():
-            label, *inner = _list_labels(key)
+            label, *inner = _list_labels(outline, key)
             if inner:
                 cases.setdefault(label, []).append(cell.as_step(*inner))
             else:
@@ -85,14 +96,14 @@ def write_fact(graph: ConjunctGraph[Row], outline: Outline, *names: str) -> Proo
 
 def find_cell_id(outline: Outline, lemma: str, key: CellKey) -> str:
     """The id of a cell's step in a module without numbers."""
-    steps = (f"<{level}>{label}" for level, label in enumerate(_list_labels(key), 1))
+    steps = (f"<{level}>{label}" for level, label in enumerate(_list_labels(outline, key), 1))
     return "!".join((outline.name, lemma, *steps))
 
 
-def _list_labels(key: CellKey) -> tuple[str, ...]:
+def _list_labels(outline: Outline, key: CellKey) -> tuple[str, ...]:
     """The labels of the steps that lead to a cell, from level 1."""
-    if key.conjunct == WHOLE:
-        return (str(key.column),)
+    if outline.labels:
+        return tuple(filter(None, ("" if key.column == INIT else outline.labels[key.column], key.conjunct)))
     if key.column in (INIT, NEXT):
         return (key.conjunct,)
     return key.conjunct, str(key.column)
@@ -205,20 +216,16 @@ def _write_induction(
 ) -> Iterator[ModuleUnit]:
     whole, system = induction.name, outline.system
     rows = [graph.rows[name] for name in list_members(graph, outline, induction)]
-    columns = {column: cell.as_step(str(column)) for column, cell in sorted(induction.columns.items())}
     yield _write_invariant(graph, outline, induction)
 
-    steps = [columns.pop(INIT)] if INIT in columns else []
-    steps += (row.initiation.as_step() for row in rows if row.initiation)
+    steps = [row.initiation.as_step() for row in rows if row.initiation]
     yield ModuleUnit("LEMMA", induction.initiation, f"{system.init} => {whole}", join_steps(steps, [whole]))
 
-    claim, steps = CellProof(whole, (whole,), system.step), list(columns.values())
-    if not induction.has_stuttering_cells:
-        # Stuttering comes first, so that the steps that a repair appends are numbered in order.
-        steps.append(replace(claim, action=system.unchanged, proof=induction.stuttering).as_step(STUTTERING))
-    steps += (row.consecution.as_step() for row in rows if not columns or row.consecution.proof != OpenLeaf())
-    definitions = (whole, *system.above_actions) if columns else (whole,)
-    proof = join_steps(steps, definitions)
+    claim = CellProof(whole, (whole,), system.step)
+    # Stuttering comes first, so that the steps that a repair appends are numbered in order.
+    steps = [replace(claim, action=system.unchanged, proof=induction.stuttering).as_step(STUTTERING)]
+    steps += (row.consecution.as_step() for row in rows)
+    proof = join_steps(steps, [whole])
     if outline.lists_actions_once:
         proof = _list_actions_once(proof, graph.system)
     yield ModuleUnit("LEMMA", induction.consecution, claim.statement, proof)

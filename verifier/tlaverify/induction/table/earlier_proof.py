@@ -12,8 +12,9 @@ from pathlib import Path
 from typing import Final
 
 from tlaverify.check.ledger.model import QuestionPart
+from tlaverify.check.proofs.edit import ModuleEditor
 from tlaverify.check.proofs.recipe import THEOREMS as GENERATED_THEOREMS
-from tlaverify.check.proofs.recipe import listed_after, recipe_of
+from tlaverify.check.proofs.recipe import auxiliary_theorems, listed_after, recipe_of
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.induction.graph.outline import THEOREMS
 from tlaverify.induction.table.table import InvarianceClaim
@@ -74,26 +75,40 @@ def _squeeze(formula: str) -> str:
     return re.sub(r"[\s()]|/\\|\\/", "", formula)
 
 
-def keeps_properties(earlier: str, new: str) -> bool:
-    """Whether the earlier proof sets its properties apart from its lemmas, and the new one has them all."""
+def list_properties(text: str) -> dict[str, str]:
+    """The statements of the generated theorems that no other cites, by their names."""
+    module = text.partition("\n====")[0]
+    own = listed_after(GENERATED_THEOREMS, text) - auxiliary_theorems(ModuleEditor(text).tree, text)
+    return {name: " ".join(stated.split()) for name, stated in _THEOREM.findall(module) if name in own}
 
-    def read_properties(text: str) -> set[str]:
-        theorems = _THEOREM.findall(text.partition("\n====")[0])
-        own = listed_after(GENERATED_THEOREMS, text)
-        return {" ".join(stated.split()) for name, stated in theorems if name in own and "Holds" in name}
 
-    # If no theorem cites the one about the whole invariant, that is a property, and infer has added others.
-    names = (name for name, _ in _THEOREM.findall(earlier.partition("\n====")[0]))
-    whole = (name for name in names if name.rstrip("0123456789") == THEOREMS[-1])
-    if not all(re.search(rf"\bBY\b.*\b{name}\b", earlier) for name in whole):
-        return False
-    return set() < read_properties(earlier) <= read_properties(new)
+def find_lost_property(earlier: str, new: str, claim: InvarianceClaim | None) -> str:
+    """The statement of a property that only the earlier proof has; empty if there is none.
+
+    claim  that of a table.  A theorem about the whole invariant is then left to ``find_lost_claim``.
+    """
+    stated = {" ".join(statement.split()) for _, statement in _THEOREM.findall(new.partition("\n====")[0])}
+    if claim is not None:
+        conjuncts = (*claim.definitions, *claim.goal.strip("()").split(" /\\ "))
+        stated.update(" ".join(f"{claim.specification} => []{name}".split()) for name in conjuncts)
+    lost = (text for name, text in list_properties(earlier).items() if not (claim and _is_whole(name)))
+    return next((text for text in lost if text not in stated), "")
+
+
+def has_only_properties(text: str) -> bool:
+    """Whether the proof sets its properties apart from its lemmas, which are then no claim of their own."""
+    properties = list_properties(text)
+    return bool(properties) and not any(map(_is_whole, properties))
+
+
+def _is_whole(theorem: str) -> bool:
+    return theorem.rstrip("0123456789") == THEOREMS[-1]
 
 
 def _read_last_theorem(text: str) -> str:
     """The theorem about the whole invariant.  Those about its properties may follow it."""
     theorems = {name: " ".join(statement.split()) for name, statement in _THEOREM.findall(text)}
-    whole = (statement for name, statement in theorems.items() if name.rstrip("0123456789") == THEOREMS[-1])
+    whole = (statement for name, statement in theorems.items() if _is_whole(name))
     return ["", *theorems.values(), *whole][-1]
 
 

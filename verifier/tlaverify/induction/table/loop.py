@@ -74,6 +74,17 @@ class CellLoop:
         self._prove_in_turn(WITH_CORES, PATIENT, COSTLY)
         if fixed.refuted:
             table.skipped.update(table.keys)
+        elif table.options.wants_proof:
+            self._shorten()
+
+    def _shorten(self) -> None:
+        """Join the easy cells of each column, and drop what the lemmas of the hard ones do not need."""
+        table = self._table
+        columns = (CellKey(WHOLE, column) for column in range(self._graph.stuttering_column + 1))
+        joined = {key: tactics.join_cells(table, key) for key in columns if key not in self._graph.proved}
+        table.prover.try_plans(table.builder, joined)
+        if any(plan.units for plan in self._graph.plans.values()):
+            table.ground.shorten_lemmas()
 
     def _prove_cheaply(self) -> None:
         """Prove whole columns, or else single cells.  A cell that resists is decided for fixed constants."""

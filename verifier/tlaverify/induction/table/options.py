@@ -8,6 +8,8 @@ from pathlib import Path
 
 from tlaverify.check.session.caching import Caches
 from tlaverify.induction.table.table import Cell, LiveCells
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.solvers.schedule.result import Result
 
 
 @dataclass(frozen=True, slots=True)
@@ -18,6 +20,8 @@ class InductiveOptions:
     max_states  the number of states to explore in the TLC model, and in each small instance.  If None,
                 the model is explored briefly, unless the answer depends on it.
     proof_file  where the proof module would stand; it is not written. None: beside the module.
+    last_proof  the text of that file, if it is not to be read.
+    on_proof    is called with the obligations of the finished proof, and with their results.
     cache       the results of earlier runs; None if there is no cache.
     status      is called often with a line about the progress. It may raise KeyboardInterrupt.
     on_columns  is called with the names of the columns.
@@ -34,6 +38,8 @@ class InductiveOptions:
     roots: tuple[Path, ...] = ()
     max_states: int | None = None
     proof_file: Path | None = None
+    last_proof: str = ""
+    on_proof: Callable[[Sequence[Obligation], Sequence[Result]], None] = lambda *_: None
     cache: Caches | None = None
     status: Callable[[str], None] = lambda _: None
     on_columns: Callable[[Sequence[str]], None] = lambda _: None

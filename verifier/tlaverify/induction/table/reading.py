@@ -34,7 +34,7 @@ from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.readings import FREE_CHOICE, ONE_FIXED_VALUE
 from tlaverify.language.semantics.scope import Defined
-from tlaverify.language.syntax.source import read_source
+from tlaverify.language.syntax.source import read_source, source_of
 from tlaverify.models.modelcheck.results import CheckKind
 from tlaverify.models.modelcheck.warnings import stub_problem
 from tlaverify.models.systems.system import TransitionSystem
@@ -177,12 +177,14 @@ def list_properties(context: QuestionContext, given: Sequence[tuple[str, Term]])
     return {} if {*found.values()} == {formula for _, formula in given} else found
 
 
-def read_last_proof(context: QuestionContext) -> ProofFile:
+def read_last_proof(context: QuestionContext, options: InductiveOptions) -> ProofFile:
     """The file that an earlier run has written, if any.
 
     Raises DiagnosticError if it has a syntax error.
     """
     path = context.trials.path
+    if options.last_proof:
+        return read_proof_file(source_of(path, options.last_proof))
     if (
         not path.is_file()
         or not os.access(path, os.R_OK)

@@ -116,7 +116,7 @@ def check_candidate(
 
     # A proof may do without the missing types, but a circuit cannot.  A file or --only may name their row.
     needs_row = decider.is_decisive or options.wants_proof or options.only
-    if not needs_row and list_untyped(system, invariant) and not read_last_proof(context).pieces:
+    if not needs_row and list_untyped(system, invariant) and not read_last_proof(context, options).pieces:
         with suppress(_TypesMissing):
             run = _Run(context, decider, given, split_candidate(system, given, kept), options)
             return _fill_table(run, require_no_types)
@@ -207,7 +207,7 @@ class _Run:
             self._builder.outline.libraries[candidate.added] = list_missing_modules(
                 self._system.module, [invariant[candidate.added]]
             )
-        file = ProofFile() if options.fixed_constants else read_last_proof(context)
+        file = ProofFile() if options.fixed_constants else read_last_proof(context, options)
         self._module = TableProof(
             self._builder, self._trials, candidate, list_properties(context, given), file
         )
@@ -497,9 +497,9 @@ class _Run:
             f"{self._builder.outline.name}!{name}" for key, name in omitted if self._fixed.suffices(key)
         ]
         snapshot = self._trials.read(text)
-        results = self._trials.check(
-            [o for t in snapshot.theorems.values() if t.id not in granted for o in t.obligations], ALL_PASSES
-        )
+        obligations = [o for t in snapshot.theorems.values() if t.id not in granted for o in t.obligations]
+        results = self._trials.check(obligations, ALL_PASSES)
+        self._options.on_proof(obligations, results)
         claim = builtin("[]", self._candidate.formula)
         objections = (
             *(f"{UNREADABLE}: {d.message}" for d in snapshot.diagnostics),

@@ -17,9 +17,12 @@ from tlaverify.induction.graph.attempts import MOST_PASSES, OpenCell, add_assump
 from tlaverify.induction.graph.cells import INIT, WHOLE, CellKey, CellPlan
 from tlaverify.induction.table.open_table import OpenTable
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import Term
+from tlaverify.models.systems.houdini import houdini
 
 _PLAIN: Final = Effort("first", 0.5, ("typed-def",))
 _GLANCE: Final = replace(_PLAIN, factor=0.15)
+_JOINED: Final = replace(_PLAIN, factor=1.5)
 _SHARE_OF_ROW: Final = 0.05
 """What each row adds to the effort for a column.  That is about a third of what its own step would cost."""
 _TWINS: Final = Effort("", 0.6, ("typed-twins",))
@@ -148,6 +151,20 @@ def wait_longer(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     yield replace(plan, effort=MOST_PASSES)
     # This attempt hides nothing, so that its counterexample is one to the whole invariant.
     yield replace(cell.with_all_premises(), expanded=True, effort=MOST_PASSES)
+
+
+def join_cells(table: OpenTable, column: CellKey) -> Iterator[CellPlan]:
+    """One step for those proved cells of a column that need only each other.  It is shorter to read."""
+    graph = table.graph
+    keys = (CellKey(name, column.column) for name in graph.rows)
+    plans = {key.conjunct: graph.plans[key] for key in keys if key in graph.proved}
+    plain = [name for name, plan in plans.items() if not (plan.draft or plan.primed or plan.facts)]
+    alone = [name for name in plain if {*plans[name].premises} <= {name, *table.typed}]
+    for names, effort in ((plain, _JOINED), (alone, _JOINED), (alone, _TWINS)):
+        rows = houdini(names, lambda kept: {n for n in kept if not {*plans[n].premises} <= {*kept}})
+        if len(rows) > 1:
+            assumptions = frozenset[Term]().union(*(plans[name].assumptions for name in rows))
+            yield CellPlan(tuple(rows), assumptions=assumptions, effort=effort)
 
 
 def _is_about_counts(table: OpenTable, key: CellKey) -> bool:

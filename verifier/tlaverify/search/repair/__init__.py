@@ -8,6 +8,7 @@ ordinary checker proves the final text, and ``protected`` rejects a text that sa
     protected    what no repair may change
     removal      remove what mentions a name
     names        follow renamings
+    table        fill the table again that has written the module
     cases        add steps for new actions
     assumptions  add the assumptions that the user has asked for
     citations    add definitions and facts

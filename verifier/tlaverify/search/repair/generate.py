@@ -96,8 +96,9 @@ def generate_module(bench: Workbench, report: InferReport, recipe: Recipe) -> Ge
 
 
 def _add_header(bench: Workbench, version: Version, recipe: Recipe) -> Version:
-    line = version.editor.offset(2)
-    version = bench.edit(version, [Edit(line, line, f"{recipe.comment()}\n")])
+    """It follows the EXTENDS, because the user may edit what precedes that."""
+    line = version.editor.offset(version.editor.tree.extends[-1][1].end_line + 1)
+    version = bench.edit(version, [Edit(line, line, f"\n{recipe.comment()}\n")])
     version = _list_in_header(bench, version, UNPROVED, sorted(recipe.unproved))
     return _list_in_header(bench, version, THEOREMS, _list_theorem_names(version))
 
@@ -248,13 +249,6 @@ def _insert_theorem(
         if len(bench.list_failures(mended)) <= len(bench.list_failures(version)):
             return Version(mended.text, mended.snapshot, shared.changes)
     return bench.read(append_units(version, proof, name), (*version.changes, *changes))
-
-
-def has_theorem_of(version: Version, proof: Version) -> bool:
-    """Whether a theorem of ``version`` means the same as the last theorem of ``proof``."""
-    wanted = Conjecture(proof.module, proof.module.theorems[-1].statement)
-    bare = replace(version.module, assumes=())
-    return any(mismatch(wanted, bare, theorem.statement) is None for theorem in version.module.theorems)
 
 
 def find_theorem(version: Version, report: InferReport, name: str) -> ast.Theorem | None:

@@ -5,17 +5,20 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
 from tlaverify.check.proofs.edit import ModuleEditor
+from tlaverify.induction.table.written.proof_file import is_proof_file, read_proof_file
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Term
 from tlaverify.language.semantics.meaning import statement_digest
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.source import source_of
 from tlaverify.language.syntax.walk import nodes
 from tlaverify.models.states.tlc.find import module_for
 from tlaverify.search.repair.scopes import resolve_bindings
@@ -154,7 +157,13 @@ def keeps_structure(before: Version, after: Version) -> bool:
 
 
 def loses_comment(before: Version, after: Version) -> bool:
-    return any(after.text.count(comment) < n for comment, n in Counter(before.editor.comments).items())
+    """A table writes its own comments anew, so these do not count."""
+    comments = Counter(before.editor.comments)
+    if is_proof_file(before.text):
+        with suppress(DiagnosticError):
+            own = read_proof_file(source_of(before.snapshot.path, before.text)).own_text
+            comments = Counter({comment: own.count(comment) for comment in comments})
+    return any(after.text.count(comment) < n for comment, n in comments.items())
 
 
 def _count_omitted(version: Version) -> int:

@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence, Set
 
+from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.syntax import ast
 from tlaverify.search.repair.generate import add_theorem
 from tlaverify.search.repair.statements import collect_names, index_units, reach_names
 from tlaverify.search.repair.workbench import Version, Workbench
 
 
-def list_doubtful_theorems(version: Version, failing: Sequence[str]) -> list[str]:
+def list_doubtful_theorems(module: ModuleInfo, failing: Sequence[str]) -> list[str]:
     """The ids, without the module's name, of the theorems that have or rest on one of the failing steps."""
-    units, names = index_units(version.editor.tree), {step.split("!")[1] for step in failing}
-    theorems = version.module.theorems
-    return [t.id for t in theorems if t.id in names or names & reach_names(collect_names(t.node), units)]
+    units, names = index_units(module.node), {step.split("!")[1] for step in failing}
+    return [t.id for t in module.theorems if names & {t.id, *reach_names(collect_names(t.node), units)}]
 
 
 def regenerate(
@@ -25,7 +25,8 @@ def regenerate(
     search  returns the text of a module that proves the theorem with this name, or None.
     """
     failing = bench.list_failures(version)
-    doomed = [n for n in list_doubtful_theorems(version, [o.step for o in failing]) if n in version.written]
+    doubtful = list_doubtful_theorems(version.module, [o.step for o in failing])
+    doomed = [n for n in doubtful if n in version.written]
     proofs = {}
     for name in (n for n in doomed if n not in version.auxiliary):
         if (text := search(name)) is None:

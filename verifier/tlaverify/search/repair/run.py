@@ -13,6 +13,7 @@ from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel, SpecT
 from tlaverify.check.ledger.violations import describe_false_lemmas, find_violations, models_of
 from tlaverify.check.proofs.edit import Edit, ModuleEditor
 from tlaverify.check.proofs.recipe import recipe_of
+from tlaverify.check.session.caching import Caches
 from tlaverify.check.session.cited import add_cited
 from tlaverify.check.session.find_model import resources_of
 from tlaverify.check.session.find_modules import ModuleFile, ModuleFiles
@@ -20,25 +21,23 @@ from tlaverify.check.session.project import open_files
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.results import Run
 from tlaverify.check.session.run import run_project
+from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.check.session.workspace import Workspace
+from tlaverify.induction.table.table import CellStatus
+from tlaverify.induction.table.written.proof_file import is_proof_file, mark_generated
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Term
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.extends import extending
+from tlaverify.language.syntax.source import source_of
 from tlaverify.models.modelcheck.exploration import MAX_STATES
 from tlaverify.models.modelcheck.results import CheckKind, Status
 from tlaverify.models.states.tlc.find import toolbox_specification
 from tlaverify.search.repair.assumptions import insert_assumptions, remove_unused
 from tlaverify.search.repair.cases import add_cases
 from tlaverify.search.repair.citations import add_citations, expand_new_definitions
-from tlaverify.search.repair.generate import (
-    add_theorem,
-    has_theorem_of,
-    name_theorem,
-    prove_without,
-    write_single_proof,
-)
+from tlaverify.search.repair.generate import add_theorem, name_theorem, prove_without, write_single_proof
 from tlaverify.search.repair.names import Evidence, find_unknown_name, follow_names
 from tlaverify.search.repair.protected import (
     Protection,
@@ -51,8 +50,8 @@ from tlaverify.search.repair.protected import (
 )
 from tlaverify.search.repair.regenerate import list_doubtful_theorems, regenerate
 from tlaverify.search.repair.statements import list_premises, name_of
+from tlaverify.search.repair.table import fill_table_again, take_proof
 from tlaverify.search.repair.workbench import Version, Workbench
-from tlaverify.solvers.schedule.module_cache import ModuleCache
 
 _FIRST_STATES: Final = 2_000
 """The states to explore before the whole portfolio runs on the steps that the first passes do not prove.
@@ -70,7 +69,6 @@ class RepairOptions:
     digests     the digests of the definitions in the ledgers, by ``Module!Name``.
     others      module files that may depend on the repaired ones, besides those in the same folder.
     max_states  the number of states to explore in a TLC model.
-    proofs      modules that prove checks of a generated module's model, by the checks' names.
     skipped     TLC configurations, or folders with them, that are not tested.
     """
 
@@ -79,7 +77,6 @@ class RepairOptions:
     digests: Mapping[str, str] = field(default_factory=dict)
     others: tuple[Path, ...] = ()
     max_states: int = MAX_STATES
-    proofs: Mapping[str, str] = field(default_factory=dict)
     skipped: tuple[Path, ...] = ()
 
 
@@ -120,7 +117,9 @@ class ModuleRepair:
         return all(theorem.verdict == "proved" for theorem in self.run.theorems)
 
 
-class _False(Exception):
+class FalseProperty(Exception):
+    """Ends the repair of a module."""
+
     def __init__(self, violations: Sequence[CheckOutcome]) -> None:
         self.violations = tuple(violations)
 
@@ -129,6 +128,9 @@ class Repairer:
     """Repairs one module after the other.  The workspace then has their new texts; no file is written.
 
     Modules must come after those that they extend.  ``status`` may raise KeyboardInterrupt.
+
+    has_counterexample  whether a cell has one, given the ids of the unproved theorems.  It may raise
+                        FalseProperty.
     """
 
     def __init__(
@@ -136,22 +138,24 @@ class Repairer:
         workspace: Workspace,
         prover: Prover,
         options: RepairOptions,
-        stored: ModuleCache | None = None,
+        caches: Caches | None = None,
         status: Callable[[str], None] = lambda _: None,
         texts: Mapping[Path, str] | None = None,
+        has_counterexample: Callable[[Snapshot, Set[str]], bool] = lambda *_: False,
     ) -> None:
         self.workspace, self.prover, self.options = workspace, prover, options
-        self.stored, self.status = stored, status
+        self.caches, self.status, self.has_counterexample = caches, status, has_counterexample
         self.texts: Final = dict(texts or {})
         """The texts that differ from their files."""
         self.theorems: Final[list[SpecTheorem]] = []
 
     def repair(self, path: Path, text: str, roots: Sequence[Path] = ()) -> ModuleRepair:
         """Repair the module with this text.  Raises KeyboardInterrupt."""
-        bench = Workbench(path, roots, self.workspace, self.prover, self.stored, status=self.status)
+        stored = self.caches.modules if self.caches else None
+        bench = Workbench(path, roots, self.workspace, self.prover, stored, status=self.status)
         try:
-            result = _ModuleRepairer(self, bench).run(bench.read(text))
-        except _False as false:
+            result = _ModuleRepairer(self, bench, bench.read(text)).run()
+        except FalseProperty as false:
             result = ModuleRepair(path, text, text, violations=false.violations)
         self.workspace.edit(path, result.after)
         if failed := {r.id for r in (result.run.results if result.run else ()) if not r.proved}:
@@ -162,8 +166,9 @@ class Repairer:
 
 
 class _ModuleRepairer:
-    def __init__(self, repairer: Repairer, bench: Workbench) -> None:
+    def __init__(self, repairer: Repairer, bench: Workbench, original: Version) -> None:
         self._repairer, self._bench, self._options = repairer, bench, repairer.options
+        self._original = original
         self._outside = read_words_outside(bench.path, self._options.others)
         self._notes: dict[str, None] = {}
         self._models: dict[Path, ConfiguredModel] = {}
@@ -171,7 +176,8 @@ class _ModuleRepairer:
         self._untested = False
         self._mended_texts: dict[str, Version] = {}
 
-    def run(self, original: Version) -> ModuleRepair:
+    def run(self) -> ModuleRepair:
+        original = self._original
         unchanged = ModuleRepair(self._bench.path, original.text, original.text, errors=original.errors)
         if foreign := [error for error in original.errors if not self._is_ours(original, error)]:
             earlier = set(map(str, self._repairer.texts))  # they have their own results
@@ -188,6 +194,10 @@ class _ModuleRepairer:
             self._note("if a name was changed, say how: verify repair --rename OLD=NEW")
             self._test_models(self._open_models(original), ())
             return replace(unchanged, notes=(*self._notes,))
+        if is_proof_file(version.text) and version.text != original.text:
+            sources = (source_of(self._bench.path, one.text) for one in (original, version))
+            with suppress(DiagnosticError):
+                version = self._bench.read(mark_generated(*sources), version.changes)
         run, theorems = self._check_whole_text(version)
         if (run.contradictory or run.vacuous) and version.text != original.text:
             why = "rests on contradictory assumptions" if run.contradictory else "is vacuous"
@@ -246,7 +256,7 @@ class _ModuleRepairer:
         return self._bench.read(f"---- MODULE {self._bench.path.stem} ----\n{extends}\n====")
 
     def _apply_repairs(self, version: Version) -> Version:
-        """Apply the repairs in order, each only while steps fail.  Raises _False."""
+        """Apply the repairs in order, each only while steps fail.  Raises FalseProperty."""
         from tlaverify.search.repair.lemmas import repair_invariants
 
         bench = self._bench
@@ -270,6 +280,12 @@ class _ModuleRepairer:
                 bench, old, protected, lambda name: self._search(_strip_proofs(old, name), name, ())
             )
 
+        table = fill_table_again(bench, self._original.text, version, self._repairer.caches)
+        is_refuted = table is not None and any(table.select_cells(CellStatus.COUNTEREXAMPLE))
+        if proved := table and take_proof(bench, self._original.text, baseline, protected, table):
+            version = baseline = proved
+            if not bench.list_failures(version):
+                return self._add_new_checks(version, protected)
         structural = (add_cases, expand_new_definitions)
         for repair in reversed(structural) if version.generated else structural:
             version = run_guarded(repair) if bench.list_suspects(version) else version
@@ -285,18 +301,22 @@ class _ModuleRepairer:
                 if bench.list_failures(version):
                     self._note("correct the false lemmas, and give them to verify inductive --write")
                 return remove_unused(bench, version, assumptions)
-        version = run_guarded(add_citations) if bench.list_suspects(version) else version
+        version = run_guarded(add_citations) if bench.list_suspects(version) and not is_refuted else version
         if bench.list_failures(version):
             from tlaverify.search.repair.steps import prove_open_steps, remove_needless_steps
 
-            self._refute(version, self._options.max_states, [o.step for o in bench.list_failures(version)])
-            searches: tuple[Callable[[Workbench, Version], Version], ...] = (
-                remove_needless_steps,
-                lambda b, v: repair_invariants(b, v, protected, self._search),
-                prove_open_steps,
-                prove_anew,
-            )
-            for search in searches:
+            failing = [o.step for o in bench.list_failures(version)]
+            module = version.module
+            doubtful = {f"{module.name}!{name}" for name in list_doubtful_theorems(module, failing)}
+            is_refuted = self._repairer.has_counterexample(version.snapshot, doubtful) or is_refuted
+            self._refute(version, self._options.max_states, failing)
+            version = version if is_refuted else run_guarded(remove_needless_steps)
+            weak = version
+            if bench.list_failures(version):
+                version = run_guarded(lambda b, v: repair_invariants(b, v, protected, self._search))
+            # Without a new lemma, a cell with a counterexample has no proof.
+            is_hopeless = is_refuted and version is weak
+            for search in (prove_anew,) if is_hopeless else (prove_open_steps, prove_anew):
                 version = run_guarded(search) if bench.list_failures(version) else version
         version = (
             run_guarded(lambda _, v: self._add_new_checks(v, protected)) if version.generated else version
@@ -320,11 +340,11 @@ class _ModuleRepairer:
         return models
 
     def _refute(self, version: Version, states: int, failing: Sequence[str]) -> None:
-        """Raise _False if a check of a model, or a theorem that rests on a failing step, is violated."""
+        """Raise FalseProperty if a check of a model, or a theorem with a failing step, is violated."""
         module, thorough, names = (
             version.module,
             states > _FIRST_STATES,
-            list_doubtful_theorems(version, failing),
+            list_doubtful_theorems(version.module, failing),
         )
         doubtful = [t for t in module.theorems if t.id in names]
         if false := find_violations(
@@ -335,15 +355,15 @@ class _ModuleRepairer:
             thorough=thorough,
             status=self._bench.status,
         ):
-            raise _False(false)
+            raise FalseProperty(false)
 
     def _test_models(self, models: Mapping[Path, ConfiguredModel], theorems: Sequence[SpecTheorem]) -> bool:
-        """Test the models.  Returns whether all tests are finished.  Raises _False."""
+        """Test the models.  Returns whether all tests are finished.  Raises FalseProperty."""
         known, finished = [*self._repairer.theorems, *theorems], True
         for model in models.values():
             outcomes = model.outcomes(known, self._options.max_states, self._bench.status)
             if false := [o for o in outcomes if o.verdict == "violated"]:
-                raise _False(false)
+                raise FalseProperty(false)
             for outcome in (o for o in outcomes if o.verdict == "unfinished"):
                 self._note(f"the test is not finished: {outcome.check.name} is {outcome.finding.phrase}")
                 finished = False
@@ -363,16 +383,9 @@ class _ModuleRepairer:
         return run, theorems_of(project, run)
 
     def _add_new_checks(self, version: Version, protected: frozenset[str]) -> Version:
-        """Add a theorem for each given proof, or else for each property of the model, if there is none."""
+        """Add a theorem for each property of the model that has none."""
         bench, recipe = self._bench, recipe_of(version.text)
-        for name, text in self._options.proofs.items():
-            if not has_theorem_of(version, found := bench.read(text)):
-                self._allowed |= {digest(a.statement, found.module) for a in found.module.assumes}
-                before = {a.name for a in version.module.assumes}
-                version = self._add_check(version, name, text, protected)
-                added = (f"added ASSUME {a.name}" for a in version.module.assumes if a.name not in before)
-                version = Version(version.text, version.snapshot, (*version.changes, *added))
-        if self._options.proofs or "--property" in recipe.words or "--spec" in recipe.words:
+        if "--property" in recipe.words or "--spec" in recipe.words:
             return version
         named = [bench.path.parent / name for name in recipe.values("--config")]
         for model in (m for file, m in self._models.items() if named and _is_same_file(file, named[0])):
@@ -382,7 +395,7 @@ class _ModuleRepairer:
                     continue
                 outcomes = model.outcomes((), self._options.max_states, bench.status)
                 if false := [outcome for outcome in outcomes if outcome.verdict == "violated"]:
-                    raise _False(false)
+                    raise FalseProperty(false)
                 if (proof := self._search(_strip_proofs(version), check.name, ())) is None:
                     self._note(f"no proof was found for {check.name}; the gate tests it in the model")
                 else:
@@ -392,7 +405,7 @@ class _ModuleRepairer:
     def _search(self, text: str, name: str, hints: Sequence[str], final: bool = True) -> str | None:
         """A proof of a theorem or a predicate of the module with this text, without new assumptions.
 
-        final  whether it is a property, and no lemma.  If so, a violation raises _False.
+        final  whether it is a property, and no lemma.  If so, a violation raises FalseProperty.
         """
         from tlaverify.induction.question.subject import Question
         from tlaverify.search.answers.run import InferOptions, Listener, answer_question
@@ -424,7 +437,7 @@ class _ModuleRepairer:
             finding = replace(answer.finding, status=Status.VIOLATED, violation=answer.violation)
             small = answer.violation is not answer.finding.violation
             coverage = replace(finding.coverage, model="") if small else finding.coverage
-            raise _False([CheckOutcome(answer.check, finding=replace(finding, coverage=coverage))])
+            raise FalseProperty([CheckOutcome(answer.check, finding=replace(finding, coverage=coverage))])
         if (
             answer is None
             or answer.attempt is None

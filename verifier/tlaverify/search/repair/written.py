@@ -56,17 +56,6 @@ def describe_written(
     return replace(report, answers=tuple(answers))
 
 
-def find_unreported_assumptions(report: InferReport, name: str, version: Version) -> list[str]:
-    """The module's own ASSUMEs on which the check's theorem rests, although the report does not list them."""
-    attempt, theorem = report.proofs[name], find_theorem(version, report, name)
-    if theorem is None:
-        return []
-    module, support, program = version.module, _find_support(version, theorem), attempt.checked.module.program
-    assert program is not None
-    listed = {digest(fact.statement, program.main) for fact in program.main.assumes}
-    return [a.name for a in module.assumes if a.name in support and digest(a.statement, module) not in listed]
-
-
 def _find_support(version: Version, theorem: ast.Theorem) -> set[str]:
     """The names of the theorem and of the module's units on which it rests."""
     units = index_units(version.editor.tree)

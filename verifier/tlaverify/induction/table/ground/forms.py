@@ -172,7 +172,8 @@ class Forms:
 
     def _define(self, name: str, bounds: Sequence[Bound], body: Term) -> Apply:
         variables = [bound.symbol for bound in bounds]
-        return Apply(self._notation.define(name, lambda_(variables, body)), tuple(map(ref, variables)))
+        arguments = tuple(map(ref, variables))
+        return Apply(self._notation.define(name, lambda_(variables, body), arguments), arguments)
 
     def _by_definitions(self, terms: Sequence[Term], name: str = "") -> ByProof:
         folded = {*self._names.sums, *list_variant_symbols(self._notation)}

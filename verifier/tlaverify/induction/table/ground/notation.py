@@ -5,11 +5,12 @@ from __future__ import annotations
 import re
 from collections.abc import Container, Iterable, Sequence
 from dataclasses import replace
-from typing import Final
+from typing import Final, TypeVar
 
 from tlaverify.check.proofs.draft import ByProof, Draft, leaves, replaced
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.induction.engine.effort import FIRST_PASSES, Effort
+from tlaverify.induction.engine.minimiser import ShrinkingLeaf, minimise
 from tlaverify.induction.graph.attempts import LONGER, UNTYPED
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import CellPlan
@@ -28,6 +29,7 @@ from tlaverify.kernel.term import (
     Kind,
     Lambda,
     Let,
+    Str,
     Symbol,
     Term,
     free_name,
@@ -39,6 +41,9 @@ from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.recursion.facts import is_recursive_function
 from tlaverify.solvers.schedule.result import Result
 
+T = TypeVar("T")
+
+_MAX_TRIALS: Final = 30
 _SCOPE: Final = "ground"
 _AXIOMATISED: Final = ("FiniteSets", "Sequences")
 BRIEF_EFFORTS: Final = (FIRST_PASSES, UNTYPED, LONGER)
@@ -88,18 +93,32 @@ class Notation:
         """The symbol for a name that the proof module defines."""
         return Symbol(name, Kind.CONSTANT, arity, scope=_SCOPE)
 
-    def define(self, preferred: str, operator: Lambda) -> Symbol:
-        """Add a definition, unless there is an equal one."""
+    def define(self, preferred: str, operator: Lambda, arguments: Sequence[Term]) -> Symbol:
+        """Add a definition, unless there is an equal one.  Its parameters are named after the arguments."""
         if (key := canonical(operator)) not in self._symbols:
             symbol = self._symbols[key] = self.declare(self.take_name(preferred), len(operator.params))
             self.operators[symbol] = operator
-            params = self.make_parameters(symbol.arity)
+            params = self.make_parameters(arguments, [operator])
             body = self._scope.print_block(beta(operator, params))
             self.add_units([ModuleUnit("", self.print(Apply(symbol, params)), body)])
         return self._symbols[key]
 
-    def make_parameters(self, count: int, stem: str = "arg") -> tuple[Apply, ...]:
-        return tuple(ref(placeholder(self.pick_name(f"{stem}{n}"))) for n in range(1, count + 1))
+    def make_parameters(
+        self, arguments: Sequence[Term], texts: Sequence[Term] | None = None, prefix: str = ""
+    ) -> tuple[Apply, ...]:
+        """A parameter for each argument, with a word of the user's.
+
+        texts  those in whose scope the parameters stand; None if that may be any of the specification.
+        """
+        binders = (term for text in texts or () for term in subterms(text) if isinstance(term, Bind))
+        taken = {*self._bound} if texts is None else {b.symbol.name for t in binders for b in t.bounds}
+        groups, params = (taken, self._scope.taken, self._reserved, self.builder.outline.above), []
+        for argument in arguments:
+            name = free_name(prefix + _choose_word(argument), lambda n: any(n in g for g in groups), "_")
+            taken.add(name)
+            self._bound.add(name)
+            params.append(ref(placeholder(name)))
+        return tuple(params)
 
     def add_units(self, units: Iterable[ModuleUnit], *libraries: str) -> None:
         """``libraries`` are the modules that they extend, as far as the user's names allow that."""
@@ -200,6 +219,14 @@ class Notation:
         idle = {optional[formula] for formula in new if formula not in needed}
         return replace(proof, facts=tuple(fact for fact in proof.facts if fact not in idle))
 
+    def minimise(self, leaf: ShrinkingLeaf[T]) -> None:
+        """The limit counts trials, because their work depends on the cache, and the file must not."""
+
+        def check(obligations: Sequence[Obligation], effort: Effort) -> list[Result]:
+            return [replace(result, work=1.0) for result in self._trials.run(obligations, effort)]
+
+        minimise([leaf], check, _MAX_TRIALS)
+
     def cite_lemma(self, plan: CellPlan, lemma: str) -> CellPlan:
         """The plan that cites only the lemma.  It has the assumptions and units on which that rests."""
         outline = self.builder.outline
@@ -228,6 +255,20 @@ class Notation:
                 proofs[obligation.step] = self.drop_assumptions(leaf, obligation, effort)
         outline.above[lemma] = replace(unit, proof=replaced(unit.proof, proofs, top))
         return bool(obligations)
+
+
+def _choose_word(argument: Term) -> str:
+    """``view`` for ``m.view``, for ``view[r] + 1`` and for the constant ``view0`` of a proof."""
+    for term in subterms(argument):
+        if (
+            is_builtin(term, "APPLY")
+            and isinstance(field := term.args[1], Str)
+            and field.value.isidentifier()
+        ):
+            return field.value
+        if isinstance(term, Apply) and term.op.kind is not Kind.BUILTIN and not term.args:
+            return re.sub(r"0\d*$|\W.*", "", term.op.name) or "x"
+    return "x"
 
 
 def find_module_name(symbol: Symbol) -> str:

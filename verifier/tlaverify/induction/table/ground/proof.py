@@ -27,7 +27,7 @@ from tlaverify.induction.table.ground.steps import LemmaSteps
 from tlaverify.induction.table.ground.theory import Theory
 from tlaverify.kernel.binders import bind
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.term import Binder, Bound, Symbol, Term, builtin, conjunction, is_builtin, ref
+from tlaverify.kernel.term import Binder, Bound, Symbol, Term, builtin, is_builtin, ref
 
 _INCLUSION: Final = (Effort("first", 0.5, ("typed-def",)),)
 
@@ -63,7 +63,7 @@ class GroundProof:
         columns = ["Init", *(action.name for action in self._notation.system.actions)]
         suffix = "Follows" if claim.column is None else f"After{columns[claim.column]}"
         self.lemma: Final = LemmaSteps(self._notation, claim.goal + suffix, self._claim.statement)
-        self.is_large = self._is_finished = False
+        self.is_large = self.is_finished = False
         self._proved_cases: dict[GoalCase, str] = {}
         self._given = self._open(claim)
         self._typing = [self._state_type(name) for name in self._claim.types]
@@ -101,13 +101,13 @@ class GroundProof:
 
     def prove(self, tactics: Sequence[Tactic], by_cases: bool = False) -> bool:
         """Finish the lemma if one of the tactics proves it, or proves each case."""
-        if self._is_finished:
+        if self.is_finished:
             return True
         cases = self._claim.cases if by_cases else [GoalCase()]
         for case in cases:
             if case not in self._proved_cases and not self._prove_case(case, tactics):
                 return False
-        self._is_finished = True
+        self.is_finished = True
         # Even a single case stays a step.  As the QED, it would be a new obligation, and be proved again.
         self.lemma.write(ByProof(tuple(self._proved_cases[case] for case in cases)))
         return True
@@ -192,9 +192,10 @@ class GroundProof:
         if tactic.is_apart:
             facts += self._prove_inclusions(choice)
         cited = [theory.citations[law] for law in dict.fromkeys(choice.laws.values())]
-        facts += self.lemma.add_facts(choice.laws, ByProof(tuple(name for by in cited for name in by.facts)))
-        named = (s.name for s in symbols_in(conjunction([*choice.equations])) if s in theory.names.symbols)
-        facts += self.lemma.add_facts(choice.equations, ByProof((), tuple(named)))
+        laws = {formula: ByProof(theory.citations[law].facts) for formula, law in choice.laws.items()}
+        facts += self.lemma.add_instances(laws)
+        named = {f: [s.name for s in symbols_in(f) if s in theory.names.symbols] for f in choice.equations}
+        facts += self.lemma.add_instances({f: ByProof((), tuple(names)) for f, names in named.items()})
 
         folded = theory.folded | (
             self._claim.find_quorum_predicates(stated) if tactic.hides_quorums else set()
@@ -213,7 +214,7 @@ class GroundProof:
             flat = bind(Binder.FORALL, (Bound(bound.symbol, None) for bound in form.bounds), guarded)
             states = (builtin("'", flat) if is_builtin(instance, "'") else flat for instance in instances)
             proof = ByProof(tuple(self.lemma.add_facts(states, proof)))
-        return self.lemma.add_facts(instances, proof)
+        return self.lemma.add_instances(dict.fromkeys(instances, proof))
 
     def _prove_inclusions(self, choice: LawChoice) -> list[str]:
         """Decide in steps of their own which sets include which.  The case then needs no elements."""

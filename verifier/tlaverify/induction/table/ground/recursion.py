@@ -79,8 +79,9 @@ def _add_lemmas(
     assert unrolled is not None
     assert isinstance(site.term, Apply)
     (place, operator), symbol = unrolled, site.term.op
-    params = notation.make_parameters(symbol.arity)
-    call, body = Apply(symbol, params), Apply(notation.define(f"{symbol.name}Body", operator), params)
+    params = notation.make_parameters(site.term.args)
+    unfolded = notation.define(f"{symbol.name}Body", operator, site.term.args)
+    call, body = Apply(symbol, params), Apply(unfolded, params)
     domains: dict[Term, Term] = {
         ref(b.symbol): b.domain for b in site.scope if b.domain and notation.is_constant(b.domain)
     }

@@ -72,6 +72,12 @@ class GroundSearch:
         if plan and set(plan.primed) <= set(self._graph.list_finished(key)):
             yield plan
 
+    def shorten_lemmas(self) -> None:
+        """Drop the instances and laws that the finished lemmas do not need."""
+        for proof in self._proofs.values():
+            if proof.is_finished:
+                proof.lemma.shorten()
+
     def is_consequence(self, name: str) -> bool:
         return self._consequences.get(name) is not None
 

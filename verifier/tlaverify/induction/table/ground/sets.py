@@ -91,7 +91,7 @@ class SetNames:
             return members
         scalars = {scalar for part in subterms(members) for scalar in _list_scalars(part)}
         operator, arguments = abstract_subterms(members, lambda part: part in scalars or is_variable(part))
-        symbol = self._notation.define("Counted", operator)
+        symbol = self._notation.define("Counted", operator, arguments)
         self.symbols.add(symbol)
         return Apply(symbol, arguments)
 

@@ -49,6 +49,7 @@ class Supersets:
 
     def __init__(self, notation: Notation, names: SetNames) -> None:
         self._notation, self._names = notation, names
+        self._parameters: Final[dict[Symbol, tuple[Apply, ...]]] = {}
         self._lemmas: Final[dict[Term, str]] = {}
         self._largest: Final[dict[Term, Term]] = {}
         for row in notation.builder.graph.rows.values():
@@ -141,7 +142,9 @@ class Supersets:
         """The name of a proved lemma about the size of a superset, for all its arguments; else empty."""
         notation, params = self._notation, tuple[Apply, ...]()
         if self._names.is_named(members):
-            params = notation.make_parameters(members.op.arity)
+            if members.op not in self._parameters:
+                self._parameters[members.op] = notation.make_parameters(members.args)
+            params = self._parameters[members.op]
             members = Apply(members.op, params)
         if members not in self._lemmas:
             self._lemmas[members] = self._add_lemma(members, params)

@@ -100,13 +100,14 @@ class Theory:
         assert fold.summand is not None
         parts = fold.apply_to(members), substitute(fold.summand, {ELEMENT: element})
         shape, values = abstract_subterms(self.names.expand(builtin("<<>>", *parts)), is_variable)
+        values = values or (Num(0),)  # the text has at least one parameter
         if (key := canonical(shape)) not in self._sums:
-            self._sums[key] = self._add_sum_laws(shape)
-        return self._sums[key], values or (Num(0),)  # the text has at least one parameter
+            self._sums[key] = self._add_sum_laws(shape, values)
+        return self._sums[key], values
 
-    def _add_sum_laws(self, shape: Lambda) -> Laws:
+    def _add_sum_laws(self, shape: Lambda, values: Sequence[Term]) -> Laws:
         notation, count = self.notation, len(shape.params)
-        one, two = (notation.make_parameters(max(count, 1), stem) for stem in ("old", "new"))
+        one, two = (notation.make_parameters(values, prefix=prefix) for prefix in ("old_", "new_"))
         call, summand = children(beta(shape, one[:count]))
         # A library may reach its recursion through a LOCAL INSTANCE, which the proof must then extend.
         defined = [symbol for symbol in notation.list_symbols([call]) if symbol.kind is Kind.DEFINED]

@@ -8,13 +8,14 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Container, Iterable
+from collections.abc import Container, Iterable, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise, takewhile
 from textwrap import wrap
 from typing import Final
 
 from tlaverify.check.proofs.module import ProofModule
+from tlaverify.check.proofs.rename import words_in
 from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.kernel.diagnostic import error_at
 from tlaverify.language.syntax import ast
@@ -23,7 +24,7 @@ from tlaverify.language.syntax.blank import blank
 from tlaverify.language.syntax.parse import parse_module
 from tlaverify.language.syntax.source import Source
 
-_MARK: Final = "\\* verify inductive rewrites only the parts with these digests:"
+_MARK: Final = "\\* verify rewrites only the parts with these digests:"
 _END: Final = "\\* (end of the digests)"
 """Without it, a comment of the user with a commit's hash would look like one more line of digests."""
 _DIGESTS: Final = re.compile(
@@ -39,6 +40,7 @@ class Piece:
     code    the text without comments.
     stated  the code without the proof.
     name    what it defines or proves, if it is one named unit.
+    above   for a comment of the user's, the name of the generated unit that follows it.
     """
 
     text: str
@@ -47,6 +49,7 @@ class Piece:
     name: str = ""
     is_theorem: bool = False
     is_generated: bool = False
+    above: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,34 +61,104 @@ class ProofFile:
     pieces: tuple[Piece, ...] = ()
     tail: str = "=" * WIDTH + "\n"
 
+    @property
+    def own_text(self) -> str:
+        """All that the user has written."""
+        return "\n".join([*(p.text for p in (self.head, *self.pieces) if not p.is_generated), self.tail])
+
     def write(self, module: ProofModule, own: Container[str], retired: Iterable[str]) -> str:
         """The text of the next version.
 
         own      the texts of the user's pieces among the module's units.
         retired  the user's texts that are not in the module.  They move behind its end.
         """
-        head, missing = module.head, [name for name in module.extends if name not in self.extends]
-        if not self.head.is_generated:
-            joint = "      , " if self.extends else "EXTENDS "
-            head = self.head.text + (f"\n{joint}{', '.join(missing)}" if missing else "")
-        tail = self.tail + "".join(f"{_RETIRED}\n{old}\n" for old in retired if f"\n{old}\n" not in self.tail)
-        text = "\n\n".join([head, *(unit.text() for unit in module.units)]) + f"\n{tail}"
-        generated = [head] if self.head.is_generated else []
+        generated: list[str] = []
         for unit in (unit for unit in module.units if unit.verbatim not in own):
             lines = unit.text().split("\n")
             comments = list(takewhile(lambda line: line.startswith("\\*"), lines))
             generated += (*comments, "\n".join(lines[len(comments) :]))
-        digests = wrap(
-            " ".join(dict.fromkeys(map(_digest, generated))),
-            WIDTH,
-            initial_indent="\\* ",
-            subsequent_indent="\\* ",
-        )
-        return text + "\n".join([_MARK, *digests, _END, ""])
+        texts = [unit.text() for unit in module.units]
+        return self._assemble(module.head, module.extends, texts, generated, retired)
+
+    def write_after(self, source: Source) -> tuple[str, list[str]]:
+        """Like ``write``, for a finished module that has not used the user's pieces.  They follow it.
+
+        Also returns the names of those that have moved behind the end, as the module defines them anew.
+        """
+        new = read_proof_file(source)
+        reserved = {piece.name for piece in new.pieces if piece.name}
+        kept = select_kept(self.pieces, reserved)
+        retired = [piece for piece in kept if piece.name in reserved]
+        body = source.text.removeprefix(new.head.text).removesuffix(new.tail).strip("\n")
+        texts = [body, *(piece.text for piece in kept if piece not in retired)]
+        generated = [piece.text for piece in new.pieces]
+        text = self._assemble(new.head.text, new.extends, texts, generated, (old.text for old in retired))
+        return text, [piece.name for piece in retired]
+
+    def _assemble(
+        self,
+        head: str,
+        extends: Sequence[str],
+        texts: list[str],
+        generated: list[str],
+        retired: Iterable[str],
+    ) -> str:
+        if self.head.is_generated:
+            generated = [head, *generated]
+        else:
+            missing = [name for name in extends if name not in self.extends]
+            joint = "      , " if self.extends else "EXTENDS "
+            head = self.head.text + (f"\n{joint}{', '.join(missing)}" if missing else "")
+        tail = self.tail + "".join(f"{_RETIRED}\n{old}\n" for old in retired if f"\n{old}\n" not in self.tail)
+        body = "\n\n".join(texts)
+        for remark in (piece for piece in self.pieces if piece.above):
+            unit = re.search(rf"^(?:[A-Z]+ )?{remark.above}(?:\(.*\))? ==", body, re.MULTILINE)
+            at = unit.start() if unit else 0
+            body = f"{body[:at]}{remark.text}\n{body[at:]}"
+        return f"{head}\n\n{body}\n{tail}" + _write_digests(generated)
+
+
+def select_kept(pieces: Sequence[Piece], reserved: Container[str]) -> list[Piece]:
+    """The user's pieces with their comments, and the generated ones that they use."""
+    kept: list[Piece] = []
+    used: set[str] = set()
+    for piece in reversed(pieces):
+        is_needed = piece.name in used and piece.name not in reserved and not piece.code.startswith("ASSUME")
+        if piece.above or (piece.is_generated and not is_needed):
+            continue
+        if kept and not piece.code.strip():
+            kept[0] = replace(kept[0], text=f"{piece.text}\n{kept[0].text}")
+        else:
+            kept.insert(0, piece)
+        used.update(() if piece.name in reserved else words_in(piece.code))
+    return kept
+
+
+def mark_generated(before: Source, after: Source) -> str:
+    """The text of ``after``, whose edited and new pieces count as generated, unless they were the user's.
+
+    Raises DiagnosticError for a syntax error.
+    """
+    old, new = read_proof_file(before), read_proof_file(after)
+    own = [piece for piece in old.pieces if not piece.is_generated]
+    names, texts = {piece.name for piece in own}, {piece.text for piece in own}
+    generated = [new.head.text] if old.head.is_generated else []
+    for piece in new.pieces:
+        is_unnamed_unit = not piece.name and piece.code.strip()  # it cannot be told from an edited one
+        if piece.is_generated or not (is_unnamed_unit or piece.text in texts or piece.name in names - {""}):
+            generated.append(piece.text)
+    return _DIGESTS.sub("", after.text).rstrip("\n") + "\n" + _write_digests(generated)
+
+
+def _write_digests(generated: Iterable[str]) -> str:
+    digests = " ".join(dict.fromkeys(map(_digest, filter(None, generated))))
+    return "\n".join(
+        [_MARK, *wrap(digests, WIDTH, initial_indent="\\* ", subsequent_indent="\\* "), _END, ""]
+    )
 
 
 def is_proof_file(text: str) -> bool:
-    """Whether ``verify inductive --write`` has written the text, even if it has been edited since."""
+    """Whether ``--write`` has written the text, even if it has been edited since."""
     return f"\n{_MARK}" in text
 
 
@@ -117,6 +190,12 @@ def read_proof_file(source: Source) -> ProofFile:
             )
             piece = replace(piece, stated=re.sub(r"\bPROOF\s*\Z", "", "\n".join(stated)))
         pieces += [piece] if text.strip() else []
+    following = ""
+    for number, piece in reversed([*enumerate(pieces)]):
+        if piece.code.strip():
+            following = piece.name if piece.is_generated else ""
+        elif not piece.is_generated:
+            pieces[number] = replace(piece, above=following)
     tail = _DIGESTS.sub("", "\n".join(lines[end - 1 :])).rstrip("\n") + "\n"
     return ProofFile(pieces[0], tuple(name for name, _ in tree.extends), tuple(pieces[1:]), tail)
 

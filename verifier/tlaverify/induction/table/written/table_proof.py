@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Container, Iterable, Iterator, Mapping, Sequence, Set
+from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import replace
 from textwrap import wrap
 from typing import Final
@@ -16,10 +16,11 @@ from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import CellKey, CellPlan, deduplicate, join_steps
 from tlaverify.induction.graph.trials import CellTrials
-from tlaverify.induction.graph.writer import list_words, write_fact
+from tlaverify.induction.graph.writer import list_words, write_around, write_fact
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.table.conjuncts import CandidateInvariant
-from tlaverify.induction.table.written.proof_file import Piece, ProofFile
+from tlaverify.induction.table.written.by_action import list_labels, write_lemmas
+from tlaverify.induction.table.written.proof_file import Piece, ProofFile, select_kept
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.term import Term
 
@@ -41,6 +42,7 @@ class TableProof:
         file: ProofFile,
     ) -> None:
         self._builder, self._outline, self._trials = builder, builder.outline, trials
+        self._outline.labels = list_labels(builder.graph.system)
         self._candidate, self._file = candidate, file
         self.warnings: Final[list[Diagnostic]] = []
         self._corollaries = {
@@ -49,7 +51,7 @@ class TableProof:
         self._late: list[ModuleUnit] = []
         """The user's units that use the final theorems, or that cannot be read.  No cell uses them."""
         self._retired: list[str] = []
-        self._take_over(_select_kept(file.pieces, self._reserved))
+        self._take_over(select_kept(file.pieces, self._reserved))
         self._set_aside_unreadable()
 
     @property
@@ -91,7 +93,8 @@ class TableProof:
             self._outline.below[name] = ModuleUnit(
                 "THEOREM", name, f"{builder.scope.specification} => []{own}", proof
             )
-        return builder.write_module(omitted, (*self._corollaries, *more))
+        lemmas = write_lemmas(builder, omitted)
+        return write_around(lemmas, builder.graph, self._outline, (*self._corollaries, *more))
 
     def write_file(self, omitted: Mapping[CellKey, str], recipe: Recipe) -> str:
         """The text of the file, with all that the user has written."""
@@ -165,19 +168,3 @@ class TableProof:
 
     def _warn(self, message: str) -> None:
         self.warnings.append(Diagnostic("not-used", f"{self._trials.path}: {message}", severity="warning"))
-
-
-def _select_kept(pieces: Sequence[Piece], reserved: Container[str]) -> list[Piece]:
-    """The user's pieces with their comments, and the generated ones that they use."""
-    kept: list[Piece] = []
-    used: set[str] = set()
-    for piece in reversed(pieces):
-        is_needed = piece.name in used and piece.name not in reserved and not piece.code.startswith("ASSUME")
-        if piece.is_generated and not is_needed:
-            continue
-        if kept and not piece.code.strip():
-            kept[0] = replace(kept[0], text=f"{piece.text}\n{kept[0].text}")
-        else:
-            kept.insert(0, piece)
-        used.update(() if piece.name in reserved else words_in(piece.code))
-    return kept

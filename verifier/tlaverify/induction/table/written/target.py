@@ -14,7 +14,8 @@ from tlaverify.check.session.workspace import Workspace
 from tlaverify.induction.table.earlier_proof import (
     find_lost_assumption,
     find_lost_claim,
-    keeps_properties,
+    find_lost_property,
+    has_only_properties,
     require_same_assumptions,
 )
 from tlaverify.induction.table.table import InductionTable
@@ -42,28 +43,42 @@ class ProofTarget:
         """Whether the file exists, and was written without an open cell."""
         return self.before is not None and Comment.OPEN.encode() not in self.before
 
-    def write(self, table: InductionTable) -> list[str]:
-        """Write the table's proof or draft.  Returns a note for the user if the question has changed.
+    @property
+    def text(self) -> str:
+        return (self.before or b"").decode("utf-8", "replace").replace("\r\n", "\n")
 
-        Raises UsageProblem, also if the file has changed meanwhile.
-        """
+    def write(self, table: InductionTable) -> list[str]:
+        """Write the table's proof or draft, as ``replace`` does."""
         text = table.proof or table.draft
         assert text is not None
+        return self.replace(text, table)
+
+    def replace(self, text: str, table: InductionTable | None = None) -> list[str]:
+        """Write a text that has the user's pieces.  Returns a note if the question has changed.
+
+        Raises UsageProblem if a claim would be lost or weakened, or if the file has changed meanwhile.
+        """
         if self.before is None:
             create_file(self.path, text.encode())
             return []
-        earlier = self.before.decode("utf-8", "replace").replace("\r\n", "\n")
-        lost = self.is_finished and find_lost_claim(earlier.partition("\n====")[0], table.claim)
-        if lost and not (keeps_properties(earlier, text) and self._has_obsolete_lemmas(table)):
-            message = f"{self.path} is not replaced: it proves {lost}, and the new proof does not"
-            raise UsageProblem(message, "name another file with --write FILE, or delete that one")
+        earlier = self.text
         if self.is_finished:
+            if lost := self._find_loss(earlier, text, table):
+                message = f"{self.path} is not replaced: it proves {lost}, and the new proof does not"
+                raise UsageProblem(message, "name another file with --write FILE, or delete that one")
             require_same_assumptions(self.path, earlier, text)
-            if table.proof is None and (flag := find_lost_assumption(earlier, text, table.record)):
+            if table and table.proof is None and (flag := find_lost_assumption(earlier, text, table.record)):
                 message = f"{self.path} is not replaced: it has a finished proof with {flag}"
                 raise UsageProblem(message, "give that flag again, or name another file with --write FILE")
         replace_file(self.path, self.before, edited(self.before, text))
         return describe_changed_question(earlier, text)
+
+    def _find_loss(self, earlier: str, text: str, table: InductionTable | None) -> str:
+        lost = find_lost_property(earlier, text, table.claim if table else None)
+        if lost or table is None:
+            return lost
+        lost = find_lost_claim(earlier.partition("\n====")[0], table.claim)
+        return "" if lost and has_only_properties(earlier) and self._has_obsolete_lemmas(table) else lost
 
     def _has_obsolete_lemmas(self, table: InductionTable) -> bool:
         """Whether a change of the specification has made them unreadable or false, or has led to a repair."""
