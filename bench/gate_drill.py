@@ -135,7 +135,7 @@ def repair_edits(verify: str) -> bool:
             project.file.write_text(text, "utf-8")
             gate = project.run("ledger check --trust-cache --max-states 1000")
             repair = project.run("repair --write --max-states 1000")
-            total, is_repaired = total + gate.cpu + repair.cpu, is_repaired and not repair.code
+            total, is_repaired = total + gate.cpu + repair.cpu, is_repaired and ": repaired," in repair.output
             figures = f"gate {gate.code} in {gate.cpu:.1f} s, repair {repair.code} in {repair.cpu:.1f} s"
             print(f"{project.file.stem}, {kind}: {figures}", flush=True)
     print(f"total: {total:.1f} s")

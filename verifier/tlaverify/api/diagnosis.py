@@ -30,7 +30,7 @@ from tlaverify.induction.table.columns import list_columns, with_finer_actions
 from tlaverify.induction.table.table import Cell, CellStatus, InductionTable
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.rewrite import canonical, conjuncts
+from tlaverify.kernel.rewrite import canonical, children, conjuncts
 from tlaverify.kernel.sequent import Obligation, Place, Sequent
 from tlaverify.kernel.term import Apply, Level, Symbol, Term, builtin, conjunction, is_builtin, negation, ref
 from tlaverify.kernel.words import plural
@@ -41,7 +41,9 @@ from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
 from tlaverify.models.modelcheck.instances import evaluate_assumptions
 from tlaverify.models.modelcheck.results import Check, CheckKind, Coverage, Finding, Status, Violation
+from tlaverify.models.systems.actions import above_actions
 from tlaverify.models.systems.read import Claim, implication, read_claim, read_system
+from tlaverify.models.systems.read import claims as read_claims
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.traces.towards import search_towards
 from tlaverify.report.inductive.words import cell_details, cell_headline, command
@@ -99,17 +101,19 @@ Diagnosis: TypeAlias = PropertyFalse | NotPreserved | Stale | Unexplained
 
 @dataclass(frozen=True, slots=True)
 class _Step:
-    r"""A cited step or lemma ``before /\ during /\ [Next]_v => goal``.  ``before`` is about one state."""
+    r"""A cited step or lemma ``before /\ during /\ relation => goal``.
+
+    before    the premises about one state.
+    relation  ``Next`` or ``[Next]_v``.
+    after     the conjuncts of Q, if the goal is Q' and the proof of an invariant cites the step.
+    """
 
     id: str
     before: tuple[Term, ...]
     during: tuple[Term, ...]
+    relation: Term
     goal: Term
-
-    @property
-    def after(self) -> list[Term]:
-        """The conjuncts of Q if the goal is Q'."""
-        return [*conjuncts(self.goal.args[0])] if is_builtin(self.goal, "'") else []
+    after: tuple[Term, ...]
 
 
 def diagnose_regression(
@@ -166,7 +170,9 @@ def diagnose(
     rows = [part for step in steps if step.after for part in (*step.before, *step.after)]
     changed = [o for o in obligations if obligation_digest(o) not in causes.proved]
     auxiliary = auxiliary_theorems(module.node, module.source.text)
-    outside = [o for o in changed if not any(covers(step.id, o.step) for step in steps)]
+    # The table assumes all its rows, so it does not decide a lemma that assumes fewer.
+    decided = [s for s in steps if not s.after or s.id.count("!") > 1 or {*rows} <= {*s.before}]
+    outside = [o for o in changed if not any(covers(step.id, o.step) for step in decided)]
     # If all other steps are as they were proved, the theorems still follow from those that the table decides.
     is_local = all(o.level is Level.ACTION and _name_theorem(o) in auxiliary for o in outside)
     only: tuple[str, ...] = ()
@@ -184,7 +190,7 @@ def diagnose(
             return (
                 _search_trace(system, claims, table, cell) if not step else NotPreserved(table, cell, 0, True)
             )
-        cells = table.rows[0].cells if step else table.cells
+        cells = (cell for cell in table.cells if not step or cell.conjunct == table.invariants[0])
         if asked := [cell for cell in cells if cell.is_open and (not only or cell.column.name in only)]:
             return Unexplained(theorem.place, min(asked, key=lambda cell: cell.was_skipped))
         if table.objection or table.false_names:
@@ -212,15 +218,23 @@ def _name_theorem(obligation: Obligation) -> str:
 def _list_steps(system: TransitionSystem, obligations: Iterable[Obligation]) -> list[_Step]:
     found: dict[str, _Step] = {}
     relations = system.next, builtin("[]_", system.next, system.subscript)
+    invariance = {claim.theorem.id for claim in read_claims(system.module)}
     for obligation, hypothesis in ((o, h) for o in obligations for h in o.hypotheses):
         if (sides := implication(_without_always(hypothesis.statement))) is None:
             continue
-        given, level = [*conjuncts(sides[0])], partial(level_of, definitions=system.definitions)
-        if any(part in relations for part in given) and level(sides[1]) is Level.ACTION:
+        given, goal, level = (
+            [*conjuncts(sides[0])],
+            sides[1],
+            partial(level_of, definitions=system.definitions),
+        )
+        relation = next((part for part in given if part in relations), None)
+        name = _find_id(hypothesis.name, obligation)
+        if relation is not None and level(goal) is Level.ACTION and not (name in found and found[name].after):
             before = tuple(part for part in given if level(part) is Level.STATE)
-            during = tuple(part for part in given if part not in (*before, *relations))
-            name = _find_id(hypothesis.name, obligation)
-            found[name] = _Step(name, before, during, sides[1])
+            during = tuple(part for part in given if part not in (*before, relation))
+            is_invariant = is_builtin(goal, "'") and _name_theorem(obligation) in invariance
+            after = tuple(conjuncts(*children(goal))) if is_invariant else ()
+            found[name] = _Step(name, before, during, relation, goal, after)
     return list(found.values())
 
 
@@ -270,11 +284,12 @@ def _select_columns(
     shared = conjunction([system.init, system.subscript, *system.assumed, *read])
     if has_changed(symbols_in(shared, system.own)):
         return ()
-    columns = list_columns(with_finer_actions(system, system.definitions))
-    actions = {column.name: column.action.closed for column in columns if column.action}
+    system = with_finer_actions(system, system.definitions)
+    actions = {column.name: column.action.closed for column in list_columns(system) if column.action}
     used = {name: symbols_in(action, system.own) for name, action in actions.items()}
     # A change of Next itself can add an old action, or give it other arguments.
-    is_rewired = has_changed(set(symbols_in(system.specification, system.own)).difference(*used.values()))
+    around = set(symbols_in(system.specification, system.own)).difference(*used.values())
+    is_rewired = has_changed((*around, *above_actions(system.next, system.actions, system.definitions)))
     return tuple(n for n in actions if has_changed(used[n]) or (is_rewired and not is_stated(actions[n])))
 
 
@@ -302,7 +317,11 @@ class _Asker:
         words = ("Steps", "BadSteps", "allowed", "Allowed" if is_builtin(step.goal, "[]_") else "Satisfied")
         module, spec, flag, row = (pick_unused_name(w, system.module.scope.names) for w in words)
         module = system.module.name + module
-        action = " /\\ ".join(f"({show_(t)})" for t in (system.next, *step.during, negation(step.goal)))
+        stutters = step.relation != system.next and not self.only
+        relation = (
+            builtin("\\/", system.next, builtin("UNCHANGED", system.subscript)) if stutters else system.next
+        )
+        action = " /\\ ".join(f"({show_(t)})" for t in (relation, *step.during, negation(step.goal)))
         variables = ", ".join([*(show_(ref(variable)) for variable in system.variables), flag])
         text = f"""---- MODULE {module} ----
 EXTENDS {system.module.name}
@@ -380,7 +399,7 @@ def report_diagnosis(diagnosis: Diagnosis, causes: Causes, explored: int = 0) ->
             return _report_counterexample(diagnosis, causes, explored)
         case Stale(place, formulas, columns, others):
             verb = "is" if len(formulas) == 1 else "are"
-            kept = f"preserved by {enumerated(columns)}" if columns else "inductive"
+            kept = f"preserved by {enumerated(columns) or 'each step'}"
             rest = (
                 f"but that says nothing about {enumerated(others)}"
                 if others

@@ -61,7 +61,7 @@ def record_and_edit(name: str, old: str, new: str, capsys: Capture) -> None:
             "stale",
             "still preserved by Tick",
         ),
-        (", Fill, Tick", ", Fill", 13, "stale", "is still inductive"),
+        (", Fill, Tick", ", Fill", 13, "stale", "is still preserved by each step"),
         ("Fill == level < Size /\\", "Fill ==", 10, "false", "Safe is now false"),
         (" /\\ Size > 0", "", 10, "false", "ASSUME Tank!Large has changed"),
         ("level < 2 * Size", "level < 2 * Size /\\ clock < 100000", 13, "not inductive", "Tick no longer"),
@@ -147,6 +147,23 @@ THEOREM Counts == Spec => [][Up]_clock
     assert run(["ledger", "check", "--jobs", "1", "--budget", "0.2"]) == 13
     printed = capsys.readouterr().out
     assert words in printed and ("stale" in printed) == ("stale" in words), printed
+
+
+@pytest.mark.parametrize(
+    ("case", "old", "new", "absent"),
+    [
+        ("Rewired", "Add(1)", "Add(3)", "stale"),
+        ("Stable", "Done == x = 1", "Last == 1\nDone == x = Last", "may be a bug"),
+        ("Pooled", "x' = x + 1", "x' = x + 1 + y", "stale"),
+    ],
+)
+def test_the_table_says_only_what_it_has_decided(
+    capsys: Capture, case: str, old: str, new: str, absent: str
+) -> None:
+    shutil.copy(Path(__file__).parents[3] / "data" / "diagnoses" / f"{case}.tla", ".")
+    record_and_edit(f"{case}.tla", old, new, capsys)
+    assert run(["ledger", "check", "--jobs", "1", "--budget", "0.2"]) in (10, 13)
+    assert absent not in capsys.readouterr().out
 
 
 def test_a_new_action_is_the_only_column(capsys: Capture) -> None:

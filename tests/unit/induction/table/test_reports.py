@@ -112,6 +112,31 @@ def test_each_command_keeps_the_text_of_the_user(verify: Verify, command: str) -
     assert command == "infer" or text == repaired
 
 
+def test_infer_answers_a_new_property_as_it_was_asked(verify: Verify) -> None:
+    Path("Count.tla").write_text(COUNT.replace("====", "Small == x < 2\n===="), "utf-8")
+    Path("Count.cfg").write_text("SPECIFICATION Spec INVARIANT Signed", "utf-8")
+    verify(0, "infer Count.tla --write P.tla --max-states 50")
+    assert "Small is false" in verify(10, "infer Count.tla --write P.tla --max-states 50 -p Small")
+    assert "SignedHolds" in Path("P.tla").read_text("utf-8")
+
+
+def test_infer_changes_no_statement_of_the_user(verify: Verify) -> None:
+    Path("Count.tla").write_text(COUNT, "utf-8")
+    verify(0, "infer Count.tla -p Inv --write P.tla")
+    edit("P.tla", "\n====", "\nTHEOREM Mine == Init => Signed BY DEF Init, Signed\n====")
+    edit("Count.tla", "Signed == x >= 0", "Signed2 == x >= -1")
+    before = Path("P.tla").read_bytes()
+    assert "your own text" in verify(11, "infer Count.tla -p Inv --write P.tla")
+    assert Path("P.tla").read_bytes() == before
+
+
+def test_an_action_without_letters_gets_a_label(verify: Verify) -> None:
+    Path("Count.tla").write_text(COUNT, "utf-8")
+    edit("Count.tla", "Next == x' = x + 1", "a ++ b == a' = a + b\nNext == (x ++ 1) \\/ x' = 0")
+    verify(0, "inductive Count.tla -p Inv --write P.tla")
+    verify(0, "check P.tla")
+
+
 def test_a_table_is_written_again_after_a_repair_with_a_search(verify: Verify) -> None:
     Path("Count.tla").write_text(COUNT, "utf-8")
     edit("Count.tla", "x + 1", "x + 2")

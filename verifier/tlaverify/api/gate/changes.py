@@ -204,9 +204,9 @@ def _explain_module(
         found.diagnoses[module.name] = table.report_diagnosis(diagnosis, causes, SMALL_STATES)
 
 
-def find_false_lemmas(work: GateRun, found: Sequence[Change], false: Sequence[str]) -> dict[str, list[str]]:
-    """Sentences about the lemmas of each module that needs repair.  Those in ``false`` are beyond repair."""
-    broken = {change.name.partition("!")[0] for change in found if needs_repair(change)}.difference(false)
+def find_false_lemmas(work: GateRun, found: Sequence[Change], settled: Sequence[str]) -> dict[str, list[str]]:
+    """Sentences about the lemmas of each module that needs repair, apart from the ``settled`` ones."""
+    broken = {change.name.partition("!")[0] for change in found if needs_repair(change)}.difference(settled)
     models = [now.model for now in work.models.recorded.values()]
     modules = (m.info for m in work.project.modules if m.info is not None and m.name in broken)
     return {module.name: describe_false_lemmas(module, models) for module in modules}

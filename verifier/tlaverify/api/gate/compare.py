@@ -67,11 +67,11 @@ def compare_with_ledgers(work: GateRun, strict: bool = False) -> Comparison:
     why = Explanations() if interrupted else explain_regressions(work, changes)
     violations, unfinished = why.violations, work.models.unfinished()
     refuted = {module: found for module, found in why.diagnoses.items() if found.severity == "error"}
-    notes = find_false_lemmas(work, changes, why.false)
+    notes = find_false_lemmas(work, changes, [*why.false, *why.stale])
     repairs = repair_commands(work)
     for module, found in why.diagnoses.items():
         if module in refuted:
-            hint = f"if only a lemma is out of date, {repairs[module]} searches for another"
+            hint = f"if only a lemma is out of date, search for another: {repairs[module]}"
             lemmas = notes.get(module, ())
             refuted[module] = replace(found, notes=(*lemmas, *found.notes), hints=(*found.hints, hint))
         else:

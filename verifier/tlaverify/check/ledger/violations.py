@@ -40,8 +40,8 @@ from tlaverify.models.traces.trace import Trace
 
 SMALL_STATES: Final = 10_000
 """The theorem has failed the gate already; this search only looks for a better message."""
-_LEMMA_STATES: Final = 2_000
-"""Fewer, because most lemmas still hold, so their search never ends early."""
+_LEMMA_STATES: Final = 200
+"""Few, because most lemmas still hold, and one about all numbers is slow to evaluate."""
 _MAX_STEP_LINES: Final = 10
 _WIDTH: Final = 104
 

@@ -98,15 +98,15 @@ command = with_flags(
 def _diagnose(found: ExplainResult, settings: Settings, console: Console) -> None:
     """Say what the gate would say, if a change has broken the proof."""
     from tlaverify.frontends.cli.diagnoses import diagnose_module
-    from tlaverify.search.repair.regenerate import list_doubtful_theorems
 
+    failing = {explanation.obligation.step.partition("!")[0] for explanation in found.explanations}
     for module in found.project.modules:
-        steps = [e.obligation.step for e in found.explanations]
-        failing = [step for step in steps if step.startswith(f"{module.name}!")]
-        if failing and module.info is not None:
-            unproved = {f"{module.name}!{name}" for name in list_doubtful_theorems(module.info, failing)}
-            diagnoses = diagnose_module(module.path, unproved, module.roots, settings, console)
-            console.lines(console.rendered(diagnoses))
+        if module.name in failing and module.info is not None:
+            # The theorems that are not selected may be broken, too.
+            every = {f"{module.name}!{theorem.id}" for theorem in module.info.theorems}
+            console.lines(
+                console.rendered(diagnose_module(module.path, every, module.roots, settings, console))
+            )
 
 
 def _write_files(flags: ExplainFlags, explained: Sequence[Explanation], console: Console) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 from itertools import chain
@@ -79,21 +79,19 @@ def read_target(file: Path) -> ProofTarget:
 
 def with_earlier_checks(question: Question, target: ProofTarget) -> Question:
     """The file is written as a whole, so a question about some checks also asks for those that it has."""
-    earlier = recipe_of(target.text)
-    if not (question.properties and earlier.words):
+    from tlaverify.induction.table.earlier_proof import list_properties
+
+    if not (question.properties and is_generated(target.text)):
         return question
-
-    def join(flag: str, given: Sequence[str]) -> tuple[str, ...]:
-        return tuple(dict.fromkeys((*earlier.values(flag), *given)))
-
-    proved = (name for name in earlier.values("--property") if name not in earlier.unproved)
-    properties = (
-        tuple(dict.fromkeys((*proved, *question.properties))) if "--property" in earlier.words else ()
+    earlier = [re.sub(r"Holds\d*$", "", theorem) for theorem in list_properties(target.text)]
+    if {*earlier} <= {*question.properties}:
+        return question
+    properties = dict.fromkeys(name for name in (*earlier, *question.properties) if name != "NoDeadlock")
+    hints = dict.fromkeys((*recipe_of(target.text).values("--hint"), *question.hints))
+    # Only a configuration asks about deadlocks.
+    return replace(
+        question, properties=(*properties,), hints=(*hints,), with_configured="NoDeadlock" in earlier
     )
-    if properties and {*properties} == {*question.properties}:
-        return question
-    assumed, hints = join("--assume", question.assumed), join("--hint", question.hints)
-    return replace(question, properties=properties, assumed=assumed, hints=hints)
 
 
 def prepare_proofs(
@@ -162,7 +160,7 @@ def write_proofs(
 ) -> str | None:
     """Write the text from ``prepare_proofs``.  Returns the file's path, or None.  Raises UsageProblem."""
     from tlaverify.induction.table.written.proof_file import ProofFile, is_proof_file, read_proof_file
-    from tlaverify.search.repair.run import Repairer, RepairOptions
+    from tlaverify.search.repair.workbench import Workbench
 
     proofs, file = report.proofs, target.path
     if not proofs:
@@ -177,17 +175,15 @@ def write_proofs(
     earlier = read_proof_file(source_of(file, target.text)) if is_proof_file(target.text) else ProofFile()
     text, moved = earlier.write_after(source_of(file, text))
     if any(piece.code.strip() and not piece.is_generated for piece in earlier.pieces):
-        # The user's theorems may cite lemmas that have changed.  This run has explored the models already.
-        options = RepairOptions(max_states=0, skipped=settings.skip_models)
-        repairer = Repairer(Workspace(), prover, options, status=console.status)
-        result = repairer.repair(file, text, _list_roots(report, settings))
+        bench = Workbench(file, _list_roots(report, settings), Workspace(), prover, status=console.status)
+        version = bench.read(text)
+        is_broken = not version.readable or version.errors or bench.list_failures(version)
         console.status()
-        if not result.proved:
+        if is_broken:
             console.text(
-                f"{file} is not written, because its other theorems would fail: verify repair {file}"
+                f"{file} is not written, because your own text in it would fail: verify repair {file}"
             )
             return None
-        text = result.after
     if text == target.text:
         console.text(f"unchanged: {file}")
         return str(file)

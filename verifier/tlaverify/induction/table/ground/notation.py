@@ -18,6 +18,7 @@ from tlaverify.induction.graph.minimise import find_needed_assumptions
 from tlaverify.induction.graph.trials import CellTrials, is_cut_short, list_obligations
 from tlaverify.induction.graph.writer import write_fact
 from tlaverify.induction.problem.finiteness import find_cardinality
+from tlaverify.induction.table.lemmas import is_keyword
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import beta, canonical, expand_call, subterms
@@ -114,7 +115,9 @@ class Notation:
         taken = {*self._bound} if texts is None else {b.symbol.name for t in binders for b in t.bounds}
         groups, params = (taken, self._scope.taken, self._reserved, self.builder.outline.above), []
         for argument in arguments:
-            name = free_name(prefix + _choose_word(argument), lambda n: any(n in g for g in groups), "_")
+            name = free_name(
+                prefix + _choose_word(argument), lambda n: is_keyword(n) or any(n in g for g in groups), "_"
+            )
             taken.add(name)
             self._bound.add(name)
             params.append(ref(placeholder(name)))

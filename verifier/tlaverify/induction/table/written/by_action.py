@@ -28,7 +28,9 @@ def list_labels(system: TransitionSystem) -> tuple[str, ...]:
     """A label for each column.  With numbers, a new action would change the ids of all later steps."""
     labels: list[str] = []
     for column in list_columns(system):
-        labels.append(pick_unused_name("_".join(re.findall(r"[A-Za-z0-9]+", column.name)), labels))
+        labels.append(
+            pick_unused_name("_".join(re.findall(r"[A-Za-z0-9]+", column.name)) or "Action", labels)
+        )
     return tuple(labels)
 
 

@@ -111,10 +111,13 @@ class ProofFile:
             head = self.head.text + (f"\n{joint}{', '.join(missing)}" if missing else "")
         tail = self.tail + "".join(f"{_RETIRED}\n{old}\n" for old in retired if f"\n{old}\n" not in self.tail)
         body = "\n\n".join(texts)
-        for remark in (piece for piece in self.pieces if piece.above):
-            unit = re.search(rf"^(?:[A-Z]+ )?{remark.above}(?:\(.*\))? ==", body, re.MULTILINE)
-            at = unit.start() if unit else 0
-            body = f"{body[:at]}{remark.text}\n{body[at:]}"
+        for name in dict.fromkeys(piece.above for piece in self.pieces if piece.above):
+            unit = re.search(rf"^(?:[A-Z]+ )?{re.escape(name)}(?:\(.*\))? ==", body, re.MULTILINE)
+            remarks, at = (
+                [piece.text for piece in self.pieces if piece.above == name],
+                unit.start() if unit else 0,
+            )
+            body = body[:at] + "\n".join([*remarks, body[at:]])
         return f"{head}\n\n{body}\n{tail}" + _write_digests(generated)
 
 
@@ -132,6 +135,14 @@ def select_kept(pieces: Sequence[Piece], reserved: Container[str]) -> list[Piece
             kept.insert(0, piece)
         used.update(() if piece.name in reserved else words_in(piece.code))
     return kept
+
+
+def list_changed_meanings(before: Source, after: Source) -> list[str]:
+    """The generated definitions that the user's statements mention, and that ``after`` defines otherwise."""
+    old, new = read_proof_file(before).pieces, {piece.name: piece for piece in read_proof_file(after).pieces}
+    used = {word for piece in old if not piece.is_generated for word in words_in(piece.stated)}
+    defined = (p for p in old if p.is_generated and not p.is_theorem and p.name in used and p.name in new)
+    return [piece.name for piece in defined if piece.code.split() != new[piece.name].code.split()]
 
 
 def mark_generated(before: Source, after: Source) -> str:

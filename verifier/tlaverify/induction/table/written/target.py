@@ -19,7 +19,8 @@ from tlaverify.induction.table.earlier_proof import (
     require_same_assumptions,
 )
 from tlaverify.induction.table.table import InductionTable
-from tlaverify.induction.table.written.proof_file import is_proof_file
+from tlaverify.induction.table.written.proof_file import is_proof_file, list_changed_meanings
+from tlaverify.language.syntax.source import source_of
 from tlaverify.models.systems.read import claims
 
 
@@ -71,7 +72,11 @@ class ProofTarget:
                 message = f"{self.path} is not replaced: it has a finished proof with {flag}"
                 raise UsageProblem(message, "give that flag again, or name another file with --write FILE")
         replace_file(self.path, self.before, edited(self.before, text))
-        return describe_changed_question(earlier, text)
+        notes = describe_changed_question(earlier, text)
+        sources = source_of(self.path, earlier), source_of(self.path, text)
+        if is_proof_file(earlier) and (names := list_changed_meanings(*sources)):
+            notes.append(f"note: your own statements use definitions that have changed: {', '.join(names)}")
+        return notes
 
     def _find_loss(self, earlier: str, text: str, table: InductionTable | None) -> str:
         lost = find_lost_property(earlier, text, table.claim if table else None)
