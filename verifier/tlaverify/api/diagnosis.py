@@ -21,7 +21,7 @@ from tlaverify.check.ledger.files import LedgerProblem, ledger_file, read_ledger
 from tlaverify.check.ledger.record import relative_path
 from tlaverify.check.ledger.violations import first_line, mark_change, violation_diagnostic
 from tlaverify.check.proofs.recipe import auxiliary_theorems
-from tlaverify.check.session.results import covers
+from tlaverify.check.session.results import Run, covers
 from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.explain.layout import enumerated
 from tlaverify.induction.engine.turns import get_seconds_spent
@@ -117,11 +117,12 @@ class _Step:
 
 
 def diagnose_regression(
-    snapshot: Snapshot, unproved: Container[str], ledgers: Path, job: Job
+    snapshot: Snapshot, unproved: Container[str], ledgers: Path, job: Job, proved: Container[str] = ()
 ) -> tuple[Diagnosis, Causes] | None:
     """What the gate would say about the theorems that the module's ledger lists as proved.
 
     unproved  the ids of the theorems that are not proved now.
+    proved    as for ``diagnose``.
 
     It is None if the specification is as the ledger has it.  Raises KeyboardInterrupt.
     """
@@ -137,8 +138,14 @@ def diagnose_regression(
         return None
     theorems = [theorem for theorem in module.theorems if f"{module.name}!{theorem.id}" in lost]
     obligations = [o for t in snapshot.theorems.values() if t.id in unproved for o in t.obligations]
-    found = diagnose(module, theorems, obligations, causes, replace(job, roots=snapshot.roots))
+    found = diagnose(module, theorems, obligations, causes, replace(job, roots=snapshot.roots), proved=proved)
     return None if found is None else (found, causes)
+
+
+def list_proved(run: Run) -> set[str]:
+    """The names under which all theorems of the run are proved."""
+    theorems = [theorem for module in run.modules for theorem in module.theorems]
+    return {t.outline.name for t in theorems} - {t.outline.name for t in theorems if t.verdict != "proved"}
 
 
 def list_claims(module: ModuleInfo, theorems: Iterable[TheoremUnit]) -> list[Claim]:
@@ -154,18 +161,21 @@ def diagnose(
     obligations: Sequence[Obligation],
     causes: Causes,
     job: Job,
+    *,
+    proved: Container[str],
 ) -> Diagnosis | None:
     """None if the proofs cite no step of the form ``Inv /\\ [Next]_v => ...``.  Raises KeyboardInterrupt.
 
     doubtful     the module's theorems that were proved, and are not now.
     obligations  those of all its unproved theorems.
+    proved       the names of the theorems of any module that are known to be proved now.
     """
     claims = list_claims(module, doubtful)
     theorems = [claim.theorem for claim in claims[:1]] or doubtful
     if (subject := _find_system(module, theorems)) is None:
         return None
     theorem, system = subject
-    if not (steps := _list_steps(system, obligations)):
+    if not (steps := _list_steps(system, theorem, obligations)):
         return None
     rows = [part for step in steps if step.after for part in (*step.before, *step.after)]
     changed = [o for o in obligations if obligation_digest(o) not in causes.proved]
@@ -199,6 +209,11 @@ def diagnose(
     settled = {*auxiliary, *(claim.theorem.id for claim in claims)}
     settled.update(t.id for t in module.theorems if _is_initiation(system, t.statement, rows))
     others = dict.fromkeys(name for o in outside if (name := _name_theorem(o)) not in settled)
+    # A step may assume an invariant that another theorem states, and the change may have broken that, too.
+    for cited in (h for o in obligations for h in o.hypotheses if not h.name.startswith("<")):
+        is_known = cited.name in proved or cited.name in asker.unproved
+        if not is_known and _find_premise(cited.statement) == _find_premise(theorem.statement):
+            others[cited.name] = None
     return Stale(theorem.place, tuple(titles), only, tuple(others)) if titles else None
 
 
@@ -215,7 +230,18 @@ def _name_theorem(obligation: Obligation) -> str:
     return obligation.step.split("!")[1]
 
 
-def _list_steps(system: TransitionSystem, obligations: Iterable[Obligation]) -> list[_Step]:
+def _find_premise(statement: Term | Sequent) -> Term | None:
+    sides = implication(_without_always(statement))
+    return sides[0] if sides else None
+
+
+def _list_steps(
+    system: TransitionSystem, theorem: TheoremUnit, obligations: Iterable[Obligation]
+) -> list[_Step]:
+    """The steps that the theorems about this one's specification cite."""
+    specification = _find_premise(theorem.statement)
+    alike = {other.id for other in system.module.theorems if _find_premise(other.statement) == specification}
+    obligations = (obligation for obligation in obligations if _name_theorem(obligation) in alike)
     found: dict[str, _Step] = {}
     relations = system.next, builtin("[]_", system.next, system.subscript)
     invariance = {claim.theorem.id for claim in read_claims(system.module)}

@@ -166,6 +166,21 @@ def test_the_table_says_only_what_it_has_decided(
     assert absent not in capsys.readouterr().out
 
 
+def test_a_cited_invariant_is_not_taken_for_granted(capsys: Capture) -> None:
+    Path("Tank.tla").write_text(TANK.replace("Spec => []Safe", "Spec => []Inv"), encoding="utf-8")
+    steps = r"""---- MODULE Steps ----
+EXTENDS Tank
+THEOREM Bounded == Spec => [][level <= Size]_level
+<1>1. Inv /\ [Next]_<<level, clock>> => [level <= Size]_level BY DEF Inv, Next, Fill, Tick
+<1> QED BY <1>1, Safety, PTL DEF Spec
+===="""
+    Path("Steps.tla").write_text(steps, encoding="utf-8")
+    record_and_edit("Tank.tla", "Fill == level < Size /\\", "Fill ==", capsys)
+    edit("Steps.tla", "BY DEF Inv,", "BY DEF")
+    assert run(["check", "Steps.tla", "--jobs", "1", "--budget", "0.2"]) in (10, 11)
+    assert "says nothing about Safety" in capsys.readouterr().out
+
+
 def test_a_new_action_is_the_only_column(capsys: Capture) -> None:
     Path("Tank.tla").write_text(TANK[: TANK.index("THEOREM")] + "====", encoding="utf-8")
     assert run(["inductive", "Tank.tla", "-p", "Inv", "--write", "--jobs", "1"]) == 0

@@ -463,8 +463,7 @@ Inv == TypeOK /\ Owns /\ Inside /\ One /\ Few
 def test_a_large_table_has_one_step_for_each_easy_action(capsys: Capture) -> None:
     found = asked(capsys, *stages("owner = {}"), "--write")
     assert found["exit"] == 0 and len(cells(found)) == 45
-    assert r"=> (TypeOK /\ Owns /\ Inside /\ One /\ Few)'" in found["proof"]
-    assert r"TypeOK /\ One /\ (\E p \in Proc : Move0(p)) => One'" in found["proof"]
+    assert r"=> IndInv'" + "\n  BY " in found["proof"] and r"<1>Move0. IndInv /\ (" in found["proof"]
     assert run(["check", found["written"], "--jobs", "1", "--no-cache"]) == 0
 
 

@@ -117,6 +117,7 @@ def test_infer_answers_a_new_property_as_it_was_asked(verify: Verify) -> None:
     Path("Count.cfg").write_text("SPECIFICATION Spec INVARIANT Signed", "utf-8")
     verify(0, "infer Count.tla --write P.tla --max-states 50")
     assert "Small is false" in verify(10, "infer Count.tla --write P.tla --max-states 50 -p Small")
+    assert "it proves Spec => []Signed" in verify(2, "infer Count.tla --write P.tla --max-states 50 -p Inv")
     assert "SignedHolds" in Path("P.tla").read_text("utf-8")
 
 

@@ -191,7 +191,9 @@ def _explain_module(
         unproved = {name for name in work.open_theorems if name.startswith(f"{module.name}!")}
         obligations = [o for o in work.project.obligations if theorem_of(o.id) in unproved]
         job = Job(work.options, selected.roots, cache=work.cache)
-        diagnosis = table.diagnose(module, units, obligations, causes, job)
+        diagnosis = table.diagnose(
+            module, units, obligations, causes, job, proved=table.list_proved(work.run)
+        )
     if isinstance(diagnosis, table.PropertyFalse):
         outcome = diagnosis.outcome
     elif isinstance(diagnosis, table.Stale):

@@ -19,21 +19,30 @@ def list_diagnoses(
     """At most one for each module, as its file is now.  Ctrl-C ends only this search."""
     for module in () if run.interrupted else run.modules:
         if unproved := {theorem.outline.id for theorem in module.theorems if theorem.verdict != "proved"}:
-            yield from diagnose_module(Path(module.path), unproved, roots, settings, console)
+            yield from diagnose_module(Path(module.path), unproved, roots, settings, console, run=run)
 
 
 def diagnose_module(
-    path: Path, unproved: Container[str], roots: Sequence[Path], settings: Settings, console: Console
+    path: Path,
+    unproved: Container[str],
+    roots: Sequence[Path],
+    settings: Settings,
+    console: Console,
+    *,
+    run: Run | None = None,
 ) -> list[Diagnostic]:
-    """``unproved`` has the ids of theorems."""
+    """``unproved`` has the ids of theorems.  Only those that ``run`` has proved are taken as true."""
     if not settings.ledger_folder.is_dir():
         return []
-    from tlaverify.api.diagnosis import diagnose_regression, report_diagnosis  # a green run needs none
+    # A green run needs none of these.
+    from tlaverify.api.diagnosis import diagnose_regression, list_proved, report_diagnosis
     from tlaverify.api.job import Job
     from tlaverify.check.session.workspace import Workspace
 
     snapshot, found = Workspace().snapshot(path, roots), None
     job = Job(options_of(settings), on_progress=console.activity)
     with suppress(KeyboardInterrupt), console.during(f"checking the invariants of {path.stem}"):
-        found = diagnose_regression(snapshot, unproved, settings.ledger_folder, job)
+        found = diagnose_regression(
+            snapshot, unproved, settings.ledger_folder, job, list_proved(run) if run else ()
+        )
     return [report_diagnosis(*found)] if found else []

@@ -82,7 +82,7 @@ def answer_model(
     question = question_of(file, flags)
     target, report = proof_file(file, flags), None
     earlier = None if target is None else read_target(target)
-    question = question if earlier is None else with_earlier_checks(question, earlier)
+    question = question if earlier is None else with_earlier_checks(question, earlier, settings)
     printer, workspace = Printer(question, flags.verbose, console, writes=target is not None), Workspace()
     try:
         with Prover(options_of(settings)) as prover, ExitStack() as after_search:

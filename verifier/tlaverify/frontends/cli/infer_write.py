@@ -17,6 +17,7 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.frontends.cli.config import Settings, UsageProblem
 from tlaverify.frontends.cli.console import Console
+from tlaverify.induction.question.subject import Question, read_subject
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Apply, Term
@@ -28,7 +29,6 @@ from tlaverify.search.answers.answer import InferReport
 if TYPE_CHECKING:
     from tlaverify.check.ledger.model import QuestionPart
     from tlaverify.frontends.cli.infer_flags import InferFlags
-    from tlaverify.induction.question.subject import Question
     from tlaverify.induction.table.written.target import ProofTarget
     from tlaverify.search.repair.workbench import Version
 
@@ -77,21 +77,26 @@ def read_target(file: Path) -> ProofTarget:
     return target
 
 
-def with_earlier_checks(question: Question, target: ProofTarget) -> Question:
+def with_earlier_checks(question: Question, target: ProofTarget, settings: Settings) -> Question:
     """The file is written as a whole, so a question about some checks also asks for those that it has."""
-    from tlaverify.induction.table.earlier_proof import list_properties
-
-    if not (question.properties and is_generated(target.text)):
+    earlier = recipe_of(target.text)
+    if not (question.properties and earlier.words):
         return question
-    earlier = [re.sub(r"Holds\d*$", "", theorem) for theorem in list_properties(target.text)]
-    if {*earlier} <= {*question.properties}:
-        return question
-    properties = dict.fromkeys(name for name in (*earlier, *question.properties) if name != "NoDeadlock")
-    hints = dict.fromkeys((*recipe_of(target.text).values("--hint"), *question.hints))
-    # Only a configuration asks about deadlocks.
-    return replace(
-        question, properties=(*properties,), hints=(*hints,), with_configured="NoDeadlock" in earlier
-    )
+    hints = tuple(dict.fromkeys((*earlier.values("--hint"), *question.hints)))
+    if "--property" in earlier.words:
+        proved = [name for name in earlier.values("--property") if name not in earlier.unproved]
+        properties = tuple(dict.fromkeys((*proved, *question.properties)))
+        return (
+            question
+            if {*proved} <= {*question.properties}
+            else replace(question, properties=properties, hints=hints)
+        )
+    whole = replace(question, properties=(), hints=hints)
+    with suppress(DiagnosticError):
+        subject = read_subject(whole, Workspace(), whole.list_roots(settings.folders.roots))
+        if {*question.properties} <= {check.name for check in subject.checks}:
+            return whole
+    return question
 
 
 def prepare_proofs(

@@ -112,7 +112,8 @@ def outcomes_of(
     if not reasons:
         job = Job(Options(jobs=1), texts=[ModuleText(*pair) for pair in texts.items()], token=token)
         unproved = {f"{module.name}!{unit.id}" for unit in doubtful}
-        if diagnosed := diagnose_regression(state.snapshot, unproved, ledgers, job):
+        proved = {t.outline.name for t in state.theorems if t.status is EditorStatus.PROVED}
+        if diagnosed := diagnose_regression(state.snapshot, unproved, ledgers, job, proved):
             reasons.append(report_diagnosis(*diagnosed, SMALL_STATES))
     errors = [found for found in reasons if found.severity == "error"]
     for found in errors:

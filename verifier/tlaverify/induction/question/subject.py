@@ -51,7 +51,6 @@ class Question:
     configuration  the TLC configuration; None for the one beside the module, if there is one.
     lemmas         formulas in the module's scope that ``verify inductive`` adds to the properties.
     overrides      what the user changes in the model, on top of the project's settings.
-    with_configured  whether the checks of the configuration are asked beside the properties.
     property_flag, hint_flag  the flags of the user's command for properties and hints, for messages.
     """
 
@@ -64,7 +63,6 @@ class Question:
     configuration: Path | None = None
     lemmas: tuple[str, ...] = ()
     overrides: ModelRecord = NO_OVERRIDES
-    with_configured: bool = False
     property_flag: str = "--property"
     hint_flag: str = "--hint"
 
@@ -238,7 +236,7 @@ def _build_subject(question: Question, own: Program, model: TlcModel | None) -> 
         others = [
             c for c in model.checks(in_module(system, wider.main)) if c.name not in {n.name for n in checks}
         ]
-        if question.properties and not question.with_configured:
+        if question.properties:
             skipped = [(c, "not selected by --property") for c in others]
         elif question.specification or _have_same_steps(system, model.system()):
             checks += tuple(others)

@@ -138,9 +138,11 @@ def select_kept(pieces: Sequence[Piece], reserved: Container[str]) -> list[Piece
 
 
 def list_changed_meanings(before: Source, after: Source) -> list[str]:
-    """The generated definitions that the user's statements mention, and that ``after`` defines otherwise."""
+    """The generated definitions that the user's statements use, and that ``after`` defines otherwise."""
     old, new = read_proof_file(before).pieces, {piece.name: piece for piece in read_proof_file(after).pieces}
     used = {word for piece in old if not piece.is_generated for word in words_in(piece.stated)}
+    for piece in reversed(old):
+        used.update(words_in(piece.code) if piece.name in used and not piece.is_theorem else ())
     defined = (p for p in old if p.is_generated and not p.is_theorem and p.name in used and p.name in new)
     return [piece.name for piece in defined if piece.code.split() != new[piece.name].code.split()]
 

@@ -37,6 +37,8 @@ class ProofTarget:
         before = path.read_bytes() if path.is_file() and os.access(path, os.R_OK) else None
         if before is None or not is_proof_file(before.decode("utf-8", "replace")):
             require_generated(path)
+        elif before.decode("utf-8", "replace").encode() != before:
+            raise UsageProblem(f"{path} is not replaced: it is not in UTF-8", "save it in that encoding")
         return cls(path, before)
 
     @property
