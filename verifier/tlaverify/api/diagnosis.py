@@ -260,7 +260,7 @@ def _list_steps(
             during = tuple(part for part in given if part not in (*before, relation))
             is_invariant = is_builtin(goal, "'") and _name_theorem(obligation) in invariance
             after = tuple(conjuncts(*children(goal))) if is_invariant else ()
-            found[name] = _Step(name, before, during, relation, goal, after)
+            found[name] = _Step(name, before, during, relation, goal, after=after)
     return list(found.values())
 
 

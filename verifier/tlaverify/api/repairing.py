@@ -59,7 +59,7 @@ def repair(
         try:
             refutes = partial(has_counterexample, ledgers, job)
             repairer = Repairer(
-                workspace, prover, options, None, job.report, texts, has_counterexample=refutes
+                workspace, prover, options, status=job.report, texts=texts, has_counterexample=refutes
             )
             return repairer.repair(path, source.text, job.roots)
         except KeyboardInterrupt:

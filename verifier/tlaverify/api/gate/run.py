@@ -126,7 +126,9 @@ def run_gate(
     readable = {m.path.resolve() for m in project.modules if m.info is not None}
     missing = [one for one in listed if one.module is not None and one.module not in readable]
     cache = stored.outcomes if stored else None
-    return GateRun(gate.ledger_folder, listed, project, run, missing, models, options, cache)
+    return GateRun(
+        gate.ledger_folder, listed, project, run, missing, models=models, options=options, cache=cache
+    )
 
 
 def _module_paths(
