@@ -131,6 +131,16 @@ def test_infer_changes_no_statement_of_the_user(verify: Verify) -> None:
     assert Path("P.tla").read_bytes() == before
 
 
+def test_a_definition_that_a_repair_has_renamed_stays_the_users(verify: Verify) -> None:
+    Path("Count.tla").write_text(COUNT, "utf-8")
+    verify(0, "infer Count.tla -p Inv --write P.tla")
+    edit("P.tla", "\n====", "\nMine == x + 4711\n====")
+    edit("Count.tla", "====", "Mine == 0\n====")
+    verify(0, "repair P.tla --write")
+    verify(0, "infer Count.tla -p Inv --write P.tla")
+    assert "x + 4711" in Path("P.tla").read_text("utf-8")
+
+
 def test_an_action_without_letters_gets_a_label(verify: Verify) -> None:
     Path("Count.tla").write_text(COUNT, "utf-8")
     edit("Count.tla", "Next == x' = x + 1", "a ++ b == a' = a + b\nNext == (x ++ 1) \\/ x' = 0")

@@ -153,12 +153,14 @@ def mark_generated(before: Source, after: Source) -> str:
     Raises DiagnosticError for a syntax error.
     """
     old, new = read_proof_file(before), read_proof_file(after)
-    own = [piece for piece in old.pieces if not piece.is_generated]
-    names, texts = {piece.name for piece in own}, {piece.text for piece in own}
+    own = {piece.name or piece.text for piece in old.pieces if not piece.is_generated}
+    earlier = {piece.name for piece in old.pieces if piece.name}
+    # A repair may rename a piece of the user's, or turn it into a comment.  Any new piece may then be theirs.
+    are_new_ours = own <= {piece.name or piece.text for piece in new.pieces}
     generated = [new.head.text] if old.head.is_generated else []
     for piece in new.pieces:
-        is_unnamed_unit = not piece.name and piece.code.strip()  # it cannot be told from an edited one
-        if piece.is_generated or not (is_unnamed_unit or piece.text in texts or piece.name in names - {""}):
+        is_ours = (piece.name or piece.text) not in own and (are_new_ours or piece.name in earlier)
+        if piece.is_generated or is_ours:
             generated.append(piece.text)
     return _DIGESTS.sub("", after.text).rstrip("\n") + "\n" + _write_digests(generated)
 
