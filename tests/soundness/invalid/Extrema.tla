@@ -28,4 +28,8 @@ THEOREM Ex10 == ASSUME NEW S \in SUBSET Nat, NEW T \in SUBSET Nat, S # {} PROVE 
 \* the least element of an infinite set of pairs is not their greatest
 THEOREM Ex11 == ASSUME NEW M \in SUBSET [bal : Nat, val : R], M # {} PROVE Newest(M) \in M BY DEF Newest
 THEOREM Ex12 == ASSUME NEW S \in SUBSET Nat, S # {} PROVE Min(S) = 0 BY DEF Min
+\* a part of an interval is finite, but it may be empty, and an infinite set beside it stays infinite
+THEOREM Ex13 == ASSUME NEW n \in Nat PROVE Max({i \in 1..n : i \in R}) \in 1..n BY DEF Max
+THEOREM Ex14 == ASSUME NEW n \in Nat PROVE Max((0..n) \cup Nat) \in Nat BY DEF Max
+THEOREM Ex15 == ASSUME NEW n \in Nat PROVE Min({i \in Int : i <= n}) \in Int BY DEF Min
 ====
