@@ -104,7 +104,7 @@ def prepare_proofs(
 ) -> tuple[InferReport, str | None]:
     """Generate and check one module with all proofs.  Returns the report that describes it, and its text.
 
-    There is no text if the module fails, or if ``write_proofs`` would not replace the file.
+    There is no text if the module fails, or if the run was interrupted and the file exists.
     """
     if not report.proofs or (report.interrupted and file.exists()):
         return report, None

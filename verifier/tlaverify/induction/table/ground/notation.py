@@ -45,6 +45,7 @@ from tlaverify.solvers.schedule.result import Result
 T = TypeVar("T")
 
 _MAX_TRIALS: Final = 30
+"""For shortening one step.  Each is a query, so more would make ``--write`` slower than the proof."""
 _SCOPE: Final = "ground"
 _AXIOMATISED: Final = ("FiniteSets", "Sequences")
 BRIEF_EFFORTS: Final = (FIRST_PASSES, UNTYPED, LONGER)
