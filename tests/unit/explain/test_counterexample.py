@@ -8,7 +8,6 @@ from functools import cache, partial
 from pathlib import Path
 
 import pytest
-from sampling import sample
 
 from tlaverify.encodings.finite.scope import SearchBounds
 from tlaverify.explain.counterexample.finite_search import (
@@ -310,7 +309,7 @@ def test_nothing_valid_is_refuted(full_budget: bool) -> None:
 
 @pytest.mark.slow
 def test_most_of_what_is_false_is_refuted() -> None:
-    false = sample(suite("invalid"), every=5)
+    false = suite("invalid")  # the share in a sample moves by 4 points whenever a case is added
     found = refuted(false, models=False)
     assert len(found) > 0.4 * len(false)
     assert [o.id for o in found if prove_trivial(o)] == []
