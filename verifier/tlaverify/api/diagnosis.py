@@ -117,12 +117,18 @@ class _Step:
 
 
 def diagnose_regression(
-    snapshot: Snapshot, unproved: Container[str], ledgers: Path, job: Job, proved: Container[str] = ()
+    snapshot: Snapshot,
+    unproved: Container[str],
+    ledgers: Path,
+    job: Job,
+    proved: Container[str] = (),
+    *,
+    seconds: float = _TABLE_SECONDS,
 ) -> tuple[Diagnosis, Causes] | None:
     """What the gate would say about the theorems that the module's ledger lists as proved.
 
     unproved  the ids of the theorems that are not proved now.
-    proved    as for ``diagnose``.
+    proved    as for ``diagnose``, and so are ``seconds``.
 
     It is None if the specification is as the ledger has it.  Raises KeyboardInterrupt.
     """
@@ -138,7 +144,8 @@ def diagnose_regression(
         return None
     theorems = [theorem for theorem in module.theorems if f"{module.name}!{theorem.id}" in lost]
     obligations = [o for t in snapshot.theorems.values() if t.id in unproved for o in t.obligations]
-    found = diagnose(module, theorems, obligations, causes, replace(job, roots=snapshot.roots), proved=proved)
+    job = replace(job, roots=snapshot.roots)
+    found = diagnose(module, theorems, obligations, causes, job, proved=proved, seconds=seconds)
     return None if found is None else (found, causes)
 
 
@@ -163,12 +170,14 @@ def diagnose(
     job: Job,
     *,
     proved: Container[str],
+    seconds: float = _TABLE_SECONDS,
 ) -> Diagnosis | None:
     """None if the proofs cite no step of the form ``Inv /\\ [Next]_v => ...``.  Raises KeyboardInterrupt.
 
     doubtful     the module's theorems that were proved, and are not now.
     obligations  those of all its unproved theorems.
     proved       the names of the theorems of any module that are known to be proved now.
+    seconds      nominal seconds for each table.
     """
     claims = list_claims(module, doubtful)
     theorems = [claim.theorem for claim in claims[:1]] or doubtful
@@ -190,7 +199,9 @@ def diagnose(
         only = _select_columns(system, steps, _list_intact(obligations, changed), causes.definitions)
     if not only:
         rows += (part for claim in claims for part in conjuncts(claim.invariant))
-    asker = _Asker(system, theorem, job, only, [*dict.fromkeys(map(_name_theorem, obligations))])
+    asker = _Asker(
+        system, theorem, job, only, [*dict.fromkeys(map(_name_theorem, obligations))], seconds=seconds
+    )
     about_steps = [s for s in steps if not s.after and any(covers(s.id, o.step) for o in changed)]
     titles = []
     for step in [None, *about_steps] if rows else about_steps:
@@ -332,6 +343,7 @@ class _Asker:
     job: Job
     only: Sequence[str]
     unproved: Sequence[str]
+    seconds: float
 
     def ask_invariant(self, rows: Sequence[Term]) -> InductionTable | None:
         name = self.system.name if self.system.name.isidentifier() else self.theorem.id
@@ -363,7 +375,7 @@ VARIABLE {flag}
         """``goal`` names a further row, which is then the only one to decide."""
         texts = {self._show(part): part for part in rows}
         named = [text for text, part in texts.items() if isinstance(part, Apply) and text.isidentifier()]
-        deadline, is_late = get_seconds_spent() + _TABLE_SECONDS * self.job.options.budget, False
+        deadline, is_late = get_seconds_spent() + self.seconds * self.job.options.budget, False
 
         def report(line: str) -> None:
             nonlocal is_late

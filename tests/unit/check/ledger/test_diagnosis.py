@@ -222,3 +222,18 @@ def test_a_counterexample_guides_the_search_to_a_third_ballot(capsys: Capture) -
     assert run(["ledger", "check", "--jobs", "1"]) == 10
     printed = capsys.readouterr().out
     assert "the property Inv is now false" in printed and "Phase2a(2)" in printed
+
+
+def test_a_step_that_the_gate_skips_for_a_trace_gets_no_verdict_in_the_cache(
+    capsys: Capture, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.delenv("TLAVERIFY_CACHE", raising=False)
+    Path("Tank.tla").write_text(TANK, encoding="utf-8")
+    record_and_edit("Tank.tla", "level < Size /\\ level' = level + 1", "level' = level + 1", capsys)
+    edit("Tank.tla", "Init == level = 0", "Init == level \\in {0}")
+    edit("Tank.tla", "level < 2 * Size", "level < Size + Size")
+    flags = ["--jobs", "1", "--cache-dir", "cache"]
+    assert run(["ledger", "check", "--trust-cache", *flags]) == 10
+    assert "(1 unknown)" in capsys.readouterr().out
+    run(["check", "Tank.tla", *flags])
+    assert "(1 refuted)" in capsys.readouterr().out

@@ -10,7 +10,6 @@ from typing import Final
 
 from tlaverify.api.gate.models import SKIP
 from tlaverify.api.gate.run import GateRun, new_ledgers, read_listed
-from tlaverify.api.job import Job
 from tlaverify.api.suggest_infer import without_theorems
 from tlaverify.check.ledger.causes import Causes, list_causes
 from tlaverify.check.ledger.compare import Change, compare, new_module, theorem_of
@@ -184,19 +183,23 @@ def _explain_module(
         return next(filter(None, (find_violation(module, unit, models, states) for unit in units)), None)
 
     units = [theorem.unit for theorem in doubtful]
-    claims, diagnosis = table.list_claims(module, units), None
-    outcome = explore((claim.theorem for claim in claims), _FIRST_STATES)
-    if outcome is None:
-        selected = next(m for m in work.project.modules if m.info is not None and m.info.path == module.path)
+    claims = table.list_claims(module, units)
+    selected = next(m for m in work.project.modules if m.info is not None and m.info.path == module.path)
+    diagnosis, outcome = work.triage.get_diagnosis(selected.path, work.open_theorems), None
+    # A model would have shown the shallow bugs, for which the table's trace may be needlessly long.
+    is_tested = any(os.path.realpath(module.path) in model.files for model in models)
+    if not (is_tested and isinstance(diagnosis, table.PropertyFalse)):
+        outcome = explore((claim.theorem for claim in claims), _FIRST_STATES)
+    if outcome is None and diagnosis is None:
         unproved = {name for name in work.open_theorems if name.startswith(f"{module.name}!")}
         obligations = [o for o in work.project.obligations if theorem_of(o.id) in unproved]
-        job = Job(work.options, selected.roots, cache=work.cache)
+        job = replace(work.job, roots=selected.roots)
         diagnosis = table.diagnose(
             module, units, obligations, causes, job, proved=table.list_proved(work.run)
         )
     if isinstance(diagnosis, table.PropertyFalse):
-        outcome = diagnosis.outcome
-    elif isinstance(diagnosis, table.Stale):
+        outcome = outcome or diagnosis.outcome
+    elif isinstance(diagnosis, table.Stale) and outcome is None:
         units = [unit for unit in units if diagnosis.others and all(unit is not c.theorem for c in claims)]
         found.stale.update(() if diagnosis.others else [module.name])
     if outcome := outcome or explore(units, SMALL_STATES):

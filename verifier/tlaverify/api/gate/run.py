@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
@@ -12,23 +12,20 @@ from tlaverify.api.checking import cached_workers, check_project, load_caches
 from tlaverify.api.gate.inductive import select_inductive
 from tlaverify.api.gate.models import ModelSelection, check_models, select_models
 from tlaverify.api.gate.settings import Gate, GateObserver
+from tlaverify.api.gate.triage import Triage, triage_changes
+from tlaverify.api.job import Job
 from tlaverify.check.ledger.files import LedgerProblem, ledger_files, read_ledger
 from tlaverify.check.ledger.model import Ledger, Recorded
 from tlaverify.check.ledger.record import record
-from tlaverify.check.ledger.triage import NOT_TRIED, changed_obligations, triage
 from tlaverify.check.session.cited import add_cited, with_cited
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.find_modules import find_modules
 from tlaverify.check.session.folders import Folders
 from tlaverify.check.session.project import Project, open_project
-from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.results import Run
 from tlaverify.check.session.selectors import PathSelector, parse_selector
-from tlaverify.check.session.usage import UsageProblem, usage_problems
+from tlaverify.check.session.usage import UsageProblem
 from tlaverify.models.states.tlc.find import module_for
-from tlaverify.solvers.schedule.options import Options
-from tlaverify.solvers.schedule.result import Result
-from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 
 @dataclass(frozen=True)
@@ -55,8 +52,8 @@ class GateRun:
     run: Run
     missing: list[Listed] = field(default_factory=list)
     models: ModelSelection = field(default_factory=ModelSelection)
-    options: Options = field(default_factory=Options)
-    cache: SqliteCache | None = None
+    job: Job = field(default_factory=Job)
+    triage: Triage = field(default_factory=Triage)
 
     @property
     def open_theorems(self) -> list[str]:
@@ -93,11 +90,11 @@ def run_gate(
     models.inductive = select_inductive(texts, project, gate)
     observer.on_read(project)
     options = replace(gate.options, fail_fast=False)
-    known = {} if thorough else _triage_changes(project, listed, options)
+    caches = load_caches(gate.cache_dir, options, observer.warn) if gate.cache else None
+    job = Job(options, cache=caches.outcomes if caches else None)
+    ledgers = [one.ledger for one in listed if one.ledger is not None]
+    known = Triage() if thorough else triage_changes(project, ledgers, gate.ledger_folder, job)
     observer.on_proving(project)
-    skipped = any(result.verdict == NOT_TRIED for result in known.values())  # no verdicts for a cache
-    stored = load_caches(gate.cache_dir, options, observer.warn) if gate.cache else None
-    caches = None if skipped else stored
     with cached_workers(options, caches) as pool:
         run = check_project(
             project,
@@ -107,7 +104,7 @@ def run_gate(
             caches,
             confirm=gate.confirm,
             started=started,
-            known=lambda o: known.get(o.id),
+            known=lambda o: known.results.get(o.id),
             test=True,
         ).run
     try:
@@ -125,10 +122,7 @@ def run_gate(
         run = replace(run, diagnostics=(*run.diagnostics, *unchecked.values()))
     readable = {m.path.resolve() for m in project.modules if m.info is not None}
     missing = [one for one in listed if one.module is not None and one.module not in readable]
-    cache = stored.outcomes if stored else None
-    return GateRun(
-        gate.ledger_folder, listed, project, run, missing, models=models, options=options, cache=cache
-    )
+    return GateRun(gate.ledger_folder, listed, project, run, missing, models=models, job=job, triage=known)
 
 
 def _module_paths(
@@ -140,19 +134,6 @@ def _module_paths(
     selected = [str(module_for(Path(t))) if t.endswith(".cfg") else t for t in texts]
     covering = (one.module for one in listed if one.ledger and one.ledger.module in models.provers)
     return [*selected, *(shown_path(str(file)) for file in covering if file is not None and file.is_file())]
-
-
-def _triage_changes(project: Project, listed: Sequence[Listed], options: Options) -> Mapping[str, Result]:
-    """Try the obligations that differ from the ledgers first, so that a broken theorem fails quickly."""
-    if options.portfolio != "default":
-        return {}
-    changed = changed_obligations(
-        project.obligations, (one.ledger for one in listed if one.ledger is not None)
-    )
-    if not changed:
-        return {}
-    with usage_problems(), Prover(options) as prover:
-        return triage(changed, prover)
 
 
 def read_listed(file: Path) -> Listed:

@@ -20,6 +20,7 @@ from tlaverify.solvers.schedule.job import Goal
 from tlaverify.solvers.schedule.result import Result, result_for
 
 NOT_TRIED: Final = Unknown("the first passes fail, and so does an earlier step of the theorem")
+HOPELESS: Final = Unknown("the first passes fail, and a property of the module is false")
 _FEW: Final = 3
 """Fewer changed obligations than this are not worth a round of their own."""
 
@@ -35,12 +36,17 @@ def changed_obligations(obligations: Sequence[Obligation], ledgers: Iterable[Led
     return changed if len(changed) >= _FEW else []
 
 
-def triage(changed: Sequence[Obligation], prover: Prover) -> dict[str, Result]:
-    """Results by id.  After the first failure in a theorem, its other steps only get the first passes."""
+def try_first_passes(changed: Sequence[Obligation], prover: Prover) -> dict[str, Result]:
+    """The results of the obligations that they prove, by id."""
     quick = replace(prover.options, portfolio="first", refuter="", parts=False)
-    results = {changed[n].id: r for n, r in prover.results(map(Goal, changed), quick) if r.proved}
+    return {changed[n].id: r for n, r in prover.results(map(Goal, changed), quick) if r.proved}
+
+
+def triage(suspects: Iterable[Obligation], prover: Prover) -> dict[str, Result]:
+    """Results by id.  After the first failure in a theorem, its other suspects get no further pass."""
+    results: dict[str, Result] = {}
     broken: set[str] = set()
-    for obligation in (o for o in changed if o.id not in results):
+    for obligation in suspects:
         if theorem_of(obligation.id) in broken:
             results[obligation.id] = result_for(obligation, NOT_TRIED)
             continue
