@@ -40,6 +40,7 @@ from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
 from tlaverify.models.modelcheck.instances import evaluate_assumptions
+from tlaverify.models.modelcheck.machine_closure import is_fair_only_to_actions_of_next
 from tlaverify.models.modelcheck.results import Check, CheckKind, Coverage, Finding, Status, Violation
 from tlaverify.models.systems.actions import above_actions
 from tlaverify.models.systems.read import Claim, implication, read_claim, read_system
@@ -57,9 +58,14 @@ _GUIDED_STATES: Final = 2_000
 
 @dataclass(frozen=True, slots=True)
 class PropertyFalse:
-    """A behaviour violates the invariant of a theorem."""
+    """A trace violates the invariant of a theorem.
+
+    is_certain  whether the specification's temporal conjuncts surely allow a behaviour that begins so.
+    """
 
     outcome: CheckOutcome
+    theorem: TheoremUnit
+    is_certain: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -415,13 +421,14 @@ def _search_trace(
         instance, last = trace.instance, tuple(trace.states[-1].values())
         assumed = evaluate_assumptions(instance, (fact.hypothesis for fact in system.assumptions))
         if not (assumed.false or assumed.undecided):
-            invariants = (claim.invariant for claim in doubtful)
-            false = next(one for one in invariants if not instance.call(instance.predicate(one), last))
-            check = Check(
-                CheckKind.INVARIANT, show(false, ONE_LINE, names=NamesAt(system.module.scope)), false
+            false = next(c for c in doubtful if not instance.call(instance.predicate(c.invariant), last))
+            name = show(false.invariant, ONE_LINE, names=NamesAt(system.module.scope))
+            violation = Violation(replace(trace, goal=false.invariant), shortest=False)
+            outcome = CheckOutcome(
+                Check(CheckKind.INVARIANT, name, false.invariant),
+                Finding(Status.VIOLATED, Coverage(), violation),
             )
-            violation = Violation(replace(trace, goal=false), shortest=False)
-            return PropertyFalse(CheckOutcome(check, Finding(Status.VIOLATED, Coverage(), violation)))
+            return PropertyFalse(outcome, false.theorem, is_fair_only_to_actions_of_next(instance))
     return NotPreserved(table, cell, count)
 
 

@@ -237,3 +237,31 @@ def test_a_step_that_the_gate_skips_for_a_trace_gets_no_verdict_in_the_cache(
     assert "(1 unknown)" in capsys.readouterr().out
     run(["check", "Tank.tla", *flags])
     assert "(1 refuted)" in capsys.readouterr().out
+
+
+JOB = r"""---- MODULE Job ----
+EXTENDS Integers, TLAPS
+VARIABLES n, crashed
+vars == <<n, crashed>>
+Init == n = 0 /\ crashed = FALSE
+Next == (n' = n + 1 /\ UNCHANGED crashed) \/ (crashed' = TRUE /\ UNCHANGED n)
+Up == crashed # TRUE
+Spec == Init /\ [][Next]_vars /\ []<>Up
+Inv == n \in Nat
+Halves == \E k \in 0..n : n = 2 * k \/ n = 2 * k + 1
+Safe == Up /\ Halves
+THEOREM Safety == Spec => []Safe
+<1>1. Init => Inv BY DEF Init, Inv
+<1>2. Inv /\ [Next]_vars => Inv' BY DEF Inv, Next, vars
+<1>3. ~Up /\ [Next]_vars => (~Up)' BY DEF Up, Next, vars
+<1>4. Inv => Halves BY DEF Inv, Halves
+<1> QED BY <1>1, <1>2, <1>3, <1>4, PTL DEF Spec, Safe
+====
+"""
+
+
+@pytest.mark.parametrize("flags", [[], ["--solver", "cvc5"]])
+def test_a_trace_that_liveness_excludes_does_not_stop_a_late_pass(flags: list[str], capsys: Capture) -> None:
+    Path("Job.tla").write_text(JOB, encoding="utf-8")
+    record_and_edit("Job.tla", r"Inv == n \in Nat", r"Inv == n \in Int /\ n >= 0", capsys)
+    assert run(["ledger", "check", "--jobs", "1", *flags]) == 0

@@ -5,8 +5,8 @@ If the first passes fail, the table is asked before the other passes.  They are 
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Container, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -19,7 +19,6 @@ from tlaverify.check.session.project import Project
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.run import in_dependency_order
 from tlaverify.check.session.usage import usage_problems
-from tlaverify.kernel.sequent import Obligation
 from tlaverify.solvers.schedule.result import Result, result_for
 
 if TYPE_CHECKING:
@@ -34,55 +33,70 @@ class Triage:
     """What is known before the gate checks all proofs.
 
     results    of the changed obligations, by id.
-    false      by the module's path, a violation of one of its theorems.
-    diagnoses  by the module's path, what else the table says, if just the ``doubtful`` theorems stay open.
+    diagnoses  by the module's path, what the table says if just the ``doubtful`` theorems stay open.
+    false      the modules with a false theorem.  Their diagnoses hold in any case.
     """
 
     results: Mapping[str, Result] = field(default_factory=dict)
-    false: Mapping[Path, Diagnosis] = field(default_factory=dict)
     diagnoses: Mapping[Path, Diagnosis] = field(default_factory=dict)
+    false: frozenset[Path] = frozenset()
     doubtful: frozenset[str] = frozenset()
 
-    def get_diagnosis(self, path: Path, unproved: Collection[str]) -> Diagnosis | None:
+    def get_diagnosis(self, path: Path, unproved: Iterable[str]) -> Diagnosis | None:
         """``unproved`` has the ids of all theorems that are open in the end."""
-        return self.false.get(path) or (self.diagnoses.get(path) if self.doubtful == {*unproved} else None)
+        return self.diagnoses.get(path) if path in self.false or self.doubtful == {*unproved} else None
 
 
-def triage_changes(project: Project, ledgers: Iterable[Ledger], folder: Path, job: Job) -> Triage:
+def triage_changes(project: Project, ledgers: Sequence[Ledger], folder: Path, job: Job) -> Triage:
     """``folder`` has the ledgers.  Raises KeyboardInterrupt."""
-    if job.options.portfolio != "default":
-        return Triage()
+    options = job.options
+    if options.portfolio != "default" or "z3" not in options.solvers or options.encodings is not None:
+        return Triage()  # the user may have excluded the first passes
     if not (changed := changed_obligations(project.obligations, ledgers)):
         return Triage()
-    with usage_problems(), Prover(job.options) as prover:
+    with usage_problems(), Prover(options) as prover:
         results = try_first_passes(changed, prover)
         if not (suspects := [o for o in changed if o.id not in results]):
             return Triage(results)
-        found = _diagnose(project, suspects, folder, job)
-        hopeless = {t.outline.id for m in project.modules if m.path in found.false for t in m.theorems}
+        # The table is asked as if the suspects had failed.
+        below = _list_supports(project)
+        broken = {theorem_of(o.id) for o in suspects}
+        doubtful = {theorem for theorem, supports in below.items() if supports & broken}
+        diagnoses, false = _diagnose(project, broken, doubtful, folder, job)
+        hopeless = {support for theorem in false.values() for support in below[theorem]}
         results |= {o.id: result_for(o, HOPELESS) for o in suspects if theorem_of(o.id) in hopeless}
         results |= triage((o for o in suspects if o.id not in results), prover)
-    return replace(found, results=results)
+    # It has seen no new theorem, so such an open one needs another diagnosis.
+    listed = {t.theorem for ledger in ledgers for t in ledger.theorems if t.verdict == "proved"}
+    return Triage(results, diagnoses, frozenset(false), frozenset(doubtful & listed))
 
 
-def _diagnose(project: Project, suspects: Sequence[Obligation], folder: Path, job: Job) -> Triage:
-    """Ask the table as if the suspects had failed."""
+def _list_supports(project: Project) -> dict[str, set[str]]:
+    """By each theorem's id, that id and those of all facts on which its proof rests."""
+    below: dict[str, set[str]] = {}
+    for _, theorem in in_citation_order(in_dependency_order(project.modules)):
+        cited = (below.get(fact.fact, ()) for fact in theorem.rests_on)
+        below[theorem.outline.id] = {theorem.outline.id}.union(*cited)
+    return below
+
+
+def _diagnose(
+    project: Project, broken: Container[str], doubtful: Container[str], folder: Path, job: Job
+) -> tuple[dict[Path, Diagnosis], dict[Path, str]]:
+    """By the paths of the modules with broken theorems: the diagnoses, and the ids of false theorems."""
     from tlaverify.api import diagnosis as table  # a green run needs none of it
 
-    doubtful = {theorem_of(o.id) for o in suspects}
-    broken = [m for m in project.modules if any(t.outline.id in doubtful for t in m.theorems)]
-    for _, theorem in in_citation_order(in_dependency_order(project.modules)):
-        if any(cited.fact in doubtful for cited in theorem.rests_on):
-            doubtful.add(theorem.outline.id)
     outlines = [t.outline for m in project.modules for t in m.theorems]
     proved = {t.name for t in outlines} - {t.name for t in outlines if t.id in doubtful}
-    false: dict[Path, Diagnosis] = {}
-    others: dict[Path, Diagnosis] = {}
-    for module in broken:
-        assert module.snapshot is not None
-        match table.diagnose_regression(module.snapshot, doubtful, folder, job, proved, seconds=_SECONDS):
-            case (table.PropertyFalse() as diagnosis, _):
-                false[module.path] = diagnosis
-            case (table.NotPreserved() | table.Stale() as diagnosis, _):
-                others[module.path] = diagnosis
-    return Triage({}, false, others, frozenset(doubtful))
+    diagnoses: dict[Path, Diagnosis] = {}
+    false: dict[Path, str] = {}
+    for module in project.modules:
+        if module.snapshot is None or not any(t.outline.id in broken for t in module.theorems):
+            continue
+        found = table.diagnose_regression(module.snapshot, doubtful, folder, job, proved, seconds=_SECONDS)
+        if found is None or isinstance(diagnosis := found[0], table.Unexplained):
+            continue  # a longer search may know more
+        diagnoses[module.path] = diagnosis
+        if isinstance(diagnosis, table.PropertyFalse) and diagnosis.is_certain:
+            false[module.path] = f"{module.name}!{diagnosis.theorem.id}"
+    return diagnoses, false

@@ -20,7 +20,7 @@ from tlaverify.solvers.schedule.job import Goal
 from tlaverify.solvers.schedule.result import Result, result_for
 
 NOT_TRIED: Final = Unknown("the first passes fail, and so does an earlier step of the theorem")
-HOPELESS: Final = Unknown("the first passes fail, and a property of the module is false")
+HOPELESS: Final = Unknown("the first passes fail, and a theorem that rests on the step is false")
 _FEW: Final = 3
 """Fewer changed obligations than this are not worth a round of their own."""
 

@@ -32,6 +32,8 @@ _MAX_NUMBER: Final = 4
 _INITIAL_STATES: Final = 20
 _ITERATIONS: Final = 5_000
 """The work of generated code for each state, on average."""
+_ANSWERS: Final = 20
+"""Of the evaluator, in each search.  One about all numbers can take a twentieth of a second."""
 
 
 def search_towards(
@@ -55,7 +57,8 @@ def search_towards(
         choices += (i.constants for i in small_instances(system, SIZES[-1], explores=False))
     for own in choices:
         instance = Instance(system, own, reach=Reach(range(size), size, samples=True), in_order=True)
-        with suppress(NotExplored, OutOfSteps, RecursionError), instance.allowing(_ITERATIONS * limit):
+        allowed = instance.allowing(_ITERATIONS * limit, _ANSWERS)
+        with suppress(NotExplored, OutOfSteps, RecursionError), allowed:
             yield _search(instance, goal, wanted, limit)
 
 
