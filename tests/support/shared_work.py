@@ -45,7 +45,6 @@ _ON_DEMAND: Final = (
     "psutil",
     "pysat.solvers",
     "cvc5",
-    "sympy",
 )
 _COMMON_LIBRARIES: Final = ("TLAPS", "TLC", "FiniteSetTheorems", "FunctionTheorems", "SequenceTheorems")
 

@@ -21,8 +21,8 @@ _MAX_RESOURCE_UNITS: Final = 200_000
 def normalize(assertions: Iterable[Expr], propose: Callable[[Expr], Expr] = normal_form) -> list[Expr]:
     """The assertions with their nonlinear integer terms in normal form; each is equivalent to the original.
 
-    Assertions without a product of two non-literals are returned unchanged, and sympy is not imported for
-    them.  Triggers are not rewritten: they contain no arithmetic.
+    Assertions without a product of two non-literals are returned unchanged.  Triggers are not rewritten:
+    they contain no arithmetic.
     """
     products: dict[Expr, bool] = {}
 

@@ -10,16 +10,19 @@ All other expressions of sort Int (applications, ``div``, ``mod``, ``ite``, vari
 They are certainly integers: the encoder only makes expressions of sort Int where this is known
 (docs/encoding.md).
 
-sympy expands the terms.  These are proposals: ``identities`` has Z3 confirm each before it is used.
+The normal forms are proposals: ``identities`` has Z3 confirm each before it is used.
 See docs/adr/005.
 """
 
 from __future__ import annotations
 
+import itertools
+from collections import Counter
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from math import gcd, prod
-from typing import Any, Final, TypeAlias
+from operator import add
+from typing import Final, TypeAlias
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.smt import FALSE, INT, TRUE, Expr
@@ -31,7 +34,7 @@ _MAX_DEGREE: Final = 12
 def normal_form(e: Expr, expand: Expand | None = None) -> Expr:
     """Propose a normal form for an integer term or a comparison; ``e`` itself if it is linear or too large.
 
-    expand  expands a term, given its indeterminates in order; by default with sympy.
+    expand  expands a term, given its indeterminates in order; by default ``expanded``.
     """
     terms = e.args if smt.is_comparison(e) else (e,)
     if not any(map(_is_nonlinear, terms)):
@@ -92,42 +95,36 @@ Expand: TypeAlias = Callable[[Expr, tuple[Expr, ...]], Polynomial]
 
 def expanded(e: Expr, indeterminates: tuple[Expr, ...]) -> Polynomial:
     """Expand ``e`` to a polynomial over its ``indeterminates``; their order determines that of monomials."""
-    from sympy import ZZ
-    from sympy.polys.orderings import grlex
-    from sympy.polys.rings import ring
-
-    made, *generators = ring([f"x{i}" for i in range(len(indeterminates))], ZZ, grlex)
-    values = dict(zip(indeterminates, generators, strict=True))
-
-    def value(e: Expr) -> Any:
-        if e in values:
-            return values[e]
-        if e.op is smt.LITERAL:
-            return made(int(e.name))
-        out, *rest = (value(a) for a in e.args)
-        if e.op is smt.MINUS and not rest:
-            return -out
-        for r in rest:
-            if e.op is smt.PLUS:
-                out = out + r
-            elif e.op is smt.MINUS:
-                out = out - r
-            else:
-                out = out * r
-        return out
-
     monomials: list[tuple[Expr, int]] = []
     constant = 0
-    for powers, coefficient in value(e).terms():
+    coefficients = _expand(e, indeterminates)
+    # The highest degree comes first, and then the order is lexicographic.
+    for powers in sorted(filter(coefficients.get, coefficients), key=lambda p: (sum(p), p), reverse=True):
         product = smt.integer(1)
         for x, power in zip(indeterminates, powers, strict=True):
             for _ in range(power):
                 product = smt.mul(product, x)
         if product.op is smt.LITERAL:
-            constant = int(coefficient)
+            constant = coefficients[powers]
         else:
-            monomials.append((product, int(coefficient)))
+            monomials.append((product, coefficients[powers]))
     return Polynomial(tuple(monomials), constant)
+
+
+def _expand(e: Expr, indeterminates: tuple[Expr, ...]) -> Counter[tuple[int, ...]]:
+    """The coefficient of each monomial, by the powers of the indeterminates.  It may be 0."""
+    if not smt.is_arithmetic(e):
+        powers = tuple(int(x is e) for x in indeterminates)
+        return Counter({powers: int(e.name) if e.op is smt.LITERAL else 1})
+    *before, right = (_expand(a, indeterminates) for a in e.args)
+    left = before[0] if before else Counter()
+    if e.op is not smt.TIMES:
+        (left.update if e.op is smt.PLUS else left.subtract)(right)
+        return left
+    result: Counter[tuple[int, ...]] = Counter()
+    for (p, c), (q, d) in itertools.product(left.items(), right.items()):
+        result[tuple(map(add, p, q))] += c * d
+    return result
 
 
 def _indeterminates(terms: Iterable[Expr]) -> tuple[Expr, ...]:

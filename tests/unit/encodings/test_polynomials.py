@@ -177,7 +177,7 @@ def test_other_arithmetic_is_an_indeterminate() -> None:
     assert normal(e) == expected
 
 
-def test_sympy_is_imported_for_products_only() -> None:
+def test_z3_is_imported_for_products_only() -> None:
     code = """
 import sys
 from tlaverify.encodings import smt
@@ -185,9 +185,9 @@ from tlaverify.encodings.identities import normalize
 x, y = (smt.app(n, (), smt.INT) for n in "xy")
 linear = smt.le(smt.mul(smt.integer(2), smt.add(x, y)), smt.mul(smt.sub(y, x), smt.integer(3)))
 assert normalize([linear])[0] is linear
-assert "sympy" not in sys.modules and "z3" not in sys.modules
-normalize([smt.le(smt.mul(x, y), x)])
-assert "sympy" in sys.modules
+assert "z3" not in sys.modules
+normalize([smt.le(smt.mul(x, smt.add(x, y)), x)])
+assert "z3" in sys.modules
 """
     command = [sys.executable, "-c", f"import sys; sys.path[:0] = {ROOTS!r}\n{code}"]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
@@ -217,7 +217,6 @@ linear, product, untyped = (o for t in obligations_of(program.main, program) for
 for s in STRATEGIES:
     if s != "numeric":  # there is no quantifier
         encode(linear, s)
-assert "sympy" not in sys.modules
 # the two arguments are one term, so that the negated goal is false by its form or by congruence
 (query,) = encode(product, "typed-def")
 assert "(+ |y:| 1)" not in query.text, query.text

@@ -119,7 +119,7 @@ def test_the_same_words_without_parser_or_solver(project: Path) -> None:
     assert (warm.returncode, timeless(warm.stdout)) == (11, timeless(good.stdout))
     loaded = {line.rpartition("|")[2].strip() for line in warm.stderr.splitlines()}
     assert "sqlite3" in loaded
-    assert not loaded & {"z3", "cvc5", "sympy", "tree_sitter", "multiprocessing"}
+    assert not loaded & {"z3", "cvc5", "tree_sitter", "multiprocessing"}
     assert not loaded & {"tlaverify.explain", "tlaverify.encodings", "tlaverify.language.semantics.load"}
     fresh = verify(project, "all", "--no-cache")
     assert (fresh.returncode, timeless(fresh.stdout)) == (11, timeless(good.stdout))

@@ -423,6 +423,6 @@ def test_help_imports_nothing_heavy():
     done = verify(program=[
         sys.executable, "-c",
         "import sys; from tlaverify.frontends.cli.start import run; run(['--help'])\n"
-        "print(sorted({'z3', 'cvc5', 'rich', 'sympy', 'tree_sitter'} & set(sys.modules)))",
+        "print(sorted({'z3', 'cvc5', 'rich', 'tree_sitter'} & set(sys.modules)))",
     ])  # fmt: skip
     assert done.stdout.rstrip().endswith("[]")

@@ -80,13 +80,15 @@ def assume_no_witnesses(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
 
 def assume_all_conjuncts(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """That takes less time than the circuits that select premises."""
+    if _is_about_counts(table, key):  # such a query is slow, and the core of the circuit mostly suffices
+        return
     efforts = [_MARKS]
     if table.is_relational:
         efforts.append(_SORTED)
     goal = symbols_in(table.graph.rows[key.conjunct].formula, table.graph.system.own)
     if any(symbol.name in ("SUBSET", "[->]") for symbol in goal):
         efforts.append(_BUILT)
-    for effort in [FIRST_PASSES] if _is_about_counts(table, key) else efforts:
+    for effort in efforts:
         yield _make_plain_plan(table, key, [*table.graph.rows], effort)
 
 

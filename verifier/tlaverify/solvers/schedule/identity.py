@@ -26,8 +26,6 @@ from tlaverify.solvers.schedule.portfolio import Portfolio, drivers_of, load_por
 PACKAGES: Final = {
     "z3": "z3_solver",
     "cvc5": "cvc5",
-    "sympy": "sympy",
-    "mpmath": "mpmath",
     "tree_sitter": "tree_sitter",
     "tree_sitter_tlaplus": "tree_sitter_tlaplus",
 }
