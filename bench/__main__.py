@@ -24,6 +24,7 @@ SCRIPTS: Final = {
         "passes": "count what each pass of the portfolio proves, for docs/budgets.md",
     },
     "Success rates": {
+        "apalache_tests": "compare check --symbolic with the outcomes of Apalache's own tests",
         "corpus": "check every module with proofs below a folder",
         "public_proofs": "check public modules that were written for tlapm, and time edits of them",
         "find_again": "delete each proof below a folder, and search for it again",

@@ -21,7 +21,15 @@ from typing import Any, Final
 from tlaverify.encodings.finite import choose, circuit, construct, elements, ground, sequences, step
 from tlaverify.induction.finite.cells import CellsTask, ColumnTask, FiniteResult, decide_columns
 from tlaverify.induction.finite.problem import FixedSystem
-from tlaverify.induction.finite.unroll import DepthChecked, ShortestViolation, UnrollTask, unroll
+from tlaverify.induction.finite.unroll import (
+    DepthChecked,
+    LongestBehaviour,
+    MissingValue,
+    ShortestViolation,
+    UnrollStopped,
+    UnrollTask,
+    unroll,
+)
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.term import Term, ref
 from tlaverify.language.semantics.load import KnownModules, load_module
@@ -245,12 +253,13 @@ class Comparison:
         return depth
 
     def compare_depths(self) -> Iterator[str]:
-        *_, last = unroll(
-            UnrollTask(self.fixed, self.system.init, self.system.next, {"": self.terms["Safe"]}, DEPTH)
-        )
-        if not isinstance(last, DepthChecked | ShortestViolation):
-            yield f"search: {last.reason}"
+        task = UnrollTask(self.fixed, self.system.init, self.system.next, {"": self.terms["Safe"]}, DEPTH)
+        events = [event for event in unroll(task) if not isinstance(event, LongestBehaviour)]
+        last = events[-1]
+        if isinstance(last, UnrollStopped) or any(isinstance(event, MissingValue) for event in events):
+            yield "search: stops, or leaves out steps"
             return
+        assert isinstance(last, DepthChecked | ShortestViolation)
         depth = self.find_depth()
         found = DEPTH + 1 if isinstance(last, DepthChecked) else len(last.states) - 1
         yield "search: agrees" if found == depth else f"WRONG: a violation at depth {depth}, not {found}"

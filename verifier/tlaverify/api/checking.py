@@ -147,7 +147,9 @@ def check(
     job = job or Job()
     options = replace(job.options, refuter=REFUTER, parts=True)
     names = (properties,) if isinstance(properties, str) else tuple(properties)
-    given = ModelRecord(properties=names, init=init, next=next, cinit=cinit)
+    given = ModelRecord(
+        properties=names, init=init, next=next, cinit=cinit, symbolic=symbolic_depth is not None
+    )
     selection = select_module(module, selector, job, only=only, skip_models=skip_models, given=given)
     request = CheckRequest(
         options,

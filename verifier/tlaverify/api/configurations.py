@@ -93,7 +93,7 @@ def selected_records(
             )
         return {texts[0]: [replace(flags, module=Path(modules[0]))]} if texts else {"": [flags]}
     found = selected_models(texts, folders, skipped)
-    for text in texts if flags.names_steps and flags.selected else ():
+    for text in texts if flags.needs_no_guess else ():
         # The flags say what to check, so no other file may change that because its name is similar.
         named = [*map(Path, named_modules([text], folders))]
         if named and not any(path.is_dir() for path in named):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import cached_property, partial
 from hashlib import sha256
 from pathlib import Path
@@ -34,7 +34,7 @@ from tlaverify.models.modelcheck.exploration import ExplorationListener
 from tlaverify.models.modelcheck.model import TlcModel
 from tlaverify.models.modelcheck.resources import Resources
 from tlaverify.models.modelcheck.results import Check, Finding, Status
-from tlaverify.models.states.tlc.record import ModelRecord
+from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.identity import program_identity
 
@@ -55,7 +55,8 @@ class ExploredModel:
 
     @property
     def name(self) -> str:
-        values = self.model.model.record.initialised if self.model else ()
+        record = self.model.model.record if self.model else NO_OVERRIDES
+        values = () if record.is_example else record.initialised
         text = ", ".join(f"{name} = {show_value(value)}" for name, value in values)
         return shown_path(str(self.file)) + (f" ({text})" if text else "")
 
@@ -135,12 +136,12 @@ class ModelExplorer:
         return CheckpointFile(self._checkpoints / name[:32], _digest(name, program, config_state, texts))
 
     def initialise(self, record: ModelRecord, roots: Sequence[Path]) -> list[ModelRecord]:
-        """A record for each choice of constants that ``--cinit`` allows.  Raises DiagnosticError."""
+        """The records for the choices of constants that ``--cinit`` allows.  Raises DiagnosticError."""
         from tlaverify.induction.finite.constants import list_initialised
 
         assert record.config is not None
         model = ConfiguredModel(self._project.workspace(), record.config, roots, overrides=record).model
-        return [replace(record, initialised=values) for values in list_initialised(model)]
+        return list_initialised(model, record)
 
     def explore(
         self, record: ModelRecord, roots: Sequence[Path], listener: ExplorationListener

@@ -132,7 +132,7 @@ def select_module(
     path, workspace = job.workspace(module)
     texts, folders = [str(path)], Folders(roots=tuple(job.roots))
     found = {} if selector or only == "proofs" else configurations(texts, folders, skip_models)
-    if found and given.names_steps and given.selected:
+    if found and given.needs_no_guess:
         found = {config: config for config in own_configurations(path) or [path]}
     if given != NO_OVERRIDES and not found:
         if selector or only == "proofs" or configurations(texts, folders, ()):

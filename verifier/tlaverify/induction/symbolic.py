@@ -5,20 +5,34 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from functools import cached_property, partial
 
 from tlaverify.encodings.finite.environment import TermDependencies
-from tlaverify.induction.finite.last_check import UNTESTED, LastCheck, make_trace
+from tlaverify.induction.finite.constants import assume_initialiser, find_unknowns
+from tlaverify.induction.finite.last_check import UNTESTED, LastCheck, list_last_checks, make_trace
 from tlaverify.induction.finite.problem import AS_IN_TLC, FixedSystem, list_tlc_operators
-from tlaverify.induction.finite.unroll import DepthChecked, ShortestViolation, UnrollEvent, UnrollTask, unroll
+from tlaverify.induction.finite.unroll import (
+    DepthChecked,
+    LongestBehaviour,
+    MissingValue,
+    ShortestViolation,
+    UnrollEvent,
+    UnrollTask,
+    unroll,
+)
 from tlaverify.induction.premises.free_choices import HOISTING_HINT, hoist_free_choices
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.term import Level, Term, builtin, conjunction, is_builtin
 from tlaverify.kernel.words import plural
+from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.readings import FREE_CHOICE
+from tlaverify.language.semantics.scope import Defined
 from tlaverify.models.modelcheck.decision import Proof
 from tlaverify.models.modelcheck.exploration import Exploration
 from tlaverify.models.modelcheck.model import FiniteModel, TlcModel
 from tlaverify.models.modelcheck.results import (
     DEADLOCK,
+    EVALUATION,
     MODEL,
     Check,
     CheckKind,
@@ -27,8 +41,13 @@ from tlaverify.models.modelcheck.results import (
     Status,
     Violation,
 )
+from tlaverify.models.modelcheck.violations import with_culprit
 from tlaverify.models.modelcheck.warnings import stub_problem
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.tlc.configured import formula_named
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.models.traces.trace import Trace
 from tlaverify.solvers.schedule.calls import CallFailure, WorkerCall
 from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.options import Options
@@ -37,7 +56,7 @@ from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 
 class SymbolicExploration(Exploration):
-    """Checks the invariants in all behaviours of at most ``depth`` steps.  It never lets a check pass."""
+    """Checks invariants and actions in all behaviours of at most ``depth`` steps.  It lets no check pass."""
 
     def __init__(
         self,
@@ -49,14 +68,14 @@ class SymbolicExploration(Exploration):
         options: Options,
         token: Cancellation | None = None,
     ) -> None:
-        self._depth, self._options, self._token = depth, options, token
-        self._invariants = {c.name: c for c in checks if c.kind is CheckKind.INVARIANT}
+        self._depth, self._options, self._token = depth if system.variables else 0, options, token
         self._task: UnrollTask | None = None
+        """It has no checks yet."""
         self._coverage = Coverage(model.name)
         self._generated: tuple[str, ...] = ()
         self._violated: dict[Check, Finding] = {}
-        self._reached: DepthChecked | None = None
-        self._stopped = "the search was stopped"
+        self._reached: dict[Check, DepthChecked] = {}
+        self._stopped: dict[Check, str] = {}
         super().__init__(model, system, checks)
 
     def _check_operators(self, finite: FiniteModel) -> None:
@@ -75,113 +94,194 @@ class SymbolicExploration(Exploration):
             self._warn(f"with --symbolic, {AS_IN_TLC}", "TLA+ and Apalache allow other choices, too", "note")
 
     def _start(self, finite: FiniteModel) -> None:
-        if self._problems:
-            self._give_up(next(iter(self._problems.values())).reason or "there are no variables")
+        if problem := next((found for found in self._problems.values() if not found.passed), None):
+            self._give_up(problem.reason)
             return
+        if not self._system.variables:
+            self._system = replace(self._system, init=_read_constant_init(self.model))
         system = self._system
-        formulas = {name: check.formula for name, check in self._invariants.items() if check.formula}
-        terms = [system.init, system.next, *self._evaluated_terms(finite)]
         self._coverage = replace(
             self._coverage,
-            replaced=finite.replaced_in(formulas.values()),
+            replaced=finite.replaced_in(filter(None, (check.formula for check in self._checks))),
             constraints=(*finite.constraints, *finite.action_constraints),
         )
-        fixed = FixedSystem.of(finite.instance, terms, self._options)
+        fixed = self._fix_system(finite.instance)
         self._task = UnrollTask(
             fixed,
             fixed.rename(system.init),
             fixed.rename(system.next),
-            invariants={name: fixed.rename(formula) for name, formula in formulas.items()},
+            invariants={},
             depth=self._depth,
             constraints=tuple(map(fixed.rename, finite.constraints.values())),
             action_constraints=tuple(map(fixed.rename, finite.action_constraints.values())),
         )
+
+    def _fix_system(self, instance: Instance) -> FixedSystem:
+        """If ``--cinit`` allows many constants, the solver chooses them."""
+        assert self._finite is not None
+        terms = [self._system.init, self._system.next, *self._evaluated_terms(self._finite)]
+        if not self.model.record.is_example:
+            return FixedSystem.of(instance, terms, self._options)
+        system, chosen = assume_initialiser(self._system, self.model), dict(self.model.record.initialised)
+        fixed = FixedSystem.of(instance, [*terms, *system.assumed], self._options)
+        given = [constant for constant in system.constants if constant.name not in chosen]
+        unknowns = find_unknowns(system, given)
+        constants = {symbol: value for symbol, value in fixed.constants.items() if symbol not in unknowns}
+        return replace(fixed, constants=constants, unknowns=unknowns, assumed=tuple(system.assumed))
+
+    @cached_property
+    def _formulas(self) -> dict[Check, Term]:
+        """For each check that this search can make, the predicate or the action that must always hold."""
+        assert self._finite is not None
+        found, definitions = dict[Check, Term](), self._finite.instance.definitions
+        for check in self._checks:
+            head = check.formula and unfold_head(check.formula, definitions)
+            if check == DEADLOCK:  # as for TLC, a state outside the constraints may have no successor
+                constraint = conjunction([*self._finite.constraints.values()])
+                found[check] = builtin("=>", constraint, builtin("ENABLED", self._system.next))
+            elif check.kind is CheckKind.INVARIANT and check.formula:
+                found[check] = check.formula
+            elif is_builtin(head, "[]") and level_of(head.args[0], definitions) is Level.ACTION:
+                found[check] = head.args[0]
+        return found
 
     def finish(
         self, max_states: int | None, proofs: Mapping[Check, Proof], until_violated: bool = False
     ) -> None:
         """Search in a worker.  Raises KeyboardInterrupt, and DiagnosticError for a defect of the encoder."""
 
-        def receive(_: int, event: UnrollEvent | CallFailure) -> None:
-            self._record(event)
+        def receive(checks: Sequence[Check], _: int, event: UnrollEvent | CallFailure) -> None:
+            self._record(checks, event, pool)
             if until_violated and self._violated:
                 raise _FirstViolation
 
-        if self._task is not None and self._invariants:
-            with WorkerPool(replace(self._options, jobs=1)) as pool, suppress(_FirstViolation):
-                pool.token = self._token
-                run_calls([WorkerCall(unroll, self._task)], pool, receive)
-                self._check_last(self._task, pool)
-
-    def _check_last(self, task: UnrollTask, pool: WorkerPool) -> None:
-        """Test the invariants that have no violation so far with the model checker."""
-        assert self._finite is not None
-        finite = self._finite
-        open_ = {n: c.formula for n, c in self._invariants.items() if c.formula and c not in self._violated}
-        if not open_:
+        if self._task is None:
             return
-        test = LastCheck(self._system, finite.instance, task.system, pool)
-        traces = test.find_violations(open_, finite.constraints.values(), finite.action_constraints.values())
-        for name, trace in traces.items():
-            if len(trace.actions) <= self._depth:
-                self._report_violation(name, Violation(trace, shortest=False))
-        if not test.has_tested:
-            self._warn(UNTESTED, "verify check without --symbolic shows why", "note")
+        # The encoder may fail on ENABLED, and that must not stop the search for the others.
+        named = [check for check in self._formulas if check != DEADLOCK]
+        with WorkerPool(replace(self._options, jobs=1)) as pool, suppress(_FirstViolation):
+            pool.token = self._token
+            for checks in filter(None, (named, [DEADLOCK] if DEADLOCK in self._formulas else [])):
+                call = WorkerCall(unroll, self._make_task(self._task, checks))
+                run_calls([call], pool, partial(receive, checks))
+            if open_ := [check for check in named if check not in self._violated]:
+                self._check_last(open_, pool)
 
-        name, longest = self.model.name, None if self._reached is None else self._reached.longest
-        if (
-            DEADLOCK not in self._checks
-            and not self.model.configuration.allows_deadlock
-            and not finite.constraints
-        ):
-            steps = longest if longest is not None else test.find_deadlock()
-            if steps is not None and steps < self._depth:
-                message = f"a behaviour of {name} ends in a deadlock after {plural(steps, 'step')}"
+    def _make_task(self, task: UnrollTask, checks: Sequence[Check]) -> UnrollTask:
+        formulas = {check.name: task.system.rename(self._formulas[check]) for check in checks}
+        steps = {check.name: formulas.pop(check.name) for check in checks if check.kind is CheckKind.PROPERTY}
+        return replace(task, invariants=formulas, steps=steps)
+
+    def _check_last(self, checks: Sequence[Check], pool: WorkerPool) -> None:
+        """Test the checks with the model checker."""
+        assert self._task is not None and self._finite is not None
+        finite, by_name = self._finite, {check.name: check for check in checks}
+        formulas = {check.name: self._formulas[check] for check in checks}
+        limits = finite.constraints.values(), finite.action_constraints.values()
+        tests = [*list_last_checks(self._system, finite.instance, self._task.system, pool)]
+        for test in tests:
+            for name, trace in test.find_violations(formulas, *limits).items():
+                if len(trace.actions) <= self._depth and by_name[name] not in self._violated:
+                    self._report_violation(by_name[name], Violation(trace, shortest=not trace.actions))
+        if not (self._stopped or any(test.has_tested for test in tests)):
+            self._warn(UNTESTED, "verify check without --symbolic shows why", "note")
+        if self._watches_for_end and DEADLOCK not in self._violated and not finite.constraints:
+            ends = (steps for test in tests if (steps := test.find_deadlock()) is not None)
+            if (first := min(ends, default=self._depth)) < self._depth:
+                message = f"a behaviour of {self.model.name} ends in a deadlock after {plural(first, 'step')}"
                 self._warn(
-                    message, "unlike Apalache, --symbolic lets that pass; --no-deadlock hides this warning"
+                    message, "as for Apalache, that passes while others go on; see it with -p deadlock"
                 )
 
-    def _report_violation(self, name: str, violation: Violation) -> None:
-        check = self._invariants[name]
+    @property
+    def _watches_for_end(self) -> bool:
+        """Whether it is an error if all behaviours end.  So it is for Apalache, whatever else is checked."""
+        is_settled = DEADLOCK in self._checks or self.model.configuration.allows_deadlock
+        return bool(self._system.variables) and not is_settled
+
+    def _report_violation(self, check: Check, violation: Violation) -> None:
+        if check == DEADLOCK:
+            violation = replace(violation, trace=replace(violation.trace, fault="a deadlock"))
+        elif check in self._formulas:
+            violation = with_culprit(violation)
         self._violated[check] = Finding(Status.VIOLATED, self._coverage, violation)
+        if check not in self._checks:
+            self._problems[check] = self._violated[check]
         self.listener.violated(check, self._violated[check])
 
-    def _record(self, event: UnrollEvent | CallFailure) -> None:
-        if isinstance(event, DepthChecked):
-            self._reached = event
-            self.listener.status(f"depth {event.depth} of {self._depth} is checked in {self.model.name}")
-        elif isinstance(event, ShortestViolation):
-            assert self._task is not None and self._finite is not None
-            instance, formula = (
-                self._finite.instance.for_system(self._system),
-                self._invariants[event.name].formula,
-            )
-            assert formula is not None
-            trace = make_trace(instance, self._task.system, formula, event.states, event.witnesses)
-            self._report_violation(event.name, Violation(trace))
-        elif isinstance(event, CallFailure) and event.is_defect:
-            raise DiagnosticError([Diagnostic("internal", f"the symbolic search has failed: {event.reason}")])
-        else:
-            self._stopped = event.reason
+    def _record(self, checks: Sequence[Check], event: UnrollEvent | CallFailure, pool: WorkerPool) -> None:
+        match event:
+            case DepthChecked():
+                self._reached.update(dict.fromkeys(checks, event))
+                self.listener.status(f"depth {event.depth} of {self._depth} is checked in {self.model.name}")
+            case ShortestViolation():
+                check = next(check for check in checks if check.name == event.name)
+                self._report_violation(check, Violation(self._make_trace(self._formulas[check], event)))
+            case LongestBehaviour():
+                if self._watches_for_end:
+                    trace = self._make_trace(builtin("ENABLED", self._system.next), event)
+                    self._report_violation(DEADLOCK, Violation(trace, shortest=False))
+            case MissingValue():
+                if EVALUATION not in self._violated:
+                    self._report_fault(
+                        event, [c for c in checks if c not in (DEADLOCK, *self._violated)], pool
+                    )
+            case CallFailure(is_defect=True):
+                message = f"the symbolic search has failed: {event.reason}"
+                raise DiagnosticError([Diagnostic("internal", message)])
+            case _:
+                self._stopped.update(dict.fromkeys(checks, event.reason))
+
+    def _report_fault(self, event: MissingValue, checks: Sequence[Check], pool: WorkerPool) -> None:
+        """Only the model checker can tell the user's error from a limit of the encoder."""
+        trace = replace(self._make_trace(builtin("TRUE"), event), fault="an expression has no value")
+        assert self._task is not None
+        test = LastCheck(self._system, trace.instance, self._task.system, pool)
+        # The step before the last state may be what an action cannot be evaluated in.
+        for end in range(max(len(trace.states) - 1, 1), len(trace.states) + 1):
+            state = trace.states[end - 1]
+            if error := test.find_fault(state, event.witnesses, map(self._formulas.__getitem__, checks)):
+                trace = replace(trace, states=trace.states[:end], actions=trace.actions[: end - 1])
+                self._report_violation(EVALUATION, Violation(trace, cause=error.reason, place=error.place))
+                return
+
+    def _make_trace(self, goal: Term, event: ShortestViolation | LongestBehaviour | MissingValue) -> Trace:
+        assert self._task is not None and self._finite is not None
+        fixed, instance = self._task.system, self._finite.instance
+        chosen = {constant: event.states[0][constant] for constant in fixed.unknowns}
+        instance = instance.for_system(self._system, constants=chosen)
+        return make_trace(instance, fixed, goal, event.states, event.witnesses)
 
     def finding(self, check: Check) -> Finding:
-        if self._task is None:
-            return super().finding(check)
         if check in self._violated:
             return self._violated[check]
-        unchecked = Finding(Status.NOT_CHECKED, self._coverage, reason=self._stopped)
-        if check not in self._invariants.values():
-            hint = "name the invariants with --inv" + (", or add --no-deadlock" if check == DEADLOCK else "")
-            return replace(unchecked, reason="--symbolic checks only invariants", hints=(hint,))
-        if (reached := self._reached) is None:
+        if self._task is None or check in self._problems:
+            return super().finding(check)
+        stopped = self._stopped.get(check, "the search was stopped")
+        unchecked = Finding(Status.NOT_CHECKED, self._coverage, reason=stopped)
+        if check not in self._formulas:
+            reason = "--symbolic checks only states and steps"
+            return replace(unchecked, reason=reason, hints=("name the invariants with --inv",))
+        if check == DEADLOCK:
+            unchecked = replace(unchecked, hints=("--no-deadlock leaves out this check",))
+        if (reached := self._reached.get(check)) is None:
             return unchecked
         text = f"no violation within {' and '.join([plural(reached.depth, 'step'), *self._generated])}"
+        if self._task.system.unknowns:
+            text += f", for all constants that {self.model.record.cinit} allows"
         text += f", but only with these bounds: {'; '.join(reached.bounds)}" if reached.bounds else ""
         if reached.longest is not None:
             text += f"; no behaviour has more than {plural(reached.longest, 'step')}"
         if reached.depth < self._depth:
-            return replace(unchecked, reason=f"{text}; then {self._stopped}")
+            return replace(unchecked, reason=f"{text}; then {stopped}")
         return Finding(Status.NOT_CHECKED if reached.bounds else Status.BOUNDED, self._coverage, reason=text)
+
+
+def _read_constant_init(model: TlcModel) -> Term:
+    """TLC ignores the Init of a module without variables, but for Apalache it may restrict the constants."""
+    name = next(iter(model.configuration.named("init")), "Init")
+    is_defined = isinstance(model.module.scope.lookup(name), Defined)
+    return formula_named(model.module, name, model.place) if is_defined else builtin("TRUE")
 
 
 class _FirstViolation(Exception):

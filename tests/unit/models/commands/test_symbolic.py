@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import json
+import shutil
 from pathlib import Path
 from typing import Any
 
+import itf_py
 import pytest
 
 from tlaverify import api
@@ -39,7 +41,13 @@ def test_the_depth_decides(folder: Folder) -> None:
     ("more", "configuration", "flags", "code"),
     [
         ("", "CONSTRAINT Low", "--no-deadlock", 0),
-        ("", "CONSTRAINT Low", "", 11),
+        ("", "CONSTRAINT Low", "", 0),
+        (r"Few == x < 4 /\ Next", "", "--next Few", 10),
+        (r"Few == x < 4 /\ Next", "CONSTRAINT Low", "--next Few", 0),
+        (r"Few == x < 4 /\ Next", "CONSTRAINT Low", "--next Few -p Inv", 0),
+        (r"Up == [][x' > x]_x", "CONSTRAINT Low PROPERTY Up", "", 0),
+        (r"Up == [][x' = x + 1]_x", "CONSTRAINT Low PROPERTY Up", "", 10),
+        ("Up == x' = x + 1", "CONSTRAINT Low INVARIANT Up", "", 10),
         ("", "CONSTRAINT Low PROPERTY Live", "--no-deadlock", 11),
         ("", "INVARIANT Low", "-x", 10),
         ("", "", "--expect-violation Inv --depth 2", 11),
@@ -50,7 +58,8 @@ def test_the_depth_decides(folder: Folder) -> None:
         ("Big(n) == x' = 9", "CONSTANT Add <- Big", "-p Inv --depth 1", 10),
         (r"Never == x \in {}", "", "-p Inv --init Never", 11),
         ("Draw == x' = RandomElement({0, 9})", "", "-p Inv --next Draw", 11),
-        ("Wrong == x' = <<1>>[x + 1]", "", "-p Inv --next Wrong", 11),
+        ("Wrong == x' = <<1>>[x + 1]", "", "-p Inv --next Wrong", 10),
+        (r"Wrong == \E n \in Nat : n > 70 /\ x' = <<1>>[n]", "", "-p Inv --next Wrong", 10),
         (r"Cut == \E s \in Seq({1}) : x' = Len(s)", "", "-p Inv --next Cut --depth 1", 11),
     ],
 )
@@ -81,7 +90,14 @@ def write_step(folder: Folder, step: str, configuration: str | None = None) -> N
         ("LET (* @type: Set(Int); *) g == Gen(2) IN x' = Cardinality(g)", [0]),
         ("LET (* @type: Set(Int); *) g == Gen(3) IN x' = Cardinality(g)", [10]),
         ("LET (* @type: Set(Str); *) g == Gen(3) IN x' = Cardinality(g)", [10, 11]),
-        ("LET (* @type: Set(NODE); *) g == Gen(3) IN x' = Cardinality(g)", [4, 11]),
+        ("LET (* @type: Set(NODE); *) g == Gen(3) IN x' = Cardinality(g)", [10, 11]),
+        ("LET (* @type: Bool -> Bool; *) g == Gen(5) IN x' = Cardinality(DOMAIN g)", [0]),
+        (r"LET (* @type: Bool -> Int; *) g == Gen(1) IN x' = IF TRUE \in DOMAIN g THEN g[TRUE] ELSE 0", [10]),
+        ("LET (* @type: A(Bool) | B(UNIT); *) g == Gen(1) IN x' = Cardinality(DOMAIN g)", [0]),
+        (
+            'LET (* @type: A(Int) | B(UNIT); *) g == Gen(1) IN x\' = IF "A" \\in DOMAIN g THEN g.A ELSE 0',
+            [10],
+        ),
         ("x' = Guess(1..x)", [10, 11]),
         ("x' = IF x = 0 THEN 7 ELSE Guess(1..x)", [10, 11]),
         ("IF x = 0 THEN x' = 1 ELSE x' = Guess(1..x)", [0]),
@@ -115,3 +131,51 @@ def test_a_trace_through_nested_powersets_is_replayed(folder: Folder) -> None:
     start = r"Init == \E A, B \in SUBSET (1..12) : x = <<A, B>>"
     folder.module("M", f"VARIABLE x\n{start}\nNext == x' = x\nInv == x # <<1..12, 2..12>>")
     assert folder.verify(f"{CHECK} --inv Inv --depth 0") == 10, folder.output
+
+
+@pytest.mark.parametrize(
+    ("text", "flags", "code"),
+    [
+        ("Inv == Lo <= Hi", "", 0),
+        ("Inv == Hi - Lo # 1000", "", 10),
+        ("ASSUME Hi < Lo + 1000\nInv == Hi - Lo # 1000", "", 0),
+        ("Init == Hi < Lo + 1000\nInv == Hi - Lo # 1000", "", 0),
+        ("Inv == Hi # 1000", "--set Lo=1001", 0),
+        ("Inv == Hi # 1000", "--set Lo=999", 10),
+        ("ASSUME Hi < Lo\nInv == FALSE", "", 4),
+        ("Init == Hi < Lo\nInv == FALSE", "", 11),
+    ],
+)
+def test_constants_range_over_all_choices(folder: Folder, text: str, flags: str, code: int) -> None:
+    folder.module("M", f"CONSTANTS Lo, Hi\nCInit == Lo \\in Int /\\ Hi \\in Int /\\ Lo <= Hi\n{text}")
+    assert folder.verify(f"{CHECK} --cinit CInit --inv Inv {flags}") == code, folder.output
+
+
+@pytest.mark.parametrize(
+    ("init", "invariant", "code"),
+    [
+        (r"f = Gen(2) /\ DOMAIN f = {7, 80}", "DOMAIN f = {7, 80}", 0),
+        (r"f = Gen(2) /\ DOMAIN f = {7, 80}", "f[7] + f[80] # 1000", 10),
+        (r"f = Gen(2) /\ f \in [1..2 -> Nat]", "f[1] + f[2] >= 0", 0),
+        (r"f = Gen(2) /\ f \in [1..3 -> Nat]", "FALSE", 11),
+        ("f = Gen(1)", r"\A k \in DOMAIN f : f[k] # 1000", 10),
+        ("f = Gen(1)", r"1000 \notin DOMAIN f", 11),
+    ],
+)
+def test_gen_of_a_function(folder: Folder, init: str, invariant: str, code: int) -> None:
+    head = "EXTENDS Integers, Apalache\nVARIABLE (* @type: Int -> Int; *) f"
+    folder.module("M", f"{head}\nInit == {init}\nNext == UNCHANGED f\nInv == {invariant}")
+    assert folder.verify(f"{CHECK} --inv Inv --depth 1") == code, folder.output
+
+
+def test_a_trace_follows_the_annotations(folder: Folder) -> None:
+    shutil.copy(Path(__file__).parents[3] / "data" / "asked" / "itf" / "Shop.tla", ".")
+    assert folder.verify("check Shop.tla --symbolic --inv Inv --itf t.json") == 10
+    text = Path("t.json").read_text(encoding="utf-8")
+    # itf-py 0.5.0 refuses a tag that is a keyword of Python, also in the traces of Apalache and Quint.
+    trace = itf_py.trace_from_json(json.loads(text.replace('"None"', '"Nobody"')))
+    first, second, last = (state.values for state in trace.states)
+    assert [type(state["owner"]).__name__ for state in (first, last)] == ["Nobody", "Some"]
+    assert (first["orders"], last["orders"]) == ([], [1, 3])
+    assert (first["shelf"], second["shelf"], last["moved"]) == ({}, {1: "jam"}, {"in": 2, "out": 0})
+    assert trace.meta["varTypes"]["owner"] == "Some(Str) | None(UNIT)"

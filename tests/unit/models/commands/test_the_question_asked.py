@@ -13,6 +13,7 @@ from random_circuits import CAPTURE, planted
 Folder = Any
 CASES = Path(__file__).parents[3] / "data" / "asked"
 FIXED = "--fixed-constants"
+WINDOW = "check Window.tla --symbolic --cinit ConstInit --depth 3"
 
 
 def copy(case: str) -> None:
@@ -53,12 +54,20 @@ def copy(case: str) -> None:
         ("other-config", "check Heater.tla --symbolic --init Init --next Next --inv Inv", 10, "heat' = 6"),
         ("other-config", "check Heater --init Init --next Next --inv Inv", 10, "heat' = 6"),
         ("other-config", f"inductive Heater.tla --init Init --next Next --inv Inv {FIXED}", 10, "heat' = 6"),
-        (
-            "deadlock",
-            "check Doors.tla --symbolic --inv Inv --depth 5",
-            0,
-            "no behaviour has more than 2 steps",
-        ),
+        ("other-config", "check Heater.tla --symbolic --inv Inv", 10, "heat' = 6"),
+        ("deadlock", "check Doors.tla --symbolic --inv Inv --depth 5", 10, "no step is possible"),
+        ("deadlock", "check Doors.tla --symbolic --inv Inv --depth 2", 0, "within 2 steps"),
+        ("deadlock", "check Doors.tla --symbolic --inv Inv --no-deadlock", 0, "has more than 2 steps"),
+        ("many-constants", "check Lease.tla --symbolic --cinit ConstInit --inv Inv", 10, "Drift = 2"),
+        ("many-constants", "check Lease.tla --cinit ConstInit --inv Inv", 4, "--symbolic searches all"),
+        ("unbounded-cinit", f"{WINDOW} --inv Below", 10, "Below is false"),
+        ("unbounded-cinit", f"{WINDOW} --inv Inside", 0, "for all constants that ConstInit allows"),
+        ("action-invariant", "check Term.tla --symbolic --inv Grows", 10, "Grows is false after 3 steps"),
+        ("action-invariant", "check Term.tla --symbolic --inv Grows --depth 2", 0, "within 2 steps"),
+        ("action-invariant", "check Term.tla --symbolic --inv AlwaysGrows", 10, "is false after 3 steps"),
+        ("no-variables", "check Median.tla --symbolic --inv AllTests --depth 0", 10, "Middle(1, 2)"),
+        ("wrong-tag", "check Reply.tla --symbolic --inv Inv", 10, "(Reply.tla:9)"),
+        ("wrong-tag", "check Reply.tla --inv Inv", 10, 'VariantGetUnsafe("Ok", reply)'),
         ("fold-order", "check Pick.tla --symbolic --inv Inv", 0, "folds choose as TLC does"),
         ("fold-order", f"inductive Pick.tla --inv Inv {FIXED}", 11, "folds choose as TLC does"),
         ("narrowing-history", "inductive M.tla", 10, "x = 5"),
@@ -263,6 +272,7 @@ def test_some_behaviour_ends_in_a_deadlock(folder: Folder) -> None:
     assert "deadlock after 2 steps" in folder.output
     assert folder.verify("check Doors.tla --symbolic --inv Inv --depth 5 --no-deadlock") == 0
     assert "deadlock after" not in folder.output
+    assert folder.verify("check Doors.tla --symbolic --inv Inv -p deadlock --depth 5") == 10
 
 
 class TestWriting:

@@ -119,10 +119,12 @@ def trace_itf(trace: Trace) -> dict[str, Any]:
     named = ValueNames(trace)
     constants = dict(named(trace.instance.constants))
     states = [dict(named(s)) for s in trace.states]
-    if trace.loop is None:
-        return itf_states(trace_headline(trace), constants, list(states[0]), states)
-    once = states[: max(trace.loop + 1, len(states) - 1)]  # the format does not repeat the loop's first state
-    return {**itf_states(trace_headline(trace), constants, list(states[0]), once), "loop": trace.loop}
+    if trace.loop is not None:  # the format does not repeat the loop's first state
+        del states[max(trace.loop + 1, len(states) - 1) :]
+    found = itf_states(
+        trace_headline(trace), constants, list(states[0]), states, trace.instance.system.module
+    )
+    return found if trace.loop is None else {**found, "loop": trace.loop}
 
 
 def fields_of(trace: Trace) -> dict[str, int]:

@@ -329,7 +329,12 @@ class RunFlags(ReportFlags, ModelFlags, ConfirmFlags):
 
     def record(self) -> ModelRecord:
         writable = tuple(folder.resolve() for folder in self.writable or ())
-        return replace(ModelFlags.record(self), properties=tuple(self.properties or ()), writable=writable)
+        return replace(
+            ModelFlags.record(self),
+            properties=tuple(self.properties or ()),
+            writable=writable,
+            symbolic=self.symbolic,
+        )
 
     def settings(self) -> dict[str, Any]:
         return ConfirmFlags.settings(self) | {"strict": self.require_confirmed}

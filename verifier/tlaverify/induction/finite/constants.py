@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from itertools import chain
+from itertools import chain, islice
 from textwrap import shorten
 from typing import Any, Final
 
 from tlaverify.check.ledger.model import QuestionPart
+from tlaverify.encodings.finite.circuit import Assignment
 from tlaverify.encodings.finite.ground import Limits, Precision
+from tlaverify.induction.finite.models import ModelSearch, NoModel, decode_state, evaluate_claim
 from tlaverify.induction.finite.problem import TOO_LARGE, FixedSystem
 from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
@@ -41,6 +43,7 @@ from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.states.tlc.record import ModelRecord
 from tlaverify.models.systems.initialisers import read_initialiser
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
@@ -54,6 +57,8 @@ _MAX_CANDIDATES: Final = 1_000
 _ASSUMPTION_MEMORY: Final = 50
 _ASSUMPTION_BUDGET: Final = 0.001
 """The circuit of an assumption with CHOOSE is tiny, or else not worth deciding for each candidate."""
+_SOLUTION_BUDGET: Final = 0.05
+"""The share of a cell's budget for finding constants.  That is a few seconds."""
 _SMALL_SIZE: Final = 3
 """Three is the least size at which a majority is neither one process nor all of them."""
 _MAX_PROCESSES: Final = 7
@@ -138,10 +143,10 @@ def choose_constants(
         except DiagnosticError:
             if only_model:
                 raise
-    if only_model and has_initialiser and (unknowns := _find_unknowns(system)):
+    if only_model and has_initialiser and (unknowns := find_unknowns(system)):
         return FixedConstants((Instance(system, {}, in_order=True),), is_complete=True, unknowns=unknowns)
     small = _SmallInstance(system if only_model else _cut_infinite_constants(system))
-    return FixedConstants(small, failure=small.found[1] if only_model else "")
+    return FixedConstants(small, failure=small.found[1] if only_model and not small else "")
 
 
 class _SmallInstance(Sequence[Instance]):
@@ -156,13 +161,36 @@ class _SmallInstance(Sequence[Instance]):
         try:
             return small_instances(self._system, _SMALL_SIZE, explores=False)[:1], ""
         except NotExplored as error:
-            return (), error.reason
+            return tuple(islice(_solve_for_small_sets(self._system), 1)), error.reason
 
     def __len__(self) -> int:
         return len(self.found[0])
 
     def __getitem__(self, index: Any) -> Any:
         return self.found[0][index]
+
+
+def _solve_for_small_sets(system: TransitionSystem) -> Iterator[Instance]:
+    """Let the solver find relations and functions, such as a ring, of which there are too many to try.
+
+    A constant whose range no assumption gives, mostly a set of processes, gets its value as usual.
+    """
+    ranged = {constant for constant, _ in _list_all_ranges(system)}
+    free = [constant for constant in system.constants if constant not in ranged]
+    own = (
+        fact
+        for fact, formula in zip(system.assumptions, system.assumed, strict=True)
+        if ranged.isdisjoint(_list_constants(formula, system))
+    )
+    simple = replace(system, assumptions=tuple(own))
+    for size in range(_SMALL_SIZE, 1, -1):
+        with suppress(NotExplored):
+            (first,) = small_instances(simple, size, explores=False)
+            given = {constant: first.constants[constant] for constant in free if constant in first.constants}
+            if not isinstance(
+                found := solve_assumptions(system, given, find_unknowns(system, given)), NoModel
+            ):
+                yield first.for_system(system, constants=found)
 
 
 def list_threshold_instances(system: TransitionSystem) -> Iterator[Instance]:
@@ -210,26 +238,64 @@ def _cut_infinite_constants(system: TransitionSystem) -> TransitionSystem:
     return replace(system, assumptions=(fact,))
 
 
-def list_initialised(model: TlcModel) -> list[tuple[tuple[str, Value], ...]]:
-    """All values that ``--cinit`` allows for the constants that the model leaves open.
+def list_initialised(model: TlcModel, record: ModelRecord) -> list[ModelRecord]:
+    """The record, with each choice that ``--cinit`` allows for the constants that the model leaves open.
 
-    Raises DiagnosticError.
+    If they are many, a symbolic search gets only an example.  Raises DiagnosticError.
     """
-    system, name, given = model.system(), model.record.cinit, model.configuration
-    formula, known = read_initialiser(model.module, name), dict(model.examples(system).examples)
-    fact = ContextFact(module_assumption(formula, name, system.place), usable=True)
-    allowed = _list_allowed(replace(system, assumptions=(*system.assumptions, fact)), known)
+    system, name = assume_initialiser(model.system(), model), record.cinit
+    known = dict(model.examples(system).examples)
     open_ = [constant for constant in system.constants if constant not in known]
-    if model.possibly_replaced_in([formula, *system.assumed]) or any(c.name in given.lines for c in open_):
+    if model.possibly_replaced_in(system.assumed) or any(c.name in model.configuration.lines for c in open_):
         message = f"--cinit {name} cannot be combined with the replacements in {model.name}"
         raise error_at("configuration", message, model.place)
-    if not allowed or any(
-        truth(formula, interpret_instance(i, system.definitions)) is not True for i in allowed
-    ):
-        message = f"--cinit {name} does not list between 1 and {_MAX_VALUATIONS} choices of the constants"
-        hint = "it must agree with the configuration and the ASSUMEs; --set NAME=VALUE narrows it"
-        raise error_at("configuration", message, model.place, hints=(hint,))
-    return [tuple((c.name, instance.constants[c]) for c in open_) for instance in allowed]
+    allowed, formula = _list_allowed(system, known), system.assumed[-1]
+    if allowed and all(truth(formula, interpret_instance(i, system.definitions)) is True for i in allowed):
+        return [replace(record, initialised=tuple((c.name, i.constants[c]) for c in open_)) for i in allowed]
+    found = solve_assumptions(system, known, find_unknowns(system, known))
+    if found is NoModel.UNSATISFIABLE:
+        problem, hint = "allows no constants", "it must agree with the configuration and the ASSUMEs"
+    elif isinstance(found, NoModel):
+        problem, hint = "gives no values that could be found", "write C = e or C \\in S for each constant"
+    elif record.symbolic:
+        return [replace(record, initialised=tuple((c.name, found[c]) for c in open_), is_example=True)]
+    else:
+        problem = f"does not list at most {_MAX_VALUATIONS} choices of the constants"
+        hint = "--symbolic searches all choices at once, and --set NAME=VALUE narrows them"
+    raise error_at("configuration", f"--cinit {name} {problem}", model.place, hints=(hint,))
+
+
+def assume_initialiser(system: TransitionSystem, model: TlcModel) -> TransitionSystem:
+    """The system, with the model's ``--cinit`` as its last assumption.  Raises DiagnosticError."""
+    name = model.record.cinit
+    fact = ContextFact(
+        module_assumption(read_initialiser(model.module, name), name, system.place), usable=True
+    )
+    return replace(system, assumptions=(*system.assumptions, fact))
+
+
+def solve_assumptions(
+    system: TransitionSystem, given: _Values, unknowns: Mapping[Symbol, Term]
+) -> _Values | NoModel:
+    """Small values for the unknown constants, with which the evaluator confirms all assumptions."""
+    if not all(constant in given or constant in unknowns for constant in system.constants):
+        return NoModel.GAVE_UP
+    fixed = FixedSystem((), system.definitions, given, unknowns=unknowns, assumed=tuple(system.assumed))
+    grounder = fixed.make_grounder(Precision.INTEGERS, Limits())
+    search = ModelSearch(grounder, _SOLUTION_BUDGET)
+
+    def confirm(model: Assignment) -> _Values | None:
+        values = decode_state({constant: grounder.constants[constant] for constant in unknowns}, model)
+        meaning = fixed.interpret(values, None, search.read_witnesses(model))
+        return values if all(evaluate_claim(f, meaning) is True for f in fixed.assumed) else None
+
+    try:
+        assumed = fixed.pick_constants(grounder)
+        found = search.find([assumed.holds], confirm)
+    except TOO_LARGE:
+        return NoModel.GAVE_UP
+    is_sure = not grounder.cuts and assumed.holds == -assumed.fails
+    return NoModel.GAVE_UP if found is NoModel.UNSATISFIABLE and not is_sure else found
 
 
 def _read_model(system: TransitionSystem, model: TlcModel, formula: Term) -> FixedConstants:
@@ -302,17 +368,23 @@ def _is_false(formula: Term, system: TransitionSystem, values: _Values) -> bool:
     )
 
 
-def _find_unknowns(system: TransitionSystem) -> dict[Symbol, Term]:
-    """A set for each constant; none unless the assumptions give one to all."""
-    parts = (part for formula in system.assumed for part in all_conjuncts(formula, system.own))
-    ranges = [pair for part in parts for pair in _list_ranges(unfold_head(part, system.own), system)]
+def find_unknowns(system: TransitionSystem, given: Collection[Symbol] = ()) -> dict[Symbol, Term]:
+    """A set for each constant that is not given; none unless the assumptions give one to all."""
+    ranges = _list_all_ranges(system)
     ranges.sort(key=lambda pair: not is_builtin(pair[1], "{}"))  # ``N = 4`` says more than ``N \in Nat``
     found: dict[Symbol, Term] = {}
     while ready := [
-        (c, s) for c, s in ranges if c not in found and _list_constants(s, system) <= found.keys()
+        (c, s)
+        for c, s in ranges
+        if c not in found and c not in given and _list_constants(s, system) <= {*given, *found}
     ]:
         found.update(ready[:1])
-    return found if len(found) == len(system.constants) else {}
+    return found if {*given, *found} >= {*system.constants} else {}
+
+
+def _list_all_ranges(system: TransitionSystem) -> list[tuple[Symbol, Term]]:
+    parts = (part for formula in system.assumed for part in all_conjuncts(formula, system.own))
+    return [pair for part in parts for pair in _list_ranges(unfold_head(part, system.own), system)]
 
 
 def _list_constants(term: Term, system: TransitionSystem) -> set[Symbol]:

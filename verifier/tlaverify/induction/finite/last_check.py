@@ -6,7 +6,7 @@ test sees a fault in the splitting, in the encoder, or in the choice of bounds. 
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
+from collections import Counter, defaultdict, deque
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -21,6 +21,7 @@ from tlaverify.induction.finite.problem import FixedSystem, State
 from tlaverify.kernel.term import Term, builtin, conjunction
 from tlaverify.models.evaluate.action_taken import ActionTaken
 from tlaverify.models.evaluate.evaluate import truth
+from tlaverify.models.evaluate.reach import Reach
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.explore import Reached, explore
 from tlaverify.models.states.explore import State as Row
@@ -78,7 +79,7 @@ class LastCheck:
     @property
     def has_tested(self) -> bool:
         """Whether the model checker has taken a step, and has evaluated a formula about the state."""
-        return self._has_value and self._has_stepped
+        return (self._has_value and self._has_stepped) or not self._system.variables
 
     def find_violations(
         self,
@@ -86,22 +87,29 @@ class LastCheck:
         constraints: Iterable[Term] = (),
         action_constraints: Iterable[Term] = (),
     ) -> dict[str, Trace]:
-        """Explore briefly from some initial states.  Returns a behaviour for each false invariant."""
+        """Explore briefly from some initial states.  Returns a behaviour for each false invariant.
+
+        An invariant may be an action, which each step must satisfy.
+        """
         keep, allow = (
             self._compile(conjunction([*constraints])),
             self._compile(conjunction([*action_constraints])),
         )
         tests = {name: self._compile(formula) for name, formula in invariants.items()}
-        violating: dict[str, Row] = {}
+        steps = {name: tests.pop(name) for name, f in invariants.items() if self._instance.reads(f).after}
+        violating: dict[str, tuple[Row, ...]] = {}
 
         def visit(state: Row) -> bool:
             for name, holds in tests.items():
                 if name not in violating and holds(state) is False:
-                    violating[name] = state
-            return len(violating) == len(tests)
+                    violating[name] = (state,)
+            return len(violating) == len(invariants)
 
         def allows(*step: Row) -> bool:
             self._has_stepped = True
+            violating.update(
+                {n: step for n, holds in steps.items() if n not in violating and holds(*step) is False}
+            )
             return allow(*step) is True
 
         starts = self._list_initial_states()
@@ -121,7 +129,9 @@ class LastCheck:
         def list_path(number: int) -> list[Row]:
             return [reached.states[earlier] for earlier in reached.path_to(number)]
 
-        paths = {name: list_path(reached.states.index(last)) for name, last in violating.items()}
+        paths = {
+            name: [*list_path(reached.states.index(end[0])), *end[1:]] for name, end in violating.items()
+        }
         for seed in range(_WALKS if len(reached.states) == _EXPLORED_STATES and not paths else 0):
             path = list_path(len(reached.states) - 1 - seed)
             for state in self._walk(path[-1], Random(seed)):
@@ -129,7 +139,9 @@ class LastCheck:
                     break
                 path.append(state)
                 visit(state)
-                paths = {name: [*path] for name in violating} | paths
+                paths = {
+                    name: [*path] for name, end in violating.items() if end == (*path[-len(end) :],)
+                } | paths
         return {
             name: make_trace(
                 self._with_actions, self._fixed, invariants[name], [*map(self._name_values, path)]
@@ -161,6 +173,28 @@ class LastCheck:
                 is_stuck = next(self._instance.successors(reached.states[number]), None) is None
                 if is_stuck and not self._instance.reach.cut:
                     return len(reached.path_to(number)) - 1
+        return None
+
+    def find_fault(
+        self, state: State, witnesses: Sequence[Value], formulas: Iterable[Term]
+    ) -> NotExplored | None:
+        """The error of the specification in a formula about the state, or in a step from it.
+
+        Where a step chooses any number, it tries those among the ``witnesses``.
+        """
+        row = tuple(state[variable] for variable in self._system.variables)
+        reach = Reach({0, *(value for value in witnesses if isinstance(value, int))})
+        instance = self._instance.for_system(self._instance.system, reach=reach)
+        try:
+            with instance.allowing(_BUDGET_OF_FORMULA):
+                successors = partial(instance.successors, row)
+                for formula in formulas:
+                    steps = ((row, t) for t in successors()) if instance.reads(formula).after else [(row,)]
+                    for step in steps:
+                        instance.call(instance.predicate(formula), *step)
+                deque(successors(), 0)
+        except _NO_VALUE as error:
+            return error if isinstance(error, NotExplored) and error.fault else None
         return None
 
     def find_breaking_step(self, assumed: Term, invariant: Term) -> tuple[State, State] | None:
@@ -260,7 +294,7 @@ def list_last_checks(
         known = replace(fixed, constants={**fixed.constants, **drawn.state}, unknowns={}, assumed=())
         meaning = known.interpret({}, None, drawn.witnesses)
         if all(truth(formula, meaning) is True for formula in fixed.assumed):
-            yield LastCheck(system, Instance(system, known.constants, in_order=True), known, pool)
+            yield LastCheck(system, instance.for_system(instance.system, constants=drawn.state), known, pool)
 
 
 def _draw(task: DrawTask, pool: WorkerPool) -> list[DrawnState]:

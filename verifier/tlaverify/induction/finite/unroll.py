@@ -69,7 +69,10 @@ class DepthChecked:
 
 @dataclass(frozen=True, slots=True)
 class ShortestViolation:
-    """A behaviour that the evaluator has replayed, with the ``witnesses`` for its large quantifiers."""
+    """A behaviour that the evaluator has replayed, with the ``witnesses`` for its large quantifiers.
+
+    Each state also has the values of the unknown constants.
+    """
 
     name: str
     states: tuple[State, ...]
@@ -77,14 +80,29 @@ class ShortestViolation:
 
 
 @dataclass(frozen=True, slots=True)
+class LongestBehaviour:
+    """No behaviour is longer than this one, so its last state has no successor."""
+
+    states: tuple[State, ...]
+    witnesses: tuple[Value, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class MissingValue:
+    """The circuit has no value for an expression after this behaviour.  The search leaves out such steps."""
+
+    states: tuple[State, ...]
+    witnesses: tuple[Value, ...]
+
+
+@dataclass(frozen=True, slots=True)
 class UnrollStopped:
-    """The search cannot go on.  If a value may be undefined, ``states`` lead to where it is needed."""
+    """The search cannot go on."""
 
     reason: str
-    states: tuple[State, ...] = ()
 
 
-UnrollEvent = DepthChecked | ShortestViolation | UnrollStopped
+UnrollEvent = DepthChecked | ShortestViolation | LongestBehaviour | MissingValue | UnrollStopped
 NO_INITIAL_STATE: Final = "no state satisfies the initial predicate"
 
 
@@ -92,15 +110,20 @@ def unroll(task: UnrollTask) -> Iterator[UnrollEvent]:
     """Yield what each depth shows.  It ends early when all checks are violated, or with UnrollStopped."""
     unrolling = _Unrolling(task)
     try:
-        yield from unrolling.run()
+        for event in unrolling.run():
+            yield from unrolling.take_missing()
+            yield event
+        return
     except _Stop as stop:
-        yield UnrollStopped(*stop.args)
+        reason = str(stop)
     except TOO_LARGE as error:
-        yield UnrollStopped(describe_overflow(error, unrolling.grounding, unrolling.grounder))
+        reason = describe_overflow(error, unrolling.grounding, unrolling.grounder)
+    yield from unrolling.take_missing()
+    yield UnrollStopped(reason)
 
 
 class _Stop(Exception):
-    """Has the fields of UnrollStopped."""
+    """Has the reason."""
 
 
 class _Unrolling:
@@ -110,38 +133,54 @@ class _Unrolling:
         self.grounding = task.init
         self._search: Final = ModelSearch(self.grounder, task.system.budget)
         self._states: Final[list[SymbolicState]] = []
+        self._missing: Final[list[MissingValue]] = []
+        self._doubt = ""
+
+    def take_missing(self) -> Iterator[MissingValue]:
+        while self._missing:
+            yield self._missing.pop(0)
 
     def run(self) -> Iterator[UnrollEvent]:
         task, solver = self._task, self._search.solver
-        open_, longest = {**task.invariants, **task.steps}, None
+        open_ = {**task.invariants, **task.steps}
+        assumed = task.system.pick_constants(self.grounder)
+        self._require_value(self.grounder.circuit.or_(assumed))
+        solver.require(assumed.holds)
         for depth in range(task.depth + 1):
-            self._add_step(task.next if depth else task.init)
-            if (
-                not depth
-                and self._search.find([], partial(self._replay, "", builtin("FALSE")))
-                is NoModel.UNSATISFIABLE
-            ):
-                raise _Stop(NO_INITIAL_STATE)
-            if depth and longest is None and solver.is_satisfiable() is False:
-                longest = depth - 1
+            is_taken, state = self._build_step(task.next if depth else task.init)
+            if depth and solver.is_satisfiable([is_taken]) is False:
+                yield from self._end(depth - 1)
+                return
+            solver.require(is_taken)
+            self._states.append(state)
+            if not depth and self._search.find([], self._replay) is NoModel.UNSATISFIABLE:
+                raise _Stop(self._doubt or NO_INITIAL_STATE)
             for name in [name for name in open_ if depth or name not in task.steps]:
                 if violation := self._check(name, open_[name]):
                     del open_[name]
                     yield violation
-            if not open_:
-                return
-            yield DepthChecked(depth, tuple(self.grounder.cuts), longest)
+                    if not open_:
+                        return
+            yield DepthChecked(depth, tuple(self.grounder.cuts))
             for constraint in (*task.constraints, *(task.action_constraints if depth else ())):
                 solver.require(self._ground(constraint, constraint in task.action_constraints).holds)
 
-    def _add_step(self, formula: Term) -> None:
+    def _build_step(self, formula: Term) -> tuple[Lit, SymbolicState]:
+        """The condition under which a step is taken from the last state, and its next state."""
         self.grounding, circuit = formula, self.grounder.circuit
         before = self._states[-1] if self._states else None
         guard, state = StepBuilder(self.grounder, self._task.system.variables, before).build(formula)
         is_clear = circuit.and_([guard.holds, *(_is_defined(circuit, value) for value in state.values())])
         self._require_value(circuit.or_((guard.fails, is_clear)))
-        self._search.solver.require(guard.holds)
-        self._states.append({variable: _assume_defined(circuit, value) for variable, value in state.items()})
+        return guard.holds, {variable: _assume_defined(circuit, value) for variable, value in state.items()}
+
+    def _end(self, longest: int) -> Iterator[UnrollEvent]:
+        """No step is left.  That is no deadlock if a constraint or a bound of ours may be the cause."""
+        task, cuts = self._task, tuple(self.grounder.cuts)
+        is_real = not (task.constraints or task.action_constraints or cuts)
+        yield DepthChecked(task.depth, cuts, longest if is_real else None)
+        if is_real and not isinstance(found := self._search.find([], self._replay), NoModel):
+            yield LongestBehaviour(*found)
 
     def _ground(self, formula: Term, is_action: bool) -> Ternary:
         self.grounding, frame = formula, SymbolicFrame(self._states[-1], None)
@@ -152,20 +191,20 @@ class _Unrolling:
         return found
 
     def _require_value(self, is_defined: Lit) -> None:
-        """Raise _Stop unless the literal is true in all behaviours so far."""
+        """Go on only with the behaviours in which the literal is true.  That is a cut if there are others."""
         solver = self._search.solver
         if is_defined != TRUE and (answer := solver.is_satisfiable([-is_defined])) is not False:
             if answer is None:
                 raise _Stop("the solver's budget ran out")
-            model = solver.read_assignment()
-            raise _Stop(
-                describe_unsupported(self.grounder) or "an expression may have no value",
-                tuple(decode_state(s, model) for s in self._states),
-            )
+            self._doubt = describe_unsupported(self.grounder) or "an expression may have no value"
+            self.grounder.cut(f"no states where {self._doubt}")
+            if self._states and (found := self._replay(solver.read_assignment())):
+                self._missing.append(MissingValue(*found))
+            solver.require(is_defined)
 
     def _check(self, name: str, formula: Term) -> ShortestViolation | None:
         holds, fails = self._ground(formula, name in self._task.steps)
-        found = self._search.find([fails], partial(self._replay, name, formula))
+        found = self._search.find([fails], partial(self._replay_violation, name, formula))
         if found is NoModel.UNSATISFIABLE:
             self._search.solver.require(holds)  # it helps at the next depths
             return None
@@ -178,16 +217,28 @@ class _Unrolling:
             )
         return found
 
-    def _replay(self, name: str, formula: Term, model: Assignment) -> ShortestViolation | None:
+    def _replay(self, model: Assignment) -> tuple[tuple[State, ...], tuple[Value, ...]] | None:
+        """The states and the witnesses of the model, if the evaluator takes them for a behaviour."""
         task, witnesses = self._task, self._search.read_witnesses(model)
-        states = tuple(decode_state(state, model) for state in self._states)
-        claims = [(task.init, states[0], states[0]), *((task.next, *pair) for pair in pairwise(states))]
-        claims.append((builtin("~", formula), states[-2 if name in task.steps else -1], states[-1]))
+        unknowns = {constant: self.grounder.constants[constant] for constant in task.system.unknowns}
+        states = tuple(decode_state(state | unknowns, model) for state in self._states)
+        claims = [(claim, s, s) for s in states[:1] for claim in (*task.system.assumed, task.init)]
+        claims += ((task.next, *pair) for pair in pairwise(states))
         if all(
-            (evaluate_claim(claim, task.system.interpret(s, t, witnesses)) is True) for claim, s, t in claims
+            evaluate_claim(claim, task.system.interpret(s, t, witnesses)) is True for claim, s, t in claims
         ):
-            return ShortestViolation(name, states, witnesses)
+            return states, witnesses
         return None
+
+    def _replay_violation(self, name: str, formula: Term, model: Assignment) -> ShortestViolation | None:
+        if (found := self._replay(model)) is None:
+            return None
+        states, witnesses = found
+        meaning = self._task.system.interpret(
+            states[-2 if name in self._task.steps else -1], states[-1], witnesses
+        )
+        is_false = evaluate_claim(builtin("~", formula), meaning) is True
+        return ShortestViolation(name, states, witnesses) if is_false else None
 
 
 def _is_defined(circuit: Circuit, value: Symbolic) -> Lit:

@@ -10,11 +10,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from functools import partial
+from functools import partial, reduce
+from itertools import chain
 from typing import Final
 
-from tlaverify.induction.premises.annotations import AnnotatedType, TypeAnnotations
+from tlaverify.induction.premises.annotations import TypeAnnotations
 from tlaverify.induction.premises.missing_assumptions import IS_FINITE
+from tlaverify.induction.premises.shapes import find_domain
 from tlaverify.induction.problem.finiteness import CARDINALITY
 from tlaverify.kernel.binders import bind, exists, fresh, inline_first, open_bind, open_first
 from tlaverify.kernel.rewrite import expand_call, substitute, subterms
@@ -26,6 +28,7 @@ from tlaverify.kernel.term import (
     Bound,
     Kind,
     Let,
+    Num,
     Str,
     Symbol,
     Term,
@@ -35,6 +38,7 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
+from tlaverify.language.semantics.annotations import AnnotatedType
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.program import Program
 from tlaverify.language.semantics.readings import is_guess, name_in_tlc
@@ -42,9 +46,7 @@ from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.systems.actions import disjuncts
 from tlaverify.models.systems.system import Action, TransitionSystem
 
-HOISTING_HINT: Final = (
-    "in Init and Next, Gen needs a @type of Int, Bool, Str, sets, sequences, tuples or records"
-)
+HOISTING_HINT: Final = "Gen and Guess can be used in Init and Next, and Gen needs a @type there"
 _BASIC_SETS: Final = {"Int": "Int", "Bool": "BOOLEAN", "Str": "STRING"}
 _ABOUT_OTHER_STATES: Final = ("'", "ENABLED", "UNCHANGED", "[]_", "<<>>_", "\\cdot")
 
@@ -95,8 +97,11 @@ class _Hoister:
         choices: list[Bound] = []
         if not self._has_choice(formula):
             return formula
-        if is_builtin_of(formula, ("/\\", "\\/")):
-            return builtin(formula.op.name, *map(self.rewrite, formula.args))
+        if is_builtin(formula, "/\\"):
+            parts = (self._generate_on_domain(part, formula) or self.rewrite(part) for part in formula.args)
+            return builtin("/\\", *parts)
+        if is_builtin(formula, "\\/"):
+            return builtin("\\/", *map(self.rewrite, formula.args))
         if is_builtin_of(formula, ("IF", "=>")):
             condition = self._extract(choices, formula.args[0], AnnotatedType("Bool"))
             return exists(choices, builtin(formula.op.name, condition, *map(self.rewrite, formula.args[1:])))
@@ -110,6 +115,26 @@ class _Hoister:
             return self.rewrite(body)
         atom = self._extract(choices, formula, AnnotatedType("Bool"))
         return exists(choices, atom)
+
+    def _generate_on_domain(self, part: Term, whole: Term) -> Term | None:
+        """Rewrite ``f = Gen(n)`` if another conjunct fixes the domain.  A circuit needs to know the keys."""
+        if not is_builtin(part, "=") or not isinstance(call := part.args[1], Apply) or not self._is_gen(call):
+            return None
+        target, type_ = part.args[0], self._type_arguments(part, None)[1]
+        domain = find_domain(target, whole, self._definitions)
+        if domain is None or type_ is None or type_.kind != "->" or self._has_choice(domain):
+            return None
+        if (values := self._make_generated(type_.parts[1], call)) is None:
+            return None
+        self.bounds.append(show(call, ONE_LINE))
+        choice, key = fresh("choice"), fresh("key")
+        value = _decode(type_.parts[1], builtin("APPLY", ref(choice), ref(key)))
+        is_small = builtin("<=", Apply(CARDINALITY, (domain,)), call.args[0])
+        equation = builtin("=", target, bind(Binder.FUNCTION, [Bound(key, domain)], value))
+        return builtin("/\\", is_small, exists([Bound(choice, builtin("[->]", domain, values))], equation))
+
+    def _is_gen(self, call: Apply) -> bool:
+        return self._is_choice(call.op) and name_in_tlc(call.op)[1] == "Gen"
 
     def _extract(self, choices: list[Bound], term: Term, type_: AnnotatedType | None = None) -> Term:
         """Replace the choices in an expression by new variables, which are added to ``choices``."""
@@ -131,7 +156,8 @@ class _Hoister:
         if (domain := self._make_domain(choices, term, type_)) is None:
             return term
         choices.append(Bound(fresh("choice"), domain))
-        return ref(choices[-1].symbol)
+        choice = ref(choices[-1].symbol)
+        return _decode(type_, choice) if type_ and self._is_gen(term) else choice
 
     def _extract_pointwise(self, choices: list[Bound], function: Bind, type_: AnnotatedType | None) -> Term:
         (point,), body = open_bind(function)
@@ -186,9 +212,19 @@ class _Hoister:
         return builtin("IF", builtin("=", members, builtin("{}")), builtin("{}", unknown), members)
 
     def _make_generated(self, type_: AnnotatedType, call: Apply) -> Term | None:
-        """All values of the type whose sets and sequences have at most n elements."""
+        """All values of the type whose sets, sequences and domains have at most n elements.
+
+        No set has the functions with all such domains, so a sequence of pairs stands for each (``_decode``).
+        """
         if type_.kind in _BASIC_SETS:
             return builtin(_BASIC_SETS[type_.kind])
+        if type_.kind == "->":
+            return self._make_generated(AnnotatedType("Seq", (AnnotatedType("<<", type_.parts),)), call)
+        if type_.kind == "UNIT":
+            return builtin("{}", Str("U_OF_UNIT"))
+        if type_.kind.isupper():  # its values are strings, unless a configuration has model values for them
+            names = self._annotations.make_set(type_)
+            return builtin("STRING") if names is None else builtin("\\cup", names, builtin("STRING"))
         parts = [made for part in type_.parts if (made := self._make_generated(part, call))]
         if len(parts) < len(type_.parts):
             return None
@@ -196,6 +232,9 @@ class _Hoister:
             return builtin(
                 "RECSET", *(t for pair in zip(map(Str, type_.labels), parts, strict=True) for t in pair)
             )
+        if type_.kind == "|":
+            cases = (builtin("RECSET", Str(tag), part) for tag, part in zip(type_.labels, parts, strict=True))
+            return reduce(partial(builtin, "\\cup"), cases)
         if type_.kind == "<<" and len(parts) > 1:
             return builtin("\\X", *parts)
         if type_.kind not in ("Set", "Seq"):
@@ -234,3 +273,34 @@ class _Hoister:
 
     def _has_choice(self, term: Term) -> bool:
         return any(map(self._is_choice, symbols_under([term], self._definitions)))
+
+
+def _decode(type_: AnnotatedType, choice: Term) -> Term:
+    """The value that an element of ``_make_generated`` stands for."""
+
+    def at(function: Term, *arguments: Term) -> Term:
+        return reduce(partial(builtin, "APPLY"), arguments, function)
+
+    if not _has_function(type_):
+        return choice
+    one, key, indices = fresh("i"), fresh("key"), builtin("DOMAIN", choice)
+    if type_.kind == "Set":
+        return bind(Binder.MAP, [Bound(one, choice)], _decode(type_.parts[0], ref(one)))
+    if type_.kind == "Seq":
+        return bind(Binder.FUNCTION, [Bound(one, indices)], _decode(type_.parts[0], at(choice, ref(one))))
+    if type_.kind == "<<":
+        return builtin("<<>>", *(_decode(own, at(choice, Num(n))) for n, own in enumerate(type_.parts, 1)))
+    if type_.kind == "->":
+        argument = _decode(type_.parts[0], at(choice, ref(one), Num(1)))
+        domain = bind(Binder.MAP, [Bound(one, indices)], argument)
+        index = bind(Binder.CHOOSE, [Bound(one, indices)], builtin("=", argument, ref(key)))
+        return bind(Binder.FUNCTION, [Bound(key, domain)], _decode(type_.parts[1], at(choice, index, Num(2))))
+    pairs = zip(map(Str, type_.labels), type_.parts, strict=True)
+    fields = [(label, _decode(own, at(choice, label))) for label, own in pairs]
+    if type_.kind == "{":
+        return builtin("REC", *chain(*fields))
+    return builtin("CASE", *chain(*((builtin("\\in", f[0], indices), builtin("REC", *f)) for f in fields)))
+
+
+def _has_function(type_: AnnotatedType) -> bool:
+    return type_.kind == "->" or any(map(_has_function, type_.parts))

@@ -2,9 +2,12 @@ r"""Read the types that a formula states in other words than ``v \in S``."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from tlaverify.induction.problem.types import extract_typing
 from tlaverify.kernel.binders import fresh, instantiate, open_bind
 from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
     Bind,
     Binder,
@@ -46,12 +49,16 @@ def list_assigned(system: TransitionSystem, formula: Term) -> dict[Symbol, Term]
     return found
 
 
-def find_domain(system: TransitionSystem, value: Term, formula: Term) -> Term | None:
-    """The constant S of a conjunct ``DOMAIN value = S``."""
-    for part in (unfold_head(part, system.own) for part in all_conjuncts(formula, system.own)):
+def find_domain(value: Term, formula: Term, definitions: Mapping[Symbol, Definition]) -> Term | None:
+    r"""The constant S of a conjunct ``DOMAIN value = S`` or ``value \in [S -> T]``."""
+    sets: list[Term] = []
+    for part in (unfold_head(part, definitions) for part in all_conjuncts(formula, definitions)):
         if is_builtin(part, "=") and builtin("DOMAIN", value) in part.args:
-            return next((side for side in part.args if _is_constant(side, system)), None)
-    return None
+            sets += (side for side in part.args if side != builtin("DOMAIN", value))
+        elif is_builtin(part, "\\in") and part.args[0] == value:
+            functions = unfold_head(part.args[1], definitions)
+            sets += functions.args[:1] if is_builtin(functions, "[->]") else ()
+    return next((one for one in sets if not one.free and not variables_in(one, definitions)), None)
 
 
 def read_shape(system: TransitionSystem, value: Term, formula: Term) -> Term | None:
@@ -77,7 +84,7 @@ def read_shape(system: TransitionSystem, value: Term, formula: Term) -> Term | N
 
     if members := read_inner(element, value):
         return builtin("SUBSET", members)
-    domain, indices = find_domain(system, value, formula), builtin("..", Num(1), builtin("Len", value))
+    domain, indices = find_domain(value, formula, system.own), builtin("..", Num(1), builtin("Len", value))
     if results := read_inner(builtin("APPLY", value, element), domain, builtin("DOMAIN", value), indices):
         return builtin("Seq", results) if domain is None else builtin("[->]", domain, results)
     return None

@@ -168,7 +168,7 @@ class _TypeSources:
         found = self._annotations.make_set(
             type_, list_assigned(self._system, self._system.init).get(variable)
         )
-        if found is None and (domain := find_domain(self._system, ref(variable), self._candidate)):
+        if found is None and (domain := find_domain(ref(variable), self._candidate, self._system.own)):
             return self._annotations.make_set(type_, builtin("[->]", domain, builtin("{}")))
         return found
 

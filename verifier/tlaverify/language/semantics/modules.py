@@ -149,6 +149,7 @@ class _Module:
         self.built_in: ModuleInfo | None = None
         self.in_let: set[str] = set()
         self.through_let: set[Symbol] = set()
+        self.imported: dict[object, ModuleInfo] = {}
         self.scopes: dict[tuple[ast.Span, str], tuple[ast.Unit, Scope]] = {}
 
     def run(self) -> ModuleInfo:
@@ -194,6 +195,7 @@ class _Module:
             refused=tuple(dict.fromkeys(self.refused)),
             through_let=frozenset(self.through_let),
             scopes=tuple(self.scopes.values()),
+            imported=tuple(self.imported.values()),
         )
 
     def _known(self, name: str, span: ast.Span, scope: Scope) -> ModuleInfo:
@@ -203,6 +205,7 @@ class _Module:
         if isinstance(entry, Ambiguous):
             raise ambiguous_name(entry, scope.place(span))
         info = entry.module if isinstance(entry, ModuleEntry) else self.find(name, span, scope)
+        self.imported |= {module.identity: module for module in (*info.imported, info)}
         self.through_let |= info.through_let
         return info
 

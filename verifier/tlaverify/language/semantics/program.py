@@ -161,6 +161,7 @@ class ModuleInfo:
                it uses.  The first ``before`` of them were read for it; the others may use it.
     through_let  the definitions of the modules that are instantiated in a LET, here or in an imported module.
     scopes     each unit of its text with the scope before it.
+    imported   the modules that it extends or instantiates, also indirectly, each after those that it uses.
     header     the name in its first line, if its file gives it another one.
     """
 
@@ -186,6 +187,7 @@ class ModuleInfo:
     through_let: frozenset[Symbol] = frozenset()
     scopes: tuple[tuple[ast.Unit, Scope], ...] = ()
     header: str | None = None
+    imported: tuple[ModuleInfo, ...] = ()
 
     @property
     def place(self) -> Place:

@@ -228,8 +228,9 @@ class TlcModel:
 
         ``results.EVALUATION`` and the ASSUMEs belong to every model, and are not among them.
         """
+        highest = Level.ACTION if self.record.symbolic else Level.STATE
         named = [
-            *(check_of(self.module, n, f) for n, f in self._formulas("invariants", Level.STATE)),
+            *(self._invariant(n, f) for n, f in self._formulas("invariants", highest)),
             *(self._property(n, f) for n, f in self._formulas("properties", Level.TEMPORAL)),
             *(Check(CheckKind.POSSIBLE, n, f) for n, f in self._formulas("possible", Level.ACTION)),
             *(
@@ -253,9 +254,17 @@ class TlcModel:
             named.append(ASSERTIONS)
         return tuple(named)
 
+    def _invariant(self, name: str, formula: Term) -> Check:
+        """An action invariant of Apalache must hold in each step of Next."""
+        if level_of(formula, self.module.definitions) is Level.ACTION:
+            return Check(CheckKind.PROPERTY, name, builtin("[]", formula))
+        return check_of(self.module, name, formula)
+
     def _property(self, name: str, formula: Term) -> Check:
         """``[]P`` is checked as the invariant P, unless that would skip a definition that is replaced."""
         if level_of(formula, self.module.definitions) is Level.ACTION:
+            if self.record.symbolic:
+                return self._invariant(name, formula)
             hint = f"define [][{name}]_vars to say that every step satisfies it"
             raise error_at("configuration", f"{name} is an action, not a property", self.place, hints=(hint,))
         if self.replaces_temporal(formula):

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from contextlib import nullcontext, suppress
 from dataclasses import replace
 from itertools import pairwise, product
+from typing import Final
 
 from tlaverify.kernel.term import Bind, Binder, Symbol, Term, builtin, is_builtin, negation
 from tlaverify.models.evaluate.action_taken import ActionTaken
@@ -20,9 +21,11 @@ from tlaverify.models.modelcheck.temporal import Ltl, StepAtom, always, both, tr
 from tlaverify.models.states.assuming import continuations
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
-from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.trace import Trace, action_between
+
+_CULPRIT_ITERATIONS: Final = 100_000
 
 
 def violation_of(
@@ -64,6 +67,16 @@ def violation_of(
     term = false.term if false.positive else negation(false.term)
     culprit, bindings = _culprit(instance, term, dict(false.bindings), states)
     return replace(violation, culprit=culprit, bindings=tuple((s.name, v) for s, v in bindings.items()))
+
+
+def with_culprit(violation: Violation) -> Violation:
+    """Add the false part of the goal, which is a state predicate or an action, if that is easy to find."""
+    trace = violation.trace
+    states = [tuple(state.values()) for state in trace.states]
+    with suppress(OutOfSteps, RecursionError), trace.instance.allowing(_CULPRIT_ITERATIONS, answers=1):
+        culprit, bindings = _culprit(trace.instance, trace.goal, {}, states)
+        return replace(violation, culprit=culprit, bindings=tuple((s.name, v) for s, v in bindings.items()))
+    return violation
 
 
 def _action(space: StateSpace, before: int, after: int) -> ActionTaken:

@@ -131,17 +131,22 @@ class Instance:
         self._actions: list[Callable[[State], Iterator[State]]] = []
 
     def for_system(
-        self, system: TransitionSystem, more: Mapping[Symbol, Definition] | None = None
+        self,
+        system: TransitionSystem,
+        more: Mapping[Symbol, Definition] | None = None,
+        *,
+        constants: Mapping[Symbol, Value] | None = None,
+        reach: Reach | None = None,
     ) -> Instance:
         """An instance of another system, with the same constants and surroundings.
 
-        more  definitions that its module lacks.
+        more  definitions that its module lacks.  ``constants`` and ``reach`` override this instance's.
         """
         other = Instance(
             system,
-            self.constants,
+            {**self.constants, **(constants or {})},
             {**(more or {}), **self.replaced},
-            self.reach,
+            reach or self.reach,
             self.names,
             in_order=self.in_order,
             like_tlc=self.run.like_tlc,

@@ -30,7 +30,8 @@ def violation_lines(answer: ModelAnswer, width: int) -> Iterator[str]:
     yield from _cause(violation, width)
     if finding.coverage.model:
         yield ""
-        walked = "; a random walk found it, so there may be a shorter one"
+        cause = "a random walk found it, so " if finding.coverage.states else ""
+        walked = f"; {cause}there may be a shorter one"
         how = "" if violation.shortest or trace.loop is not None else walked
         yield from textwrap.wrap(f"this is a behaviour of {finding.coverage.phrase}{how}", width)
         yield from textwrap.wrap(finding.hiding, width)

@@ -171,17 +171,17 @@ def _describe_cell(table: InductionTable, cell: Cell) -> CellJson:
         lemma=cell.lemma,
         parts=cell.parts,
         bounds=cell.bounds,
-        counterexample=_describe_counterexample(cell),
+        counterexample=_describe_counterexample(table, cell),
         next=as_suggestion(words.cell_next_step(table, cell)) if cell.is_open or cell.refutation else None,
     )
 
 
-def _describe_counterexample(cell: Cell) -> CounterexampleJson | None:
+def _describe_counterexample(table: InductionTable, cell: Cell) -> CounterexampleJson | None:
     if cell.refutation is None:
         return None
     reading, headline = cell.refutation.reading, words.cell_headline(cell)
     states = [dict(reading.before), dict(reading.after)] if reading.stepwise else [dict(reading.before)]
-    itf = itf_states(headline, dict(reading.constants), list(states[0]), states)
+    itf = itf_states(headline, dict(reading.constants), list(states[0]), states, table.subject.system.module)
     if reading.table:
         itf["#meta"]["operators"] = {name: itf_value(value) for name, value in reading.table}
     return CounterexampleJson(

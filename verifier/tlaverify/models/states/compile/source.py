@@ -11,8 +11,10 @@ from typing import Final
 
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import Symbol, Term
+from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.places import Places
 from tlaverify.language.semantics.printing import show
+from tlaverify.language.semantics.readings import original_name
 from tlaverify.models.states.problems import Fault, NotExplored
 
 _MARK: Final = re.compile(r"#(\d+)$")
@@ -69,12 +71,13 @@ class GeneratedCode:
         return None if self._owner is None else self._places.of(term, self._owner)
 
     def place_of(self, error: BaseException) -> tuple[Term | None, Place | None]:
-        """The innermost conjunct whose code failed, and its place."""
+        """The innermost conjunct whose code failed, and its place.  One of the user's comes first."""
         trace: TracebackType | None = error.__traceback__
         found: tuple[Term | None, Place | None] = (None, None)
         while trace is not None:
             text = self._texts.get(trace.tb_frame.f_code.co_filename)
-            if text is not None:
+            is_library = text and text[1] and original_name(text[1])[0] in library_modules()
+            if text is not None and not (is_library and found[1]):
                 found = self._at(text[0], trace.tb_lineno, text[1])
             trace = trace.tb_next
         return found

@@ -34,6 +34,8 @@ class ModelRecord:
     init, next   the names that override the configuration's INIT and NEXT, or its SPECIFICATION.
     cinit        the name of a predicate that the constants satisfy.
     initialised  one of the choices of constants that ``cinit`` allows.
+    is_example   whether that choice stands for all, over which a symbolic search ranges.
+    symbolic     whether the model is for ``--symbolic``, which reads it as Apalache would.
     """
 
     config: Path | None = None
@@ -50,6 +52,8 @@ class ModelRecord:
     next: str = ""
     cinit: str = ""
     initialised: tuple[tuple[str, Value], ...] = ()
+    is_example: bool = False
+    symbolic: bool = False
 
     @property
     def selected(self) -> tuple[str, ...]:
@@ -60,6 +64,11 @@ class ModelRecord:
     def names_steps(self) -> bool:
         """Whether it names both Init and Next."""
         return bool(self.init and self.next)
+
+    @property
+    def needs_no_guess(self) -> bool:
+        """Whether it names all that is checked.  For Apalache, Init and Next go without saying."""
+        return bool(self.selected) and (self.names_steps or self.symbolic)
 
     def overridden_by(self, other: ModelRecord) -> ModelRecord:
         """Combine two sources.  If ``other`` selects checks, it also decides the expected result."""
@@ -80,6 +89,8 @@ class ModelRecord:
             next=other.next or self.next,
             cinit=other.cinit or self.cinit,
             initialised=other.initialised or self.initialised,
+            is_example=other.is_example,
+            symbolic=other.symbolic,
         )
 
     def flags(self) -> Iterator[str]:
