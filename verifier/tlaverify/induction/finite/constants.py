@@ -177,11 +177,9 @@ def _solve_for_small_sets(system: TransitionSystem) -> Iterator[Instance]:
     """
     ranged = {constant for constant, _ in _list_all_ranges(system)}
     free = [constant for constant in system.constants if constant not in ranged]
-    own = (
-        fact
-        for fact, formula in zip(system.assumptions, system.assumed, strict=True)
-        if ranged.isdisjoint(_list_constants(formula, system))
-    )
+    stated = (fact for fact in system.assumptions if isinstance(fact.hypothesis.statement, Term))
+    pairs = zip(stated, system.assumed, strict=True)
+    own = (fact for fact, formula in pairs if ranged.isdisjoint(_list_constants(formula, system)))
     simple = replace(system, assumptions=tuple(own))
     for size in range(_SMALL_SIZE, 1, -1):
         with suppress(NotExplored):

@@ -33,6 +33,7 @@ INTERNAL_ERROR: Final = "internal error"
 """The beginning of the reason if the encoder has raised an exception."""
 _CELLS_PER_TASK: Final = 24
 _CELLS_PER_BRIEF_TASK: Final = 64
+_MAX_TASKS: Final = 6
 """Each task grounds the invariant again.  The tasks must not depend on the number of workers."""
 _BRIEF_MEMORY: Final = 500
 _BRIEF_BUDGET: Final = 0.02
@@ -174,10 +175,11 @@ class CellDecider:
 
     def _split(self, keys: Sequence[CellKey], is_brief: bool) -> list[tuple[ColumnTask, ...]]:
         batches: list[list[ColumnTask]] = [[]]
+        size = _CELLS_PER_BRIEF_TASK if is_brief else max(_CELLS_PER_TASK, len(keys) / _MAX_TASKS)
         for number in sorted({key.column for key in keys}):
             is_action = INIT < number < len(self._formulas) - 1
             load = sum(len(column.conjuncts) for column in batches[-1])
-            if is_action and load >= (_CELLS_PER_BRIEF_TASK if is_brief else _CELLS_PER_TASK):
+            if is_action and load >= size:
                 batches.append([])
             batches[-1].append(self._make_column(number, keys))
         return [tuple(batch) for batch in batches]
