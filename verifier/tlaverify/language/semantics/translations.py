@@ -99,14 +99,15 @@ def _compare(written: Sequence[ast.Unit], source: Source, located: Located) -> t
     from tlaverify.language.syntax.pluscal.compare import differences
 
     translation = _translate_like(written, source, located)
-    found = [d for d in differences(translation.units, written) if d.expected or located.end]
+    found = [d for d in differences(translation.parsed, written) if d.expected or located.end]
     if found:  # old translators speak of termination even if it is impossible
-        older = differences(_translate_like(written, source, located, keep_end=True).units, written)
+        older = differences(_translate_like(written, source, located, keep_end=True).parsed, written)
         found = [d for d in found if any(d.name == other.name for other in older)]
     if not found:
         return translation.departures
     names, first = [difference.name for difference in found], found[0]
-    places = [Annotation(source.place(first.expected or located.span), "the algorithm")]
+    origin = translation.module.origin_of(first.expected) if first.expected else located.span
+    places = [Annotation(source.place(origin), "the algorithm")]
     if first.actual:
         places.append(Annotation(source.place(first.actual), "the translation"))
     notes = [f"they differ in {', '.join(names[:5])}" + (" and more" if names[5:] else "")]

@@ -21,7 +21,7 @@ MAX_LISTS: Final = 100
 MAX_PROOFS: Final = 60
 MAX_LEVEL: Final = 9_999
 
-_LONG_LINE = re.compile(rf"[^\n]{{{MAX_COLUMN},}}\S")
+_LONG_LINE = re.compile(rf"^[^\n]{{{MAX_COLUMN},}}\S", re.MULTILINE)
 _LINE_OR_BULLET = re.compile(r"^ *(?P<first>\S)|(?P<bullet>/\\|\\/|∧|∨)", re.MULTILINE)
 _BULLETS: Final = ("/\\", "\\/", "∧", "∨")
 _LAST_WORD = re.compile(r"\w+\Z")

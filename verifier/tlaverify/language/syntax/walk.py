@@ -55,3 +55,12 @@ def move_spans(part: Any, move: Callable[[ast.Span], ast.Span]) -> Any:
     if isinstance(part, ast.Node):
         return type(part)(**{f.name: move_spans(getattr(part, f.name), move) for f in fields(part)})
     return part
+
+
+def map_parts(node: ast.Node, change: Callable[[Any], Any]) -> ast.Node:
+    """The node with changed values in the fields that may hold nodes; itself if they stay the same."""
+    changed = {}
+    for name in _PARTS[type(node)]:
+        if (old := getattr(node, name)) and (new := change(old)) is not old:
+            changed[name] = new
+    return dataclasses.replace(node, **changed) if changed else node

@@ -10,19 +10,34 @@ from __future__ import annotations
 import textwrap
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
-from typing import Final
+from functools import cached_property
+from typing import Final, TypeAlias
 
 from tlaverify.language.syntax.ast import NOWHERE, Span
 from tlaverify.language.syntax.pluscal.expressions import Expression
 
 _LIST_WIDTH: Final = 60
 
+_Line: TypeAlias = list[tuple[str, Span]]
+"""Pieces of text, each with its origin in the algorithm."""
 
-@dataclass(frozen=True, slots=True)
+
+@dataclass(frozen=True)
 class TextBox:
-    """Lines of pieces.  A piece is a text and its origin in the algorithm."""
+    """Parts beside or above each other.  They are laid out only once, however deeply boxes are nested.
 
-    lines: list[list[tuple[str, Span]]]
+    origin  that of the pieces that have none.
+    """
+
+    parts: tuple[Part, ...]
+    is_vertical: bool = False
+    origin: Span = NOWHERE
+
+    @cached_property
+    def lines(self) -> list[_Line]:
+        lines: list[_Line] = [[]]
+        _lay_out(self, lines, 0, NOWHERE)
+        return lines
 
     @property
     def text(self) -> str:
@@ -30,7 +45,7 @@ class TextBox:
 
     def at(self, origin: Span) -> TextBox:
         """Give this origin to the pieces that have none."""
-        return TextBox([[(text, own if own.line else origin) for text, own in line] for line in self.lines])
+        return TextBox((self,), origin=origin)
 
     def origin_of(self, span: Span) -> Span:
         """The part of the algorithm that a span of ``text`` comes from."""
@@ -54,18 +69,11 @@ Part = TextBox | Expression | str
 
 def beside(*parts: Part) -> TextBox:
     """Begin each part where the last line of the previous one ends."""
-    lines: list[list[tuple[str, Span]]] = [[]]
-    for part in parts:
-        indent = " " * sum(len(text) for text, _ in lines[-1])
-        for number, line in enumerate(_lines(part)):
-            if number:
-                lines.append([(indent, NOWHERE)])
-            lines[-1] += line
-    return TextBox(lines)
+    return TextBox(parts)
 
 
 def above(*parts: Part) -> TextBox:
-    return TextBox([line for part in parts for line in beside(part).lines])
+    return TextBox(parts, is_vertical=True)
 
 
 def bullets(bullet: str, parts: Iterable[Part]) -> TextBox:
@@ -81,15 +89,32 @@ def listed(names: Iterable[str]) -> str:
     return textwrap.fill(", ".join(names), _LIST_WIDTH, break_long_words=False)
 
 
-def _lines(part: Part) -> Iterator[list[tuple[str, Span]]]:
+def _lay_out(part: Part, lines: list[_Line], column: int, origin: Span) -> int:
+    """Continue the last line, which ends at the column.  Returns where the new last line ends."""
+    end = column
     if isinstance(part, TextBox):
-        yield from part.lines
-    elif isinstance(part, str):
+        origin = part.origin if part.origin.line else origin
+        for number, inner in enumerate(part.parts):
+            if number and part.is_vertical:
+                lines.append([(" " * column, origin)])
+                end = column
+            end = _lay_out(inner, lines, end, origin)
+        return end
+    for number, line in enumerate(_list_lines(part)):
+        if number:
+            lines.append([(" " * column, origin)])
+        lines[-1] += ((text, own if own.line else origin) for text, own in line)
+        end = column + sum(len(text) for text, _ in line)
+    return end
+
+
+def _list_lines(part: Expression | str) -> Iterator[_Line]:
+    if isinstance(part, str):
         yield from ([(line, NOWHERE)] for line in part.split("\n"))
-    else:
-        for line in part.lines:
-            pieces, end = [], 0
-            for token in line:
-                pieces.append((" " * (token.column - end) + token.text, token.origin))
-                end = token.end
-            yield pieces
+        return
+    for line in part.lines:
+        pieces, end = [], 0
+        for token in line:
+            pieces.append((" " * (token.column - end) + token.text, token.origin))
+            end = token.end
+        yield pieces

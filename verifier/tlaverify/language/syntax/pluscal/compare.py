@@ -13,7 +13,7 @@ from dataclasses import dataclass, fields
 from typing import Any, Final
 
 from tlaverify.language.syntax import ast
-from tlaverify.language.syntax.walk import nodes
+from tlaverify.language.syntax.walk import map_parts, nodes
 
 _JUNCTIONS: Final = ("/\\", "\\/")
 _PROCESSES: Final = (ast.BindGroup(("self",), ast.OpApp((ast.Name("ProcSet"),))),)
@@ -70,7 +70,7 @@ def flatten(part: Any) -> Any:
         case ast.Junction(op, items) | ast.OpApp((ast.Name(op, items),)) if op in _JUNCTIONS and items:
             return _junction(op, flatten(items), part.span)
         case ast.Node():
-            return type(part)(**{f.name: flatten(getattr(part, f.name)) for f in fields(part)})
+            return map_parts(part, flatten)
     return part
 
 
@@ -112,7 +112,7 @@ def _normalise(part: Any, inlined: dict[str, ast.Expr]) -> Any:
         return tuple(_normalise(item, inlined) for item in part)
     if not isinstance(part, ast.Node):
         return part
-    node = type(part)(**{f.name: _normalise(getattr(part, f.name), inlined) for f in fields(part)})
+    node = map_parts(part, lambda inner: _normalise(inner, inlined))
     match node:
         case ast.OpApp((ast.Name(name, ()),)) if name in inlined:
             node = _normalise(inlined[name], {})

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
+from functools import cached_property
 from typing import Final
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
@@ -34,20 +35,26 @@ _SHARES_SET: Final = "pcal.trans lets all processes choose from the set of one o
 _FOLLOWED: Final = "our translation follows the algorithm; TLC may differ on that of pcal.trans"
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Translation:
     """The translation of an algorithm.
 
     text        the lines between BEGIN TRANSLATION and END TRANSLATION.
-    units       the parsed text, with spans in the algorithm.
+    parsed      the text, with spans in the box ``module``.
     departures  a warning for each place that the official translator gets wrong, or that may surprise.
     renamed     a sentence for each name that had to change.
     """
 
     text: str
-    units: tuple[ast.Unit, ...]
+    parsed: tuple[ast.Unit, ...]
     departures: tuple[Diagnostic, ...]
     renamed: tuple[str, ...]
+    module: TextBox
+
+    @cached_property
+    def units(self) -> tuple[ast.Unit, ...]:
+        """The parsed text, with spans in the algorithm."""
+        return tuple(move_spans(unit, self.module.origin_of) for unit in self.parsed)
 
 
 def translate(source: Source, located: Located) -> Translation:
@@ -92,7 +99,7 @@ def _translate(source: Source, located: Located) -> Translation:
         for span, message in dict.fromkeys(found)
     )
     module = above("---- MODULE Translation ----", box, "====").at(located.span)
-    return Translation(box.text + "\n", _parse_units(module, source), departures, renamed)
+    return Translation(box.text + "\n", _parse_units(module, source), departures, renamed, module=module)
 
 
 def _complete_labels(algorithm: Algorithm, located: Located) -> None:
@@ -142,8 +149,7 @@ def _parse_units(module: TextBox, source: Source) -> tuple[ast.Unit, ...]:
         return replace(annotation, place=source.place(span))
 
     try:
-        parsed = parse_module(Source(source.path, module.text))
+        return parse_module(Source(source.path, module.text)).units
     except DiagnosticError as error:
         moved = [replace(d, annotations=tuple(map(move, d.annotations))) for d in error.diagnostics]
         raise DiagnosticError(moved) from None
-    return tuple(move_spans(unit, module.origin_of) for unit in parsed.units)

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import replace
-from typing import TYPE_CHECKING
+from functools import lru_cache
+from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.binders import fresh_like, lambda_, open_first
 from tlaverify.kernel.binders import let as let_term
-from tlaverify.kernel.rewrite import substitute, subterms
+from tlaverify.kernel.rewrite import children, substitute, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Kind, Lambda, Let, LetDef, Symbol, Term, is_builtin_of, ref
 from tlaverify.language.semantics.readings import name_in_tlc
@@ -19,6 +20,7 @@ if TYPE_CHECKING:
     from tlaverify.models.states.compile.expressions import TermCompiler
 
 _Write = Callable[[Term, CodeScope], str]
+_ABOUT_STEPS: Final = ("'", "UNCHANGED", "ENABLED", "\\cdot", "[]_", "<<>>_")
 
 
 def let(w: TermCompiler, term: Let, here: CodeScope, write: _Write, write_truth: _Write | None = None) -> str:
@@ -58,6 +60,10 @@ def _calls_tlc(term: Term, name: str) -> bool:
 def _primed(term: Term, definitions: Mapping[Symbol, Definition]) -> set[Symbol]:
     """The bound symbols that the term may evaluate in another state, also through its own LETs."""
     found: set[Symbol] = set()
+    # Each of many nested LETs asks about all inside it, and mostly nothing with a bound symbol is primed.
+    known_calls = ((op, definitions.get(op)) for op in _list_open_calls(term))
+    if not any(op.name in _ABOUT_STEPS or (known and not all(known.leibniz)) for op, known in known_calls):
+        return found
     inner: list[LetDef] = []
     calls: list[Apply] = []
     for part in subterms(term):
@@ -83,6 +89,13 @@ def _primed(term: Term, definitions: Mapping[Symbol, Definition]) -> set[Symbol]
             if not found.isdisjoint(d.params):
                 found.update(s for call in calls if call.op == d.symbol for a in call.args for s in a.free)
     return found
+
+
+@lru_cache(16_384)
+def _list_open_calls(term: Term) -> frozenset[Symbol]:
+    """The operators of the applications with a bound symbol in an argument."""
+    own = [term.op] if isinstance(term, Apply) and term.args and term.free else []
+    return frozenset(own).union(*map(_list_open_calls, children(term)))
 
 
 def _primes_parameter(operator: Term, definitions: Mapping[Symbol, Definition]) -> bool:
