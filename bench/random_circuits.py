@@ -22,8 +22,8 @@ from tlaverify.encodings.finite import choose, circuit, construct, elements, gro
 from tlaverify.induction.finite.cells import CellsTask, ColumnTask, FiniteResult, decide_columns
 from tlaverify.induction.finite.problem import FixedSystem
 from tlaverify.induction.finite.unroll import (
+    DeadEnd,
     DepthChecked,
-    LongestBehaviour,
     MissingValue,
     ShortestViolation,
     UnrollStopped,
@@ -254,7 +254,7 @@ class Comparison:
 
     def compare_depths(self) -> Iterator[str]:
         task = UnrollTask(self.fixed, self.system.init, self.system.next, {"": self.terms["Safe"]}, DEPTH)
-        events = [event for event in unroll(task) if not isinstance(event, LongestBehaviour)]
+        events = [event for event in unroll(task) if not isinstance(event, DeadEnd)]
         last = events[-1]
         if isinstance(last, UnrollStopped) or any(isinstance(event, MissingValue) for event in events):
             yield "search: stops, or leaves out steps"

@@ -6,14 +6,15 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import cached_property, partial
+from itertools import islice
 
 from tlaverify.encodings.finite.environment import TermDependencies
 from tlaverify.induction.finite.constants import assume_initialiser, find_unknowns
 from tlaverify.induction.finite.last_check import UNTESTED, LastCheck, list_last_checks, make_trace
 from tlaverify.induction.finite.problem import AS_IN_TLC, FixedSystem, list_tlc_operators
 from tlaverify.induction.finite.unroll import (
+    DeadEnd,
     DepthChecked,
-    LongestBehaviour,
     MissingValue,
     ShortestViolation,
     UnrollEvent,
@@ -22,7 +23,7 @@ from tlaverify.induction.finite.unroll import (
 )
 from tlaverify.induction.premises.free_choices import HOISTING_HINT, hoist_free_choices
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.kernel.term import Level, Term, builtin, conjunction, is_builtin
+from tlaverify.kernel.term import Level, Term, builtin, is_builtin
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.readings import FREE_CHOICE
@@ -82,7 +83,11 @@ class SymbolicExploration(Exploration):
         instance = finite.instance
         every = {**instance.system.definitions, **instance.replaced}
         definitions = {symbol: own for symbol, own in every.items() if symbol not in instance.constants}
-        self._system, self._generated = hoist_free_choices(instance.system, self.model.program, definitions)
+        system = instance.system
+        if not system.variables:
+            system = replace(system, init=_read_constant_init(self.model))
+            system = replace(system, specification=system.formula)
+        self._system, self._generated = hoist_free_choices(system, self.model.program, definitions)
         terms = self._evaluated_terms(replace(finite, symmetry=None, view=None))
         if why := stub_problem(terms, definitions, instance.replaced):
             self._add_problem(MODEL, why, (HOISTING_HINT, FREE_CHOICE))
@@ -97,8 +102,6 @@ class SymbolicExploration(Exploration):
         if problem := next((found for found in self._problems.values() if not found.passed), None):
             self._give_up(problem.reason)
             return
-        if not self._system.variables:
-            self._system = replace(self._system, init=_read_constant_init(self.model))
         system = self._system
         self._coverage = replace(
             self._coverage,
@@ -117,7 +120,7 @@ class SymbolicExploration(Exploration):
         )
 
     def _fix_system(self, instance: Instance) -> FixedSystem:
-        """If ``--cinit`` allows many constants, the solver chooses them."""
+        """If ``--cinit`` allows several choices of constants, the solver chooses them."""
         assert self._finite is not None
         terms = [self._system.init, self._system.next, *self._evaluated_terms(self._finite)]
         if not self.model.record.is_example:
@@ -131,15 +134,12 @@ class SymbolicExploration(Exploration):
 
     @cached_property
     def _formulas(self) -> dict[Check, Term]:
-        """For each check that this search can make, the predicate or the action that must always hold."""
+        """For each invariant its predicate, and for each property about single steps its action."""
         assert self._finite is not None
         found, definitions = dict[Check, Term](), self._finite.instance.definitions
         for check in self._checks:
             head = check.formula and unfold_head(check.formula, definitions)
-            if check == DEADLOCK:  # as for TLC, a state outside the constraints may have no successor
-                constraint = conjunction([*self._finite.constraints.values()])
-                found[check] = builtin("=>", constraint, builtin("ENABLED", self._system.next))
-            elif check.kind is CheckKind.INVARIANT and check.formula:
+            if check.kind is CheckKind.INVARIANT and check.formula:
                 found[check] = check.formula
             elif is_builtin(head, "[]") and level_of(head.args[0], definitions) is Level.ACTION:
                 found[check] = head.args[0]
@@ -157,14 +157,17 @@ class SymbolicExploration(Exploration):
 
         if self._task is None:
             return
-        # The encoder may fail on ENABLED, and that must not stop the search for the others.
-        named = [check for check in self._formulas if check != DEADLOCK]
+        named = [*self._formulas]
         with WorkerPool(replace(self._options, jobs=1)) as pool, suppress(_FirstViolation):
             pool.token = self._token
-            for checks in filter(None, (named, [DEADLOCK] if DEADLOCK in self._formulas else [])):
-                call = WorkerCall(unroll, self._make_task(self._task, checks))
-                run_calls([call], pool, partial(receive, checks))
-            if open_ := [check for check in named if check not in self._violated]:
+            if named:
+                task = self._make_task(self._task, named)
+                run_calls([WorkerCall(unroll, task)], pool, partial(receive, named))
+            if DEADLOCK in self._checks:  # the encoder may fail on ENABLED, which must not stop the others
+                task = replace(self._task, finds_deadlock=True)
+                run_calls([WorkerCall(unroll, task)], pool, partial(receive, [DEADLOCK]))
+            open_ = [check for check in named if check not in self._violated]
+            if open_ or DEADLOCK in self._stopped:
                 self._check_last(open_, pool)
 
     def _make_task(self, task: UnrollTask, checks: Sequence[Check]) -> UnrollTask:
@@ -185,13 +188,17 @@ class SymbolicExploration(Exploration):
                     self._report_violation(by_name[name], Violation(trace, shortest=not trace.actions))
         if not (self._stopped or any(test.has_tested for test in tests)):
             self._warn(UNTESTED, "verify check without --symbolic shows why", "note")
-        if self._watches_for_end and DEADLOCK not in self._violated and not finite.constraints:
-            ends = (steps for test in tests if (steps := test.find_deadlock()) is not None)
-            if (first := min(ends, default=self._depth)) < self._depth:
-                message = f"a behaviour of {self.model.name} ends in a deadlock after {plural(first, 'step')}"
-                self._warn(
-                    message, "as for Apalache, that passes while others go on; see it with -p deadlock"
-                )
+        if DEADLOCK in self._violated or finite.constraints or finite.action_constraints:
+            return
+        is_sought = self._watches_for_end or DEADLOCK in self._checks
+        ends = (test.find_deadlock() for test in tests if is_sought)
+        for trace in islice((end for end in ends if end and len(end.actions) < self._depth), 1):
+            if DEADLOCK in self._checks:
+                self._report_violation(DEADLOCK, Violation(trace, shortest=False))
+            else:
+                steps = plural(len(trace.actions), "step")
+                message = f"a behaviour of {self.model.name} ends in a deadlock after {steps}"
+                self._warn(message, "as for Apalache, that passes while others go on; -p deadlock shows it")
 
     @property
     def _watches_for_end(self) -> bool:
@@ -200,9 +207,7 @@ class SymbolicExploration(Exploration):
         return bool(self._system.variables) and not is_settled
 
     def _report_violation(self, check: Check, violation: Violation) -> None:
-        if check == DEADLOCK:
-            violation = replace(violation, trace=replace(violation.trace, fault="a deadlock"))
-        elif check in self._formulas:
+        if check in self._formulas:
             violation = with_culprit(violation)
         self._violated[check] = Finding(Status.VIOLATED, self._coverage, violation)
         if check not in self._checks:
@@ -217,35 +222,44 @@ class SymbolicExploration(Exploration):
             case ShortestViolation():
                 check = next(check for check in checks if check.name == event.name)
                 self._report_violation(check, Violation(self._make_trace(self._formulas[check], event)))
-            case LongestBehaviour():
-                if self._watches_for_end:
-                    trace = self._make_trace(builtin("ENABLED", self._system.next), event)
-                    self._report_violation(DEADLOCK, Violation(trace, shortest=False))
+            case DeadEnd():
+                self._report_dead_end(event, pool)
             case MissingValue():
                 if EVALUATION not in self._violated:
-                    self._report_fault(
-                        event, [c for c in checks if c not in (DEADLOCK, *self._violated)], pool
-                    )
+                    self._report_fault(event, pool)
             case CallFailure(is_defect=True):
                 message = f"the symbolic search has failed: {event.reason}"
                 raise DiagnosticError([Diagnostic("internal", message)])
             case _:
                 self._stopped.update(dict.fromkeys(checks, event.reason))
 
-    def _report_fault(self, event: MissingValue, checks: Sequence[Check], pool: WorkerPool) -> None:
+    def _report_dead_end(self, event: DeadEnd, pool: WorkerPool) -> None:
+        assert self._task is not None
+        trace = replace(self._make_trace(builtin("ENABLED", self._system.next), event), fault="a deadlock")
+        if event.is_longest:
+            if self._watches_for_end:
+                self._report_violation(DEADLOCK, Violation(trace, shortest=not trace.actions))
+        elif LastCheck(self._system, trace.instance, self._task.system, pool).is_deadlock(event.states[-1]):
+            self._report_violation(DEADLOCK, Violation(trace))
+        else:
+            self._stopped[DEADLOCK] = "a state may have no successor, but that cannot be confirmed"
+
+    def _report_fault(self, event: MissingValue, pool: WorkerPool) -> None:
         """Only the model checker can tell the user's error from a limit of the encoder."""
         trace = replace(self._make_trace(builtin("TRUE"), event), fault="an expression has no value")
-        assert self._task is not None
+        assert self._task is not None and self._finite is not None
+        formulas = [formula for check, formula in self._formulas.items() if check not in self._violated]
+        formulas += (*self._finite.constraints.values(), *self._finite.action_constraints.values())
         test = LastCheck(self._system, trace.instance, self._task.system, pool)
         # The step before the last state may be what an action cannot be evaluated in.
         for end in range(max(len(trace.states) - 1, 1), len(trace.states) + 1):
             state = trace.states[end - 1]
-            if error := test.find_fault(state, event.witnesses, map(self._formulas.__getitem__, checks)):
+            if error := test.find_fault(state, event.witnesses, formulas):
                 trace = replace(trace, states=trace.states[:end], actions=trace.actions[: end - 1])
                 self._report_violation(EVALUATION, Violation(trace, cause=error.reason, place=error.place))
                 return
 
-    def _make_trace(self, goal: Term, event: ShortestViolation | LongestBehaviour | MissingValue) -> Trace:
+    def _make_trace(self, goal: Term, event: ShortestViolation | DeadEnd | MissingValue) -> Trace:
         assert self._task is not None and self._finite is not None
         fixed, instance = self._task.system, self._finite.instance
         chosen = {constant: event.states[0][constant] for constant in fixed.unknowns}
@@ -259,7 +273,7 @@ class SymbolicExploration(Exploration):
             return super().finding(check)
         stopped = self._stopped.get(check, "the search was stopped")
         unchecked = Finding(Status.NOT_CHECKED, self._coverage, reason=stopped)
-        if check not in self._formulas:
+        if check not in (DEADLOCK, *self._formulas):
             reason = "--symbolic checks only states and steps"
             return replace(unchecked, reason=reason, hints=("name the invariants with --inv",))
         if check == DEADLOCK:
@@ -268,7 +282,7 @@ class SymbolicExploration(Exploration):
             return unchecked
         text = f"no violation within {' and '.join([plural(reached.depth, 'step'), *self._generated])}"
         if self._task.system.unknowns:
-            text += f", for all constants that {self.model.record.cinit} allows"
+            text += f", for all constants that {self.model.record.cinit} and the assumptions allow"
         text += f", but only with these bounds: {'; '.join(reached.bounds)}" if reached.bounds else ""
         if reached.longest is not None:
             text += f"; no behaviour has more than {plural(reached.longest, 'step')}"
@@ -281,7 +295,9 @@ def _read_constant_init(model: TlcModel) -> Term:
     """TLC ignores the Init of a module without variables, but for Apalache it may restrict the constants."""
     name = next(iter(model.configuration.named("init")), "Init")
     is_defined = isinstance(model.module.scope.lookup(name), Defined)
-    return formula_named(model.module, name, model.place) if is_defined else builtin("TRUE")
+    if not is_defined or model.configuration.named("specification"):
+        return builtin("TRUE")
+    return formula_named(model.module, name, model.place)
 
 
 class _FirstViolation(Exception):

@@ -80,7 +80,7 @@ class IncrementalSolver:
 
     def add(self, text: str) -> None:
         """Add declarations and assertions; they stay until the next ``pop``."""
-        output = self._context.execute(text)
+        output = self._context.execute(text) if text.strip() else ""
         if output.strip():  # Z3 skips what it cannot parse, and continues
             raise Refused(output)
 

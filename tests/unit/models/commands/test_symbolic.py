@@ -45,6 +45,9 @@ def test_the_depth_decides(folder: Folder) -> None:
         (r"Few == x < 4 /\ Next", "", "--next Few", 10),
         (r"Few == x < 4 /\ Next", "CONSTRAINT Low", "--next Few", 0),
         (r"Few == x < 4 /\ Next", "CONSTRAINT Low", "--next Few -p Inv", 0),
+        (r"Few == x' \in (x + 1)..2", "", "--next Few", 10),
+        ("Few == x = 0 /\\ x' \\in {0, 1}\nAC == x' = 0", "ACTION_CONSTRAINT AC", "--next Few", 0),
+        ("Odd == <<TRUE>>[x + 1]", "CONSTRAINT Odd", "-p Inv --depth 1", 10),
         (r"Up == [][x' > x]_x", "CONSTRAINT Low PROPERTY Up", "", 0),
         (r"Up == [][x' = x + 1]_x", "CONSTRAINT Low PROPERTY Up", "", 10),
         ("Up == x' = x + 1", "CONSTRAINT Low INVARIANT Up", "", 10),
@@ -144,6 +147,8 @@ def test_a_trace_through_nested_powersets_is_replayed(folder: Folder) -> None:
         ("Inv == Hi # 1000", "--set Lo=999", 10),
         ("ASSUME Hi < Lo\nInv == FALSE", "", 4),
         ("Init == Hi < Lo\nInv == FALSE", "", 11),
+        ("Init == Hi = RandomElement(1..100)\nInv == Hi < 50", "", 11),
+        ("VARIABLE x\nInit == x = 0\nNext == x < Hi /\\ x' = x + 1\nInv == x <= 9", "--depth 3", 0),
     ],
 )
 def test_constants_range_over_all_choices(folder: Folder, text: str, flags: str, code: int) -> None:
@@ -179,3 +184,19 @@ def test_a_trace_follows_the_annotations(folder: Folder) -> None:
     assert (first["orders"], last["orders"]) == ([], [1, 3])
     assert (first["shelf"], second["shelf"], last["moved"]) == ({}, {1: "jam"}, {"in": 2, "out": 0})
     assert trace.meta["varTypes"]["owner"] == "Some(Str) | None(UNIT)"
+
+
+def test_only_the_named_specification_restricts_the_constants(folder: Folder) -> None:
+    text = "CONSTANT N\nInit == N < 3\nSpec == TRUE\nCInit == N \\in 1..100\nInv == N < 50"
+    folder.module("M", text, "SPECIFICATION Spec INVARIANT Inv")
+    assert folder.verify(f"{CHECK} --cinit CInit") == 10, folder.output
+
+
+def test_a_variable_has_the_type_of_its_own_module(folder: Folder) -> None:
+    folder.module("Abs", "VARIABLE (* @type: Set(Int); *) q")
+    folder.module("Impl", "VARIABLE (* @type: A(Int) | B(Int) -> Int; *) q\nInit == q = <<>>\nNext == q' = q")
+    folder.module("M", "EXTENDS Impl\nA == INSTANCE Abs\nInv == FALSE")
+    assert folder.verify(f"{CHECK} --inv Inv --itf t.json") == 10, folder.output
+    trace = json.loads(Path("t.json").read_text(encoding="utf-8"))
+    assert trace["#meta"]["varTypes"] == {"q": "(A(Int) | B(Int)) -> Int"}
+    assert trace["states"][0]["q"] == {"#map": []}

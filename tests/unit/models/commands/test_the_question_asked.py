@@ -61,7 +61,7 @@ def copy(case: str) -> None:
         ("many-constants", "check Lease.tla --symbolic --cinit ConstInit --inv Inv", 10, "Drift = 2"),
         ("many-constants", "check Lease.tla --cinit ConstInit --inv Inv", 4, "--symbolic searches all"),
         ("unbounded-cinit", f"{WINDOW} --inv Below", 10, "Below is false"),
-        ("unbounded-cinit", f"{WINDOW} --inv Inside", 0, "for all constants that ConstInit allows"),
+        ("unbounded-cinit", f"{WINDOW} --inv Inside", 0, "for all constants that ConstInit and the"),
         ("action-invariant", "check Term.tla --symbolic --inv Grows", 10, "Grows is false after 3 steps"),
         ("action-invariant", "check Term.tla --symbolic --inv Grows --depth 2", 0, "within 2 steps"),
         ("action-invariant", "check Term.tla --symbolic --inv AlwaysGrows", 10, "is false after 3 steps"),

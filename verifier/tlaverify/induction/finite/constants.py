@@ -239,7 +239,7 @@ def _cut_infinite_constants(system: TransitionSystem) -> TransitionSystem:
 def list_initialised(model: TlcModel, record: ModelRecord) -> list[ModelRecord]:
     """The record, with each choice that ``--cinit`` allows for the constants that the model leaves open.
 
-    If they are many, a symbolic search gets only an example.  Raises DiagnosticError.
+    A symbolic search ranges over all of them at once, so it gets only an example.  Raises DiagnosticError.
     """
     system, name = assume_initialiser(model.system(), model), record.cinit
     known = dict(model.examples(system).examples)
@@ -248,6 +248,7 @@ def list_initialised(model: TlcModel, record: ModelRecord) -> list[ModelRecord]:
         message = f"--cinit {name} cannot be combined with the replacements in {model.name}"
         raise error_at("configuration", message, model.place)
     allowed, formula = _list_allowed(system, known), system.assumed[-1]
+    allowed = () if record.symbolic and len(allowed) > 1 else allowed
     if allowed and all(truth(formula, interpret_instance(i, system.definitions)) is True for i in allowed):
         return [replace(record, initialised=tuple((c.name, i.constants[c]) for c in open_)) for i in allowed]
     found = solve_assumptions(system, known, find_unknowns(system, known))

@@ -103,7 +103,7 @@ class LastCheck:
             for name, holds in tests.items():
                 if name not in violating and holds(state) is False:
                     violating[name] = (state,)
-            return len(violating) == len(invariants)
+            return bool(violating) and len(violating) == len(invariants)
 
         def allows(*step: Row) -> bool:
             self._has_stepped = True
@@ -164,16 +164,29 @@ class LastCheck:
         self._has_stepped |= bool(found)
         return found
 
-    def find_deadlock(self) -> int | None:
-        """The number of steps to the first explored state that has no successor; None if there is none."""
+    def find_deadlock(self) -> Trace | None:
+        """The behaviour to the first explored state that has no successor; None if there is none."""
         if (reached := self._reached) is None:
             return None
+        ends = sorted(set(range(len(reached.states))).difference(reached.parents))
         with suppress(*_NO_VALUE), self._instance.allowing(_ITERATIONS * _DRAWN_STATES, answers=1):
-            for number in sorted(set(range(len(reached.states))).difference(reached.parents)):
-                is_stuck = next(self._instance.successors(reached.states[number]), None) is None
-                if is_stuck and not self._instance.reach.cut:
-                    return len(reached.path_to(number)) - 1
+            for number in (number for number in ends if self._lacks_successor(reached.states[number])):
+                path = [self._name_values(reached.states[earlier]) for earlier in reached.path_to(number)]
+                goal = builtin("ENABLED", self._system.next)
+                return replace(make_trace(self._with_actions, self._fixed, goal, path), fault="a deadlock")
         return None
+
+    def is_deadlock(self, state: State) -> bool:
+        """Whether the evaluator or the model checker confirms that the state has no successor."""
+        enabled = builtin("ENABLED", self._fixed.rename(self._system.next))
+        if truth(enabled, self._fixed.interpret(state, None, ())) is False:
+            return True
+        with suppress(*_NO_VALUE), self._instance.allowing(_BUDGET_OF_FORMULA):
+            return self._lacks_successor(tuple(state[variable] for variable in self._system.variables))
+        return False
+
+    def _lacks_successor(self, state: Row) -> bool:
+        return next(self._instance.successors(state), None) is None and not self._instance.reach.cut
 
     def find_fault(
         self, state: State, witnesses: Sequence[Value], formulas: Iterable[Term]
@@ -266,7 +279,7 @@ class LastCheck:
                 continue
             except (NotExplored, RecursionError):
                 return None
-            self._has_value |= bool(instance.reads(formula).now)
+            self._has_value |= bool(instance.reads(formula).now or instance.reads(formula).after)
             return value
         return None
 

@@ -5,11 +5,11 @@ Source: A. Biere, A. Cimatti, E. Clarke and Y. Zhu, "Symbolic model checking wit
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 from itertools import pairwise
-from typing import Final
+from typing import Final, TypeVar
 
 from tlaverify.encodings.finite.circuit import TRUE, Assignment, Circuit, Lit
 from tlaverify.encodings.finite.environment import SymbolicFrame
@@ -36,6 +36,8 @@ from tlaverify.induction.finite.problem import (
 from tlaverify.kernel.term import Term, builtin
 from tlaverify.models.evaluate.values import Value
 
+T = TypeVar("T")
+
 
 @dataclass(frozen=True, slots=True)
 class UnrollTask:
@@ -43,6 +45,7 @@ class UnrollTask:
 
     invariants   state predicates, by name.  ``steps`` are actions that each step must satisfy.
     constraints  a state that violates one is checked, but has no successors; ``action_constraints`` likewise.
+    finds_deadlock  whether to look for a state within the constraints from which ``next`` has no step.
     """
 
     system: FixedSystem
@@ -53,6 +56,7 @@ class UnrollTask:
     steps: Mapping[str, Term] = field(default_factory=dict)
     constraints: tuple[Term, ...] = ()
     action_constraints: tuple[Term, ...] = ()
+    finds_deadlock: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,11 +84,15 @@ class ShortestViolation:
 
 
 @dataclass(frozen=True, slots=True)
-class LongestBehaviour:
-    """No behaviour is longer than this one, so its last state has no successor."""
+class DeadEnd:
+    """A behaviour whose last state has no successor in the circuit.
+
+    is_longest  whether no behaviour is longer.  If not, nothing has confirmed that there is no successor.
+    """
 
     states: tuple[State, ...]
     witnesses: tuple[Value, ...]
+    is_longest: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -102,7 +110,7 @@ class UnrollStopped:
     reason: str
 
 
-UnrollEvent = DepthChecked | ShortestViolation | LongestBehaviour | MissingValue | UnrollStopped
+UnrollEvent = DepthChecked | ShortestViolation | DeadEnd | MissingValue | UnrollStopped
 NO_INITIAL_STATE: Final = "no state satisfies the initial predicate"
 
 
@@ -161,9 +169,14 @@ class _Unrolling:
                     yield violation
                     if not open_:
                         return
-            yield DepthChecked(depth, tuple(self.grounder.cuts))
             for constraint in (*task.constraints, *(task.action_constraints if depth else ())):
                 solver.require(self._ground(constraint, constraint in task.action_constraints).holds)
+            if task.finds_deadlock:
+                is_stuck = self._ground(builtin("ENABLED", task.next), False).fails
+                if found := self._find([is_stuck], self._replay, "a deadlock"):
+                    yield DeadEnd(*found, is_longest=False)
+                    return
+            yield DepthChecked(depth, tuple(self.grounder.cuts))
 
     def _build_step(self, formula: Term) -> tuple[Lit, SymbolicState]:
         """The condition under which a step is taken from the last state, and its next state."""
@@ -180,7 +193,7 @@ class _Unrolling:
         is_real = not (task.constraints or task.action_constraints or cuts)
         yield DepthChecked(task.depth, cuts, longest if is_real else None)
         if is_real and not isinstance(found := self._search.find([], self._replay), NoModel):
-            yield LongestBehaviour(*found)
+            yield DeadEnd(*found, is_longest=True)
 
     def _ground(self, formula: Term, is_action: bool) -> Ternary:
         self.grounding, frame = formula, SymbolicFrame(self._states[-1], None)
@@ -204,18 +217,19 @@ class _Unrolling:
 
     def _check(self, name: str, formula: Term) -> ShortestViolation | None:
         holds, fails = self._ground(formula, name in self._task.steps)
-        found = self._search.find([fails], partial(self._replay_violation, name, formula))
-        if found is NoModel.UNSATISFIABLE:
+        found = self._find([fails], partial(self._replay_violation, name, formula), f"a violation of {name}")
+        if found is None:
             self._search.solver.require(holds)  # it helps at the next depths
-            return None
-        if isinstance(found, NoModel):
-            gave_up = found is NoModel.GAVE_UP
-            raise _Stop(
-                "the solver's budget ran out"
-                if gave_up
-                else f"the evaluator cannot confirm a violation of {name}"
-            )
         return found
+
+    def _find(self, assumed: Sequence[Lit], confirm: Callable[[Assignment], T | None], what: str) -> T | None:
+        """None if the literals are unsatisfiable.  Raises _Stop if that stays open."""
+        found = self._search.find(assumed, confirm)
+        if found is NoModel.GAVE_UP:
+            raise _Stop("the solver's budget ran out")
+        if found is NoModel.SPURIOUS:
+            raise _Stop(f"the evaluator cannot confirm {what}")
+        return None if isinstance(found, NoModel) else found
 
     def _replay(self, model: Assignment) -> tuple[tuple[State, ...], tuple[Value, ...]] | None:
         """The states and the witnesses of the model, if the evaluator takes them for a behaviour."""

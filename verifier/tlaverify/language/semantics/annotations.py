@@ -55,6 +55,8 @@ class Annotations:
 
     def __init__(self, main: ModuleInfo) -> None:
         modules = [module for module in (*main.imported, main) if not module.library]
+        # The last annotation of a name counts, and an instantiated module has variables of its own.
+        modules.sort(key=lambda module: module is main or module.name in main.all_extends)
         texts = [module.source.text for module in modules if "@type" in module.source.text]
         aliases = {name: text for whole in texts for name, text in _ALIAS.findall(whole)}
         self.types: Final[dict[str, AnnotatedType]] = {}
@@ -85,11 +87,15 @@ class _TypeParser:
 
     def read_type(self) -> AnnotatedType:
         left = self._read_operand()
-        if self._tokens[0] not in ("->", "=>", "|"):
+        while self._tokens[0] == "|":
+            self._tokens.popleft()
+            other = self._read_operand()  # a row variable has no parts
+            if left.kind != "|" or (other.kind != "|" and other.parts):
+                raise IndexError("|")
+            left = AnnotatedType("|", left.parts + other.parts, left.labels + other.labels)
+        if self._tokens[0] not in ("->", "=>"):
             return left
         operator, right = self._tokens.popleft(), self.read_type()
-        if operator == "|":
-            return AnnotatedType("|", left.parts + right.parts, left.labels + right.labels)
         return right if left == AnnotatedType("=>") else AnnotatedType(operator, (left, right))
 
     def _read_operand(self) -> AnnotatedType:

@@ -22,7 +22,7 @@ from tlaverify.induction.table.conjuncts import CandidateInvariant
 from tlaverify.induction.table.written.by_action import list_labels, write_lemmas
 from tlaverify.induction.table.written.proof_file import Piece, ProofFile, select_kept
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.kernel.term import Term
+from tlaverify.kernel.term import Term, free_name
 
 
 class TableProof:
@@ -71,7 +71,7 @@ class TableProof:
             if unit.keyword and unit.verbatim.split()[1:] == [unit.name, "==", *statement.split()]:
                 return unit.name
         preferred = "_".join((key.conjunct, *re.findall(r"[A-Za-z0-9_]+", column)))
-        return pick_unused_name(preferred, builder.scope.taken | taken)
+        return free_name(preferred, lambda name: name in taken or name in builder.scope.taken, first=2)
 
     def list_cited_assumptions(self) -> list[Term]:
         """The assumptions from the TLC model that the user's units cite."""
