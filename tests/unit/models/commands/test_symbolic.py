@@ -200,3 +200,8 @@ def test_a_variable_has_the_type_of_its_own_module(folder: Folder) -> None:
     trace = json.loads(Path("t.json").read_text(encoding="utf-8"))
     assert trace["#meta"]["varTypes"] == {"q": "(A(Int) | B(Int)) -> Int"}
     assert trace["states"][0]["q"] == {"#map": []}
+
+
+def test_a_function_on_all_numbers_is_refused_as_a_constant(folder: Folder) -> None:
+    folder.module("M", "CONSTANT P\nCInit == P \\in [Nat -> Nat]\nInv == P[1] < 5")
+    assert folder.verify(f"{CHECK} --cinit CInit --inv Inv") == 4, folder.output

@@ -185,9 +185,8 @@ def _solve_for_small_sets(system: TransitionSystem) -> Iterator[Instance]:
         with suppress(NotExplored):
             (first,) = small_instances(simple, size, explores=False)
             given = {constant: first.constants[constant] for constant in free if constant in first.constants}
-            if not isinstance(
-                found := solve_assumptions(system, given, find_unknowns(system, given)), NoModel
-            ):
+            found = solve_assumptions(system, given, find_unknowns(system, given))
+            if not isinstance(found, NoModel):
                 yield first.for_system(system, constants=found)
 
 
@@ -255,7 +254,7 @@ def list_initialised(model: TlcModel, record: ModelRecord) -> list[ModelRecord]:
     if found is NoModel.UNSATISFIABLE:
         problem, hint = "allows no constants", "it must agree with the configuration and the ASSUMEs"
     elif isinstance(found, NoModel):
-        problem, hint = "gives no values that could be found", "write C = e or C \\in S for each constant"
+        problem, hint = "gives no finite values that were found", "write C = e or C \\in S for each constant"
     elif record.symbolic:
         return [replace(record, initialised=tuple((c.name, found[c]) for c in open_), is_example=True)]
     else:
@@ -285,6 +284,8 @@ def solve_assumptions(
 
     def confirm(model: Assignment) -> _Values | None:
         values = decode_state({constant: grounder.constants[constant] for constant in unknowns}, model)
+        if any(map(is_lazy, values.values())):  # an instance cannot have a function on all numbers
+            return None
         meaning = fixed.interpret(values, None, search.read_witnesses(model))
         return values if all(evaluate_claim(f, meaning) is True for f in fixed.assumed) else None
 
