@@ -192,7 +192,9 @@ class _Rounds:
                 key = queue.pop(0)
                 if plan := self._choose_plan(key):
                     batch[key] = plan
-                elif self._should_split(key, has_failed=True):
+                elif self._should_split(key) or (
+                    self._builder.can_split(key) and self._deserves_ground_proof(key)
+                ):
                     queue[:0] = self._split(key)
                 elif self._exhaustive:
                     failed.append(key)
@@ -244,19 +246,22 @@ class _Rounds:
                 return plan
         return None
 
-    def _should_split(self, key: CellKey, has_failed: bool = False) -> bool:
-        """A cell for one action is often fifty times faster than its row.  A refuted row stays refuted.
-
-        has_failed  whether the row has had all its attempts.  A ground proof needs a single action.
-        """
+    def _should_split(self, key: CellKey) -> bool:
+        """A cell for one action is often fifty times faster than its row.  A refuted row stays refuted."""
         is_useful = self._locate or self._graph.failures[key].is_cut_short
         # A large row leaves out the attempts for sizes and operators.
         is_useful |= self._builder.sizes.matter and is_large(self._graph.system)
-        if has_failed and self._prover.ground is not None:
-            is_useful |= self._builder.sizes.are_counted_in(
-                self._builder.list_terms(key, self._graph.plans[key])
-            )
         return is_useful and self._depth > Depth.GLANCE and self._builder.can_split(key)
+
+    def _deserves_ground_proof(self, key: CellKey) -> bool:
+        """Nothing else helps with a conjunct that counts under a quantifier, so that gets one sooner."""
+        if self._prover.ground is None or self._depth < Depth.BRIEF:
+            return False
+        sizes, terms = self._builder.sizes, self._builder.list_terms(key, self._graph.plans[key])
+        if self._depth is Depth.BRIEF:
+            return sizes.are_quantified_in(terms[1:])
+        rows = (row.formula for row in self._graph.rows.values())  # a later attempt assumes them all
+        return sizes.are_counted_in(terms) or sizes.are_quantified_in(rows)
 
     def _list_cases(self, row: CellKey) -> list[CellKey]:
         return [row._replace(column=column) for column in range(1, self._graph.stuttering_column)]
@@ -292,7 +297,8 @@ class _Rounds:
         plan = add_assumptions(builder, key, plan)
         yield plan
         if not self._should_split(key):
-            cell = OpenCell(builder, key, plan, failures[key].is_cut_short, self._prover.ground)
+            ground = self._prover.ground if self._deserves_ground_proof(key) else None
+            cell = OpenCell(builder, key, plan, failures[key].is_cut_short, ground)
             yield from vary_plan(cell, self._depth)
 
     def _complete_plan(self, key: CellKey) -> CellPlan:

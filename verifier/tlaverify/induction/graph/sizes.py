@@ -13,7 +13,7 @@ from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.induction.problem.folds import FoldCall
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Num, Term, is_builtin
+from tlaverify.kernel.term import Bind, Num, Term, is_builtin
 from tlaverify.models.systems.system import TransitionSystem
 
 
@@ -44,6 +44,10 @@ class SizeFacts:
         return any(
             _mentions_finite_sets(term, self._system) or _has_sum(term, self._system) for term in terms
         )
+
+    def are_quantified_in(self, terms: Iterable[Term]) -> bool:
+        """Whether the terms count a set that depends on a bound variable."""
+        return any(isinstance(use, Bind) for term in terms for use in find_uses(term, self._system).values())
 
     def concern(self, conjunct: str) -> bool:
         """Whether the conjunct itself is about sizes."""
