@@ -252,6 +252,14 @@ class Comparison:
             states, depth = {after for state in states for _, after in instance.steps(state)}, depth + 1
         return depth
 
+    def ends_early(self) -> bool:
+        """Whether no behaviour has ``DEPTH`` steps."""
+        instance = self.meanings[:2][-1]
+        states = {state for state in instance.initial() if self.holds(instance, "Init", state)}
+        for _ in range(DEPTH):
+            states = {after for state in states for _, after in instance.steps(state)}
+        return not states
+
     def compare_depths(self) -> Iterator[str]:
         task = UnrollTask(self.fixed, self.system.init, self.system.next, {"": self.terms["Safe"]}, DEPTH)
         events = [event for event in unroll(task) if not isinstance(event, DeadEnd)]

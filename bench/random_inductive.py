@@ -90,7 +90,7 @@ def compare_search(comparison: Comparison, file: Path) -> str:
     code = verify("check", file, "--symbolic", "--inv", "Safe", "--depth", DEPTH)["exit"]
     if code == 11:
         return "symbolic: exit 11"
-    expected = 10 if deeply(comparison.find_depth) <= DEPTH else 0
+    expected = 10 if deeply(comparison.find_depth) <= DEPTH or deeply(comparison.ends_early) else 0
     return f"symbolic: exit {code}" if code == expected else f"WRONG: --symbolic exits with {code}"
 
 
