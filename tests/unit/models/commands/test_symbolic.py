@@ -114,6 +114,29 @@ def test_free_choices(folder: Folder, command: str, step: str, codes: list[int])
 
 
 @pytest.mark.parametrize("command", [CHECK, "inductive M.tla --fixed-constants"])
+@pytest.mark.parametrize(
+    ("annotation", "code"),
+    [
+        ("@type: A(Int);", 0),
+        ("@type: A(Int) | B(Int);", 10),
+        ("@type: A(Int) | r;", 11),
+        ("@type: A(Int) B(Int);", 11),
+        ('@type: A(Int) // the "usual" one; see below\n| B(Int);', 10),
+        ("@typeAlias: m = A(Int) | B(Int); @typeAlias: m = A(Int); @type: $m;", 11),
+        ("@typeAlias:\n * M = A(Int) | B(Int); @type: M;", 10),
+        ("only the namesake in Other has a type", 11),
+    ],
+)
+def test_gen_is_not_narrowed(folder: Folder, command: str, annotation: str, code: int) -> None:
+    folder.module("Other", "VARIABLE (* @type: A(Int); *) x")
+    head = f"EXTENDS Apalache, Variants\nVARIABLE (* {annotation} *) x"
+    instance = "" if "@" in annotation else "I == INSTANCE Other WITH x <- 0"
+    rest = 'Init == x = Gen(1)\nNext == UNCHANGED x\nInv == VariantTag(x) = "A"'
+    folder.module("M", f"{head}\n{instance}\n{rest}")
+    assert folder.verify(f"{command} --inv Inv") == code, folder.output
+
+
+@pytest.mark.parametrize("command", [CHECK, "inductive M.tla --fixed-constants"])
 @pytest.mark.parametrize("other", ["Guess(0..3)", "3"])
 def test_a_replacement_is_not_lost(folder: Folder, command: str, other: str) -> None:
     write_step(

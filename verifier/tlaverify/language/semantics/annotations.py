@@ -16,8 +16,9 @@ from tlaverify.language.syntax.operators import RESERVED
 
 _COMMENT_MARKS: Final = re.compile(r"\\\*|\(\*+|\*+\)|//.*|^\s*\*", re.MULTILINE)
 _COMMENT: Final = re.compile(r"\\\*[^\n]*|\(\*.*?\*\)", re.DOTALL)
-_ALIAS: Final = re.compile(r'@typeAlias\s*(?::|\(\s*")\s*(\w+)\s*=([^;"]*)')
-_ANNOTATION: Final = re.compile(r'@type\s*(?::|\(\s*")([^;"]*)')
+_BODY: Final = r'((?://.*|[^;"])*)'  # a semicolon or a quote in a // comment does not end the type
+_ALIAS: Final = re.compile(rf'@typeAlias\s*(?::|\(\s*")[\s\\*]*(\w+)\s*={_BODY}')
+_ANNOTATION: Final = re.compile(rf'@type\s*(?::|\(\s*"){_BODY}')
 _NAME: Final = re.compile(r"\w+")
 _TOKEN: Final = re.compile(r"\$?\w+|->|=>|<<|>>|\S")
 _CLOSING: Final = {"(": ")", "<<": ">>", "{": "}", "[": "]"}
@@ -58,7 +59,10 @@ class Annotations:
         # The last annotation of a name counts, and an instantiated module has variables of its own.
         modules.sort(key=lambda module: module is main or module.name in main.all_extends)
         texts = [module.source.text for module in modules if "@type" in module.source.text]
-        aliases = {name: text for whole in texts for name, text in _ALIAS.findall(whole)}
+        aliases = _find_aliases(texts)
+        own_texts = [m.source.text for m in modules if m is main or m.name in main.all_extends]
+        # These must not take the type of a namesake in an instantiated module.
+        self._unannotated: Final = {variable.name for variable in main.variables}
         self.types: Final[dict[str, AnnotatedType]] = {}
         self._all: Final[list[tuple[str, AnnotatedType]]] = []
         self._texts: Final = list({module.path: module.source.text for module in modules}.values())
@@ -66,31 +70,57 @@ class Annotations:
             code = _COMMENT.sub(lambda comment: " " * len(comment[0]), text)
             for found in _ANNOTATION.finditer(text):
                 names = (name[0] for name in _NAME.finditer(code, found.end()) if name[0] not in RESERVED)
+                annotated = next(names, "")
                 with suppress(IndexError, RecursionError):
-                    self._all.append((next(names, ""), _TypeParser(found[1], aliases).read_type()))
+                    self._all.append((annotated, _TypeParser(found[1], aliases).read_whole()))
+                    if text in own_texts:
+                        self._unannotated.discard(annotated)
         self.types.update(self._all)
 
     def find_unambiguous(self, name: str) -> AnnotatedType | None:
         """The type of a name, if all its definitions are annotated alike."""
+        if name in self._unannotated:
+            return None
         found = [type_ for own, type_ in self._all if own == name]
         head = re.compile(rf"\b{re.escape(name)}\s*(?:\([^=]*?\)\s*)?==")
         defined = sum(len(head.findall(_COMMENT.sub(" ", text))) for text in self._texts)
         return found[0] if len(set(found)) == 1 and len(found) >= defined else None
 
 
+def _find_aliases(texts: list[str]) -> dict[str, str]:
+    """The text of each alias.  It is empty, and so no type, if two definitions differ."""
+    aliases: dict[str, str] = {}
+    for text in texts:
+        for name, body in _ALIAS.findall(text):
+            if _tokenize(aliases.setdefault(name, body)) != _tokenize(body):
+                aliases[name] = ""
+    return aliases
+
+
+def _tokenize(text: str) -> list[str]:
+    return _TOKEN.findall(_COMMENT_MARKS.sub(" ", text))
+
+
 class _TypeParser:
     """Raises IndexError for a text that is no type, and RecursionError for an alias that uses itself."""
 
     def __init__(self, text: str, aliases: Mapping[str, str]) -> None:
-        self._tokens: Final = deque([*_TOKEN.findall(_COMMENT_MARKS.sub(" ", text)), ";"])
+        self._tokens: Final = deque([*_tokenize(text), ";"])
         self._aliases: Final = aliases
+
+    def read_whole(self) -> AnnotatedType:
+        type_ = self.read_type()
+        if self._tokens[0] != ";":
+            raise IndexError(self._tokens[0])
+        return type_
 
     def read_type(self) -> AnnotatedType:
         left = self._read_operand()
         while self._tokens[0] == "|":
             self._tokens.popleft()
-            other = self._read_operand()  # a row variable has no parts
-            if left.kind != "|" or (other.kind != "|" and other.parts):
+            other = self._read_operand()
+            # An open variant, such as A(Int) | r, has tags that are not listed: Gen would miss them.
+            if left.kind != "|" or other.kind != "|":
                 raise IndexError("|")
             left = AnnotatedType("|", left.parts + other.parts, left.labels + other.labels)
         if self._tokens[0] not in ("->", "=>"):
@@ -110,7 +140,7 @@ class _TypeParser:
                 else AnnotatedType("|", inner, (token,))
             )
         if (alias := self._aliases.get(token.removeprefix("$"))) is not None:
-            return _TypeParser(alias, self._aliases).read_type()
+            return _TypeParser(alias, self._aliases).read_whole()
         if not token.isidentifier() or token in ("Set", "Seq"):
             raise IndexError(token)
         return AnnotatedType(token)
