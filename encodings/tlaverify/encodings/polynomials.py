@@ -116,10 +116,13 @@ def _expand(e: Expr, indeterminates: tuple[Expr, ...]) -> Counter[tuple[int, ...
     if not smt.is_arithmetic(e):
         powers = tuple(int(x is e) for x in indeterminates)
         return Counter({powers: int(e.name) if e.op is smt.LITERAL else 1})
-    *before, right = (_expand(a, indeterminates) for a in e.args)
-    left = before[0] if before else Counter()
+    parts = [_expand(a, indeterminates) for a in e.args]
+    left, right = parts if len(parts) > 1 else (Counter[tuple[int, ...]](), parts[0])  # -x is 0 - x
+    if e.op is smt.PLUS:
+        left.update(right)  # the operators + and - of Counter would drop negative coefficients
+        return left
     if e.op is not smt.TIMES:
-        (left.update if e.op is smt.PLUS else left.subtract)(right)
+        left.subtract(right)
         return left
     result: Counter[tuple[int, ...]] = Counter()
     for (p, c), (q, d) in itertools.product(left.items(), right.items()):

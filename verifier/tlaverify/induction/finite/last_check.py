@@ -205,7 +205,7 @@ class LastCheck:
                     steps = ((row, t) for t in successors()) if instance.reads(formula).after else [(row,)]
                     for step in steps:
                         instance.call(instance.predicate(formula), *step)
-                deque(successors(), 0)
+                deque(successors(), 0)  # evaluates Next for its errors only
         except _NO_VALUE as error:
             return error if isinstance(error, NotExplored) and error.fault else None
         return None

@@ -25,7 +25,7 @@ from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.trace import Trace, action_between
 
-_CULPRIT_ITERATIONS: Final = 100_000
+_CULPRIT_ITERATIONS: Final = 100_000  # beyond this, the violation is reported without its false part
 
 
 def violation_of(
