@@ -124,6 +124,8 @@ def test_free_choices(folder: Folder, command: str, step: str, codes: list[int])
         ('@type: A(Int) // the "usual" one; see below\n| B(Int);', 10),
         ("@typeAlias: m = A(Int) | B(Int); @typeAlias: m = A(Int); @type: $m;", 11),
         ("@typeAlias:\n * M = A(Int) | B(Int); @type: M;", 10),
+        ("@type: A(Int) | B(Int); (* two tags *) see below", 10),
+        ("@typeAlias: // tags\nM = A(Int) | B(Int); @type: M;", 10),
         ("only the namesake in Other has a type", 11),
     ],
 )
@@ -134,6 +136,14 @@ def test_gen_is_not_narrowed(folder: Folder, command: str, annotation: str, code
     rest = 'Init == x = Gen(1)\nNext == UNCHANGED x\nInv == VariantTag(x) = "A"'
     folder.module("M", f"{head}\n{instance}\n{rest}")
     assert folder.verify(f"{command} --inv Inv") == code, folder.output
+
+
+@pytest.mark.parametrize("annotation", ["", "@type: A(Int) | B(Int) | r;"])
+def test_a_variable_does_not_take_the_type_of_a_let(folder: Folder, annotation: str) -> None:
+    head = "EXTENDS Apalache, Variants\nF == LET (* @type: A(Int); *) x == [A |-> 0] IN x"
+    rest = 'Init == x = Gen(1)\nNext == UNCHANGED x\nInv == VariantTag(x) = "A"'
+    folder.module("M", f"{head}\nVARIABLE (* {annotation} *) x\n{rest}")
+    assert folder.verify(f"{CHECK} --inv Inv") == 11, folder.output
 
 
 @pytest.mark.parametrize("command", [CHECK, "inductive M.tla --fixed-constants"])

@@ -8,16 +8,15 @@ from __future__ import annotations
 import re
 from collections import deque
 from collections.abc import Mapping
-from contextlib import suppress
 from typing import Final, NamedTuple
 
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.syntax.operators import RESERVED
 
 _COMMENT_MARKS: Final = re.compile(r"\\\*|\(\*+|\*+\)|//.*|^\s*\*", re.MULTILINE)
-_COMMENT: Final = re.compile(r"\\\*[^\n]*|\(\*.*?\*\)", re.DOTALL)
+_COMMENT_BORDER: Final = re.compile(r"(\(\*|\*\)|\\\*(?!\))|\n)")
 _BODY: Final = r'((?://.*|[^;"])*)'  # a semicolon or a quote in a // comment does not end the type
-_ALIAS: Final = re.compile(rf'@typeAlias\s*(?::|\(\s*")[\s\\*]*(\w+)\s*={_BODY}')
+_ALIAS: Final = re.compile(rf'@typeAlias\s*(?::|\(\s*")(?:[\s\\*]|//.*\n)*(\w+)\s*={_BODY}')
 _ANNOTATION: Final = re.compile(rf'@type\s*(?::|\(\s*"){_BODY}')
 _NAME: Final = re.compile(r"\w+")
 _TOKEN: Final = re.compile(r"\$?\w+|->|=>|<<|>>|\S")
@@ -61,30 +60,52 @@ class Annotations:
         texts = [module.source.text for module in modules if "@type" in module.source.text]
         aliases = _find_aliases(texts)
         own_texts = [m.source.text for m in modules if m is main or m.name in main.all_extends]
-        # These must not take the type of a namesake in an instantiated module.
-        self._unannotated: Final = {variable.name for variable in main.variables}
+        self._variables: Final = {variable.name for variable in main.variables}
+        # These must not take the type of a namesake: their own is missing, or cannot be read.
+        self._untyped: Final = set(self._variables)
+        unreadable = set[str]()
         self.types: Final[dict[str, AnnotatedType]] = {}
         self._all: Final[list[tuple[str, AnnotatedType]]] = []
         self._texts: Final = list({module.path: module.source.text for module in modules}.values())
         for text in dict.fromkeys(texts):
-            code = _COMMENT.sub(lambda comment: " " * len(comment[0]), text)
+            code = _blank_comments(text)
             for found in _ANNOTATION.finditer(text):
                 names = (name[0] for name in _NAME.finditer(code, found.end()) if name[0] not in RESERVED)
                 annotated = next(names, "")
-                with suppress(IndexError, RecursionError):
+                try:
                     self._all.append((annotated, _TypeParser(found[1], aliases).read_whole()))
-                    if text in own_texts:
-                        self._unannotated.discard(annotated)
+                except (IndexError, RecursionError):
+                    unreadable.add(annotated)
+                if text in own_texts:
+                    self._untyped.discard(annotated)
+        self._untyped.update(unreadable)
         self.types.update(self._all)
 
     def find_unambiguous(self, name: str) -> AnnotatedType | None:
         """The type of a name, if all its definitions are annotated alike."""
-        if name in self._unannotated:
+        if name in self._untyped:
             return None
         found = [type_ for own, type_ in self._all if own == name]
         head = re.compile(rf"\b{re.escape(name)}\s*(?:\([^=]*?\)\s*)?==")
-        defined = sum(len(head.findall(_COMMENT.sub(" ", text))) for text in self._texts)
+        defined = sum(len(head.findall(_blank_comments(text))) for text in self._texts)
+        defined += name in self._variables
         return found[0] if len(set(found)) == 1 and len(found) >= defined else None
+
+
+def _blank_comments(text: str) -> str:
+    """The text with spaces in place of its comments, which may be nested."""
+    pieces, depth, in_line_comment = list[str](), 0, False
+    for piece in _COMMENT_BORDER.split(text):
+        if piece == "\n":
+            in_line_comment = False
+        elif piece == "(*" and not in_line_comment:
+            depth += 1
+        elif piece == "\\*" and not depth:
+            in_line_comment = True
+        pieces.append(" " * len(piece) if depth or in_line_comment else piece)
+        if piece == "*)" and depth:
+            depth -= 1
+    return "".join(pieces)
 
 
 def _find_aliases(texts: list[str]) -> dict[str, str]:
