@@ -264,12 +264,12 @@ def test_a_lying_record_is_found_by_all_that_promise_to(
 
 def test_packages_without_a_list_of_their_files(project: Path) -> None:
     """As Debian installs them: then no whole module is kept, and all else is as ever."""
-    import mpmath
+    import tree_sitter_tlaplus
 
     all_proved(project)
     other = project.parent / "site"
     other.mkdir()
-    (other / "mpmath").symlink_to(Path(mpmath.__file__).parent)
+    (other / "tree_sitter_tlaplus").symlink_to(Path(tree_sitter_tlaplus.__file__).parent)
     main = project / "Main.tla"
     sized = "CONSTANT N\nASSUME Size == N \\in Nat\nTHEOREM Sized == N >= 0 BY Size\nTHEOREM Open"
     main.write_text(main.read_text(encoding="utf-8").replace("THEOREM Open", sized), encoding="utf-8")
