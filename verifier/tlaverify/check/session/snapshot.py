@@ -119,7 +119,8 @@ class Snapshot:
 def warnings_of(program: Program) -> tuple[Diagnostic, ...]:
     """The warnings about the text of the program's main module."""
     checks = (two_readings, guessed_values, tlc_differences, odd_fields, tolerated_text, translation_warnings)
-    return deeply(lambda: (*program.unread, *(d for check in checks for d in check(program))))
+    with uncollected():
+        return deeply(lambda: (*program.unread, *(d for check in checks for d in check(program))))
 
 
 def warnings_of_all(program: Program) -> tuple[Diagnostic, ...]:

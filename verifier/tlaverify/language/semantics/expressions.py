@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any, Final
 
-from tlaverify.kernel.binders import fresh, let
+from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Binder, Decimal, Kind, Level, Num, Str, Term, builtin
@@ -193,7 +193,7 @@ class Elaborator(Names):
 
     def _let(self, node: ast.LetIn, scope: Scope) -> Term:
         inner, defs = let_definitions(self, node.units, scope)
-        return let(defs, self.expression(node.body, inner))
+        return self.levels.close_let(defs, self.expression(node.body, inner))
 
     def _label(self, node: ast.Label, scope: Scope) -> Term:
         if isinstance(node.body, ast.AssumeProve):

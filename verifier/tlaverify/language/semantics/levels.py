@@ -6,11 +6,11 @@ checker, but applied to terms instead of parse trees.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from types import MappingProxyType
 from typing import Final, NamedTuple
 
-from tlaverify.kernel.binders import open_let
+from tlaverify.kernel.binders import let, open_let
 from tlaverify.kernel.operators import OPERATOR_LEVEL, OPERATORS
 from tlaverify.kernel.rewrite import expand_call, subterms
 from tlaverify.kernel.sequent import Definition
@@ -129,6 +129,13 @@ class Analysis:
         self._memo[id(term)] = (term, info)
         return info
 
+    def close_let(self, defs: Sequence[LetDef], body: Term) -> Term:
+        """Make a LET from parts that are analysed.  Opening it again would repeat that for each outer LET."""
+        term = let(defs, body)
+        if defs and not any(d.recursive for d in defs):
+            self._memo[id(term)] = (term, self._let(defs, body))
+        return term
+
     def limited(self, operator: Lambda) -> bool:
         """Whether the operator limits the levels of its arguments."""
         limits = self.of(operator.body).limits
@@ -174,11 +181,11 @@ class Analysis:
                 return Info(Level.TEMPORAL, info.params, info.limits, info.params | info.fragile)
             return info
         if isinstance(term, Let):
-            return self._let(term)
+            # The memo needs a symbol for each operator, and terms share their bodies.
+            return self._let(*open_let(term))
         return _CONSTANT
 
-    def _let(self, term: Let) -> Info:
-        defs, body = open_let(term)  # the memo needs a symbol for each operator, and terms share their bodies
+    def _let(self, defs: Sequence[LetDef], body: Term) -> Info:
         outer: list[Info] = []
         for d in defs:
             own = self._recursive(d) if d.recursive else self.of(d.body)

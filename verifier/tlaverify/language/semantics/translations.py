@@ -21,6 +21,8 @@ from tlaverify.language.syntax.recover import parse_readable
 from tlaverify.language.syntax.source import Source
 
 if TYPE_CHECKING:
+    from tlaverify.language.syntax.pluscal.boxes import TextBox
+    from tlaverify.language.syntax.pluscal.compare import Difference
     from tlaverify.language.syntax.pluscal.translate import Translation
 
 STALE: Final = "stale-translation"
@@ -35,11 +37,12 @@ def place_in_algorithm(place: Place, source: Source) -> Place:
     if located is None or not located.begin < place.line < located.end:
         return place
     from tlaverify.language.syntax.pluscal.compare import counterpart
+    from tlaverify.language.syntax.pluscal.translate import translate
 
     span = ast.Span(place.line, place.column, place.end_line, place.end_column)
     with suppress(DiagnosticError):
         written = written_translation(parse_readable(source), located)
-        if origin := counterpart(span, _translate_like(written, source, located).units, written):
+        if origin := counterpart(span, translate(source, _in_style_of(written, located)).units, written):
             return source.place(origin)
     return place
 
@@ -84,24 +87,40 @@ def check_translation(node: ast.Module, source: Source) -> tuple[Diagnostic, ...
         return (replace(cause, code=STALE, message=message, severity="warning"),)
 
 
-def _translate_like(
-    written: Sequence[ast.Unit], source: Source, located: Located, keep_end: bool = False
-) -> Translation:
-    """Translate in the style of the written translation, which may be old or come from the flag -label."""
-    from tlaverify.language.syntax.pluscal.translate import translate
-
+def _in_style_of(written: Sequence[ast.Unit], located: Located, keep_end: bool = False) -> Located:
+    """Choose the options of the written translation, which may be old or come from the flag -label."""
     declared = {name.name for unit in written if isinstance(unit, ast.VariableDecl) for name in unit.names}
     options = replace(located.options, add_labels=True, keep_pc="pc" in declared, keep_end=keep_end)
-    return translate(source, replace(located, options=options))
+    return replace(located, options=options)
+
+
+def _find_differences(
+    written: Sequence[ast.Unit], source: Source, located: Located
+) -> tuple[Translation, list[Difference]]:
+    """Most actions have the very text that we would write, so they need not be parsed again."""
+    from tlaverify.language.syntax.pluscal.compare import differences, is_same_text
+    from tlaverify.language.syntax.pluscal.translate import translate
+
+    lines, same = source.text.split("\n"), set[str]()
+    definitions = [unit for unit in written if isinstance(unit, ast.OpDef)]
+    spans = {unit.name: unit.span for unit in definitions if unit.span.column == 1}
+
+    def is_written(name: str, definition: TextBox) -> bool:
+        span = spans.get(name)
+        if span and is_same_text(definition.text, "\n".join(lines[span.line - 1 : span.end_line])):
+            same.add(name)
+        return name in same
+
+    translation = translate(source, located, is_written)
+    others = [unit for unit in written if not (isinstance(unit, ast.OpDef) and unit.name in same)]
+    return translation, differences(translation.parsed, others)
 
 
 def _compare(written: Sequence[ast.Unit], source: Source, located: Located) -> tuple[Diagnostic, ...]:
-    from tlaverify.language.syntax.pluscal.compare import differences
-
-    translation = _translate_like(written, source, located)
-    found = [d for d in differences(translation.parsed, written) if d.expected or located.end]
+    translation, found = _find_differences(written, source, _in_style_of(written, located))
+    found = [d for d in found if d.expected or located.end]
     if found:  # old translators speak of termination even if it is impossible
-        older = differences(_translate_like(written, source, located, keep_end=True).parsed, written)
+        _, older = _find_differences(written, source, _in_style_of(written, located, keep_end=True))
         found = [d for d in found if any(d.name == other.name for other in older)]
     if not found:
         return translation.departures

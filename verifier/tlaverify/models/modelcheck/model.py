@@ -370,7 +370,8 @@ class TlcModel:
                 from tlaverify.language.syntax.pluscal.insert import translated_source
 
                 source = translated_source(source)
-            yield from (word for word in _WORD.findall(blank(source).text) if word[0] != '"')
+            words = dict.fromkeys(_WORD.findall(blank(source).text))
+            yield from (word for word in words if word[0] != '"')
 
     def _require_no_merged_comparison(self) -> None:
         """Refuse to replace ``<`` or ``>`` alone, which are one operator here.  Raises DiagnosticError."""

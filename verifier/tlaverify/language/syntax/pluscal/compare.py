@@ -19,6 +19,7 @@ _JUNCTIONS: Final = ("/\\", "\\/")
 _PROCESSES: Final = (ast.BindGroup(("self",), ast.OpApp((ast.Name("ProcSet"),))),)
 _TRUE: Final = ast.OpApp((ast.Name("TRUE"),))
 _ASSERTION: Final = re.compile(r"Failure of assertion at line \d+, column \d+.*")
+_NAMES_AT_END: Final = re.compile(r"<< \w+(?:,\s+\w+)* >>$", re.MULTILINE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,6 +29,16 @@ class Difference:
     name: str
     expected: ast.Span | None
     actual: ast.Span | None
+
+
+def is_same_text(one: str, other: str) -> bool:
+    """Whether two definitions differ at most in trailing spaces, and in where a tuple of names is wrapped."""
+
+    def unwrap(text: str) -> str:
+        trimmed = "\n".join(line.rstrip(" ") for line in text.split("\n"))
+        return _NAMES_AT_END.sub(lambda names: " ".join(names[0].split()), trimmed)
+
+    return unwrap(one) == unwrap(other)
 
 
 def differences(expected: Sequence[ast.Unit], actual: Sequence[ast.Unit]) -> list[Difference]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass
+from functools import lru_cache
 from itertools import pairwise
 from typing import Final
 
@@ -75,6 +76,7 @@ class Located:
     others: tuple[Span, ...]
 
 
+@lru_cache(maxsize=4)  # loading, warnings and models all ask, and each search reads the whole text
 def locate(text: str, lines: Span | None = None) -> Located | None:
     """The first algorithm of the file, or of these lines; None if there is none."""
     if "algorithm" not in text:

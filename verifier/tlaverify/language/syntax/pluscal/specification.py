@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Final
 
 from tlaverify.language.syntax.pluscal.actions import AND, OR, ActionWriter, operand
@@ -36,11 +36,11 @@ class SpecificationWriter:
         self._variables = [*self._global, *(name for _, name in declared)]
         self._local = {name for unit, name in declared if self._argument(unit)}
 
-    def write(self) -> TextBox:
-        """Raises NotPlusCal."""
+    def write(self, is_omitted: Callable[[str, TextBox], bool]) -> TextBox:
+        """``is_omitted`` gets the name and the definition of each label's action.  Raises NotPlusCal."""
         if not self._variables:
             raise NotPlusCal("the algorithm has no variables")
-        paragraphs = (*self._declarations(), *self._definitions())
+        paragraphs = (*self._declarations(), *self._definitions(is_omitted))
         return above(*(line for paragraph in paragraphs for line in (paragraph, "")))
 
     def _argument(self, unit: Unit | None) -> str:
@@ -72,14 +72,16 @@ class SpecificationWriter:
         if algorithm.processes:
             yield beside("ProcSet == ", joined(" \\cup ", map(_members, algorithm.processes)))
 
-    def _definitions(self) -> Iterator[Part]:
+    def _definitions(self, is_omitted: Callable[[str, TextBox], bool]) -> Iterator[Part]:
         algorithm = self._algorithm
         yield beside("Init == ", bullets(AND, [*self._initial_values(), *self._initial_control()]))
         for unit in (*algorithm.units, None):
             writer, argument = self._writer(self._process(unit)), self._argument(unit)
             steps = [step for step in self._steps if step.unit is unit]
             for step in steps:
-                yield beside(f"{step.name}{argument} == ", writer.action(step)).at(step.origin)
+                definition = beside(f"{step.name}{argument} == ", writer.action(step)).at(step.origin)
+                if not is_omitted(step.name, definition):
+                    yield definition
             if unit and self._with_pc:
                 actions = _disjunction([step.name + argument for step in steps])
                 yield beside(f"{unit.name}{argument} == ", actions).at(unit.origin)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Final
@@ -57,10 +57,15 @@ class Translation:
         return tuple(move_spans(unit, self.module.origin_of) for unit in self.parsed)
 
 
-def translate(source: Source, located: Located) -> Translation:
-    """Translate the algorithm that ``locate`` has found in the source.  Raises DiagnosticError."""
+def translate(
+    source: Source, located: Located, is_omitted: Callable[[str, TextBox], bool] = lambda *_: False
+) -> Translation:
+    """Translate the algorithm that ``locate`` has found in the source.  Raises DiagnosticError.
+
+    is_omitted  tells from its name and its definition whether to leave out the action of a label.
+    """
     try:
-        return _translate(source, located)
+        return _translate(source, located, is_omitted)
     except NotPlusCal as problem:
         place = source.place(problem.span if problem.span.line else located.span)
         raise error_at("pluscal", str(problem), place, hints=problem.hints) from None
@@ -68,7 +73,7 @@ def translate(source: Source, located: Located) -> Translation:
         raise error_at("nesting", "the algorithm is nested too deeply", source.place(located.span)) from None
 
 
-def _translate(source: Source, located: Located) -> Translation:
+def _translate(source: Source, located: Located, is_omitted: Callable[[str, TextBox], bool]) -> Translation:
     options = located.options
     if options.mistake:
         raise NotPlusCal(options.mistake, options.span, f"give one list, out of: {', '.join(OPTIONS)}")
@@ -91,7 +96,7 @@ def _translate(source: Source, located: Located) -> Translation:
         with_pc = True
         defects.append((mention, _DROPS_PC))
     ends = with_pc and (options.keep_end or may_end(algorithm))
-    body = SpecificationWriter(algorithm, options, with_pc=with_pc, ends=ends).write()
+    body = SpecificationWriter(algorithm, options, with_pc=with_pc, ends=ends).write(is_omitted)
     box = above(*(f"\\* {sentence}" for sentence in renamed), body)
     departures = tuple(
         Diagnostic("pluscal", message, (Annotation(source.place(span)),), "warning", notes=notes)

@@ -178,7 +178,8 @@ class TermProperties:
             definition = self.definition(term)
             if definition is not None and not definition.recursive and not self.by_value(definition):
                 return self.reads(expand_call(definition, term.args))
-        if isinstance(term, Let):
+        # Opening a LET copies its body, which takes too long if LETs are nested deeply.
+        if isinstance(term, Let) and any(must_inline(d, term, self.definitions) for d in term.defs):
             first, rest = open_first(term)
             if must_inline(first, rest, self.definitions):
                 return self.reads(inline(first, rest))
