@@ -40,6 +40,7 @@ from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.mentions import reached_subterms
+from tlaverify.kernel.meter import METER
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Place, Sequent
 from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, builtin, negation, ref
 from tlaverify.kernel.verdict import Refuted
@@ -48,6 +49,7 @@ from tlaverify.models.modelcheck.machine_closure import looks_machine_closed
 from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources
 from tlaverify.models.modelcheck.results import ASSUMPTIONS, FAIRNESS, INITIAL, Check
 from tlaverify.models.states.constants import SIZES, small_instances
+from tlaverify.models.states.constants.choose import MAX_EXAMPLE_WORK
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
@@ -56,6 +58,7 @@ from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.models.systems.verification_conditions import initiation
 from tlaverify.obligations.replace import terms_of
+from tlaverify.solvers.incremental import LocalContext
 from tlaverify.solvers.minimal import shrink
 from tlaverify.solvers.schedule.options import REFUTER, Options
 from tlaverify.solvers.schedule.portfolio import load_portfolio
@@ -67,6 +70,9 @@ _SHARES: Final = (0.1, 0.3, 1.0)
 """The shares of the portfolio's budget for the last search.  It gets as much work as the proof took."""
 _AXIOM_STEPS: Final = 20_000
 """The evaluator's steps for each assumption: about 50 ms."""
+_MODEL_FORMULAS: Final = 20_000
+_MODEL_BUDGET: Final = 500_000
+"""The ground formulas and Z3's resource units for a small model: about 0.2 s each."""
 _LARGE_SIZE: Final = 6
 """With a faulty process, ``N > 3 * F`` needs four processes, and ``N > 5 * F`` six."""
 _MAX_INITIAL_ITERATIONS: Final = 100_000
@@ -207,6 +213,8 @@ class VacuityCheck:
             example = replace(context, hypotheses=tuple(wanted))
             if has_example(example, self._options, self._pool) or has_instance([*nonempty.values()]):
                 break
+            if self._has_small_model(example):
+                break
             thoroughly = not self._ask(context, wanted, thoroughly=False).proved
             if thoroughly and self._is_brief:
                 return Vacuity(UNDECIDED, ASSUMPTIONS, facts)
@@ -226,6 +234,15 @@ class VacuityCheck:
             # The module wants this set to be empty, or one of these sets.
             del nonempty[sets[0]]
         return None
+
+    def _has_small_model(self, context: Obligation) -> bool:
+        """A solver finds relations such as an order or a ring, of which there are too many to list."""
+        from tlaverify.encodings.finite.scope import SearchBounds
+        from tlaverify.explain.counterexample.finite_search import find_counterexample  # few proofs get here
+
+        scopes = [SearchBounds(size, 2, steps=_MODEL_FORMULAS) for size in (1, *SIZES)]
+        where = LocalContext if self._pool is None else self._pool.open_context
+        return find_counterexample(context, scopes, _MODEL_BUDGET, candidates=0, where=where) is not None
 
     def _check_initial_state(self, system: TransitionSystem) -> Vacuity | None:
         whole = initiation(system, builtin("FALSE"))
@@ -325,11 +342,13 @@ def _list_instances(system: TransitionSystem, sets: Sequence[Symbol]) -> Iterato
     def list_candidates() -> Iterator[Instance]:
         has_some = False
         for size in (1, *SIZES, _LARGE_SIZE):
+            began = METER.spent
             try:
                 yield from small_instances(system, size, explores=False)
                 has_some = True
             except _UNEXPLORED:
-                if has_some:  # the search has reached its limit, and would take even longer for the next size
+                # A search that has reached its limit would take even longer for the next size.
+                if has_some or METER.spent - began > MAX_EXAMPLE_WORK:
                     break
         if isinstance(system, SystemWithExamples) and system.examples:
             yield Instance(system, {**system.examples, **system.atoms})

@@ -20,10 +20,10 @@ CHEAP: Final[list[CellTactic]] = [tactics.assume_no_witnesses, tactics.assume_al
 WITH_CORES: Final[list[CellTactic]] = [
     tactics.assume_core,
     tactics.prove_by_stability,
+    tactics.cite_theorems,
     tactics.instantiate_from_models,
     tactics.derive_in_one_state,
     tactics.instantiate_at_constants,
-    tactics.cite_theorems,
 ]
 PATIENT: Final[list[CellTactic]] = [tactics.keep_quantifiers, tactics.assume_next_state]
 COSTLY: Final[list[CellTactic]] = [tactics.wait_longer]

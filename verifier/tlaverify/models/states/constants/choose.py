@@ -36,7 +36,7 @@ _UNDECIDED_COST: Final = 100
 """Cost of an undecided ASSUME against ``_MAX_CHECKS``: the evaluator may have used all its steps on it."""
 _MAX_WORK: Final = 2 * SECOND
 """If a choice fails so slowly, a set is too large, and the next choice will fail, too."""
-_MAX_EXAMPLE_WORK: Final = SECOND // 4
+MAX_EXAMPLE_WORK: Final = SECOND // 4
 """A search that needs no states ends much sooner, or lists the relations on a set in vain."""
 _MAX_CHOICES: Final = 20
 _PROBE_STATES: Final = 200
@@ -76,7 +76,7 @@ def small_instances(
     if explores:
         found = _instances(chooser)
     elif key not in known:  # a search that fails takes longest, so it is not repeated
-        chooser.deadline = METER.spent + _MAX_EXAMPLE_WORK
+        chooser.deadline = METER.spent + MAX_EXAMPLE_WORK
         found = tuple(_with(chooser.system, first, size) for first in itertools.islice(chooser.choose(()), 1))
     else:
         found = ()
