@@ -22,7 +22,7 @@ def inductive_command(report: InferReport) -> str:
     found: list[Conjunct] = []
     for outcome in (answer.attempt.outcome for answer in answers if answer.attempt):
         if isinstance(outcome, Inconclusive):
-            found += (*outcome.proved, *outcome.lemmas, *outcome.easy)
+            found += (*outcome.proved, *outcome.lemmas)
         elif isinstance(outcome, Synthesised):
             found += outcome.lemmas.values()
     scope, stated = subject.system.module.scope, {answer.check.formula for answer in answers}

@@ -257,7 +257,8 @@ class _Session:
         only_named = self._question.properties and len(invariants) == len(self._checks)
         first = _STATES_BEFORE_NAMED_PROOFS if only_named else _STATES_BEFORE_PROOFS
         self._solve([*invariants, *(c for c in self._checks if c.kind is CheckKind.PROPERTY)], first)
-        if may_fail := not self._excludes_errors():  # an early proof must not hide an error in the model
+        # An early proof must not hide an error in the model.
+        if may_fail := not (self._has_failed_for_good() or self._excludes_errors()):
             self._explore(self._max_states, self._stretch(_NAMED_SECONDS if only_named else _EAGER_SECONDS))
         self._narrow([c for c in self._checks if self._is_open(c) or self._fails_elsewhere(c)])
         self._offer_withheld()
@@ -283,6 +284,12 @@ class _Session:
             self._warn(self._search.context.constants.offer_withheld())
         elif refuting:
             self._warn(self._search.context.constants.offer_withheld(refuting))
+
+    def _has_failed_for_good(self) -> bool:
+        """Whether a check is violated, and further states can change the verdict of no other."""
+        others = [check for check in self._checks if not self._is_violated(check)]
+        are_covered = all(check in self._proofs and not self._proofs[check].gap for check in others)
+        return len(others) < len(self._checks) and are_covered
 
     def _excludes_errors(self) -> bool:
         """Whether proofs cover all invariants, and show that no further state has an evaluation error."""

@@ -105,7 +105,6 @@ class Inconclusive:
     proof        a proof with these lemmas, some of whose steps are false.
     proved       the proved invariants that share a variable with the goal.
     obstacle     without an open step: where the proof fails, as a clause about the goal.
-    easy         conjectures that seem inductive without the goal.
     """
 
     lemmas: tuple[Conjunct, ...]
@@ -115,7 +114,6 @@ class Inconclusive:
     proof: InvariantProof | None = None
     proved: tuple[Conjunct, ...] = ()
     obstacle: str = ""
-    easy: tuple[Conjunct, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -24,9 +24,6 @@ def write_partial_proof(outcome: Inference) -> str | None:
     """
     if (proof := _find_proof(outcome)) is None:
         return None
-    if isinstance(outcome, Inconclusive) and outcome.easy:
-        lemmas = dict.fromkeys(lemma.formula for lemma in (*proof.lemmas.values(), *outcome.easy))
-        proof = proof.model.propose_predicates(proof.problem, lemmas)
     _attempt_all_cells(proof)
     # If only a few steps are too hard for the solvers, the invariant is likely right, and worth finishing.
     if not (isinstance(outcome, Synthesised) and outcome.checked.is_nearly_proved):

@@ -55,7 +55,6 @@ class SharedState:
     support     chooses lemmas of ``quick_mine`` for fixed constants.
     walks       those with other constants than the model's, by the name of the stage that has made them.
     runs        the last inference for each unproved goal.
-    easy_lemmas  the conjectures that seem inductive by themselves, once a goal has stayed open.
     """
 
     proved: GraphView
@@ -67,7 +66,6 @@ class SharedState:
     mine: Mine | None = None
     quick_mine: Mine | None = None
     support: SupportSearch | None = None
-    easy_lemmas: list[Term] | None = None
     unproved: set[Term] = field(default_factory=set)
     walks: dict[str, list[Walks]] = field(default_factory=dict)
     runs: dict[Term, InferenceRun] = field(default_factory=dict)

@@ -21,7 +21,6 @@ from tlaverify.models.traces.walks import FAILURES
 from tlaverify.search.invariance.apart import tell_apart
 from tlaverify.search.invariance.open_step import OpenStep
 from tlaverify.search.invariance.outcome import Inconclusive
-from tlaverify.search.invariance.stages.easy_lemmas import find_easy_lemmas
 from tlaverify.search.invariance.stages.state import InferenceRun
 
 _MAX_SUSPECTS: Final = 4
@@ -41,11 +40,8 @@ def explain_open_goal(run: InferenceRun, found: Inconclusive) -> Inconclusive:
         step, lemmas = found.open, [*known, *(lemma.formula for lemma in found.lemmas)]
         if step is None or not step.way.actions:
             step = _splice_open_step(run, lemmas) or step
-        if run.shared.easy_lemmas is None:
-            run.shared.easy_lemmas = find_easy_lemmas(run)
         return replace(
             found,
-            easy=tuple(model.whole.name_formula(formula, "Lemma") for formula in run.shared.easy_lemmas),
             open=step,
             proved=tuple(filter(None, map(model.find, known))),
             obstacle="" if step else describe_obstacle(run) + _judge_failed_cell(run, lemmas),
