@@ -100,7 +100,7 @@ FOR_HOLDS = (
     *(f"induction/table/{name}" for name in ("columns", "conjuncts", "fixed_cells", "run", "start")),
 )
 """What the result *holds* rests on besides the language, as patterns of files."""
-NOT_FOR_HOLDS = ("definedness", "draw", "errors", "last_check", "state_pair", "unroll")
+NOT_FOR_HOLDS = ("definedness", "draw", "errors", "last_check", "unroll")
 """The files in those folders that only test the result, or serve other commands."""
 
 

@@ -112,42 +112,40 @@ class Solver:
 class CircuitSolver:
     """Decides a growing circuit with CaDiCaL, and with Z3 once it has integers.  Use it in a worker process.
 
-    budget  a factor on the work for each query.
+    budget  a factor on the work for each query.  With None, Glucose answers many easy queries in any process,
+            and gives up if the circuit has integers.
     """
 
-    def __init__(self, circuit: Circuit, budget: float) -> None:
+    def __init__(self, circuit: Circuit, budget: float | None) -> None:
         self._circuit, self._budget = circuit, budget
         self._required: list[Lit] = []
-        self._solver: SatSolver | Solver = SatSolver(circuit, (), max(1, int(budget * _CONFLICTS)))
+        conflicts = None if budget is None else max(1, int(budget * _CONFLICTS))
+        self._solver: SatSolver | Solver = SatSolver(circuit, (), conflicts)
         self._sent = 0
-        self._refuted: frozenset[Lit] | None = None
 
     def require(self, *lits: Lit) -> None:
         """Require all these literals to be true in all further models."""
         self._required += lits
 
-    def is_satisfiable(self, assumed: Iterable[Lit] = ()) -> bool | None:
-        """Whether there is a model in which the literals hold; None if the budget ran out."""
+    def is_satisfiable(self, assumed: Iterable[Lit] = (), sparse: bool = False) -> bool | None:
+        """Whether there is a model in which the literals hold; None if the budget ran out.
+
+        sparse  as for ``SatSolver``.
+        """
         circuit = self._circuit
         if (circuit.arithmetic or circuit.integer_inputs) and isinstance(self._solver, SatSolver):
-            self._solver, self._sent = (
-                Solver(circuit, (), max(1, int(self._budget * _RESOURCES)), cores=True),
-                0,
-            )
+            if self._budget is None:
+                return None
+            self._solver = Solver(circuit, (), max(1, int(self._budget * _RESOURCES)), cores=True)
+            self._sent = 0
         new, self._sent = self._required[self._sent :], len(self._required)
+        lits = [lit for lit in assumed if lit != TRUE]
         if isinstance(self._solver, Solver):
             self._solver.require(new)
-        else:
-            for lit in new:
-                self._solver.require(lit)
-        lits = [lit for lit in assumed if lit != TRUE]
-        answer = self._solver.is_satisfiable(lits)
-        self._refuted = frozenset(lits) if answer is False else None
-        return answer
-
-    def has_refuted(self, assumed: Iterable[Lit]) -> bool:
-        """Whether the last query was unsatisfiable, and assumed nothing but these literals."""
-        return self._refuted is not None and self._refuted.issubset(assumed)
+            return self._solver.is_satisfiable(lits)
+        for lit in new:
+            self._solver.require(lit)
+        return self._solver.is_satisfiable(lits, sparse)
 
     def read_assignment(self) -> Assignment:
         return self._solver.read_assignment()

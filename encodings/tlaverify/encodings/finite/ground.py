@@ -168,6 +168,10 @@ class Grounder:
         for known in (self._formulas, self._values, self._listed):
             known.clear()
 
+    def set_integers(self, integers: Sequence[int]) -> None:
+        self.integers = integers
+        self.forget()
+
     def cut(self, bound: str) -> None:
         self.cuts[bound] = None
 

@@ -172,15 +172,11 @@ class Unknowns:
 
     def _widen(self, variable: Symbol) -> Symbolic:
         """Another unknown of the variable's type, with one more number."""
-        self.set_integers(self.scope.integers(more=1))
+        self.grounder.set_integers(self.scope.integers(more=1))
         try:
             return self._unknown(self._type_facts.typing_fact(variable), self.now)
         finally:
-            self.set_integers(self.scope.integers())
-
-    def set_integers(self, integers: Iterable[int]) -> None:
-        self.grounder.integers = tuple(integers)
-        self.grounder.forget()
+            self.grounder.set_integers(self.scope.integers())
 
     def _subset_of(self, members: Symbolic) -> Symbolic:
         return pick_element(self.grounder, Space("SUBSET", (members,)))

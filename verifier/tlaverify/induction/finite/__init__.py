@@ -2,7 +2,8 @@
 
 ``problem``   the system as a value that a worker can receive, and the replay of its steps by the evaluator.
 ``states``    an unknown state that satisfies the invariant.
-``models``    the search for a small model of a circuit that the evaluator confirms.
+``steps``     the circuit of a step in a solver, which answers with a model or a core.
+``claims``    the evaluator's confirmation of a model.
 ``cells``     whether an action preserves a conjunct.
 ``holds``     the only function that creates that result.
 ``last_check``  the model checker's test of an answer that passes, with states from ``draw``.

@@ -14,12 +14,11 @@ from functools import partial
 from typing import Final, NamedTuple
 
 from tlaverify.encodings.finite.circuit import TRUE, Assignment, Lit
-from tlaverify.encodings.finite.environment import SymbolicFrame
 from tlaverify.encodings.finite.ground import GENERATED, Limits, Precision
-from tlaverify.encodings.finite.step import StepBuilder, SymbolicState, SymbolicStep
+from tlaverify.encodings.finite.step import SymbolicStep
 from tlaverify.encodings.finite.symbolic import Ternary, negate, or_undefined
+from tlaverify.induction.finite.claims import evaluate_claim
 from tlaverify.induction.finite.holds import Holds, conclude_holds
-from tlaverify.induction.finite.models import ModelSearch, NoModel, decode_state, evaluate_claim
 from tlaverify.induction.finite.problem import (
     AS_IN_TLC,
     TOO_LARGE,
@@ -30,7 +29,8 @@ from tlaverify.induction.finite.problem import (
     show_briefly,
 )
 from tlaverify.induction.finite.states import make_state
-from tlaverify.kernel.term import Symbol, Term, builtin, conjunction
+from tlaverify.induction.finite.steps import Core, NoAnswer, StepSolver, decode_state
+from tlaverify.kernel.term import Term, builtin, conjunction
 from tlaverify.models.evaluate.values import Undefined, Value
 from tlaverify.solvers.circuits import CircuitSolver
 from tlaverify.solvers.minimal import bisect
@@ -196,15 +196,16 @@ class _Encoding:
 
     def __init__(self, task: CellsTask, precision: Precision, limits: Limits, is_initial: bool) -> None:
         self._task, self._system, self._is_initial = task, task.system, is_initial
-        self.grounder: Final = task.system.make_grounder(precision, limits)
+        self._steps: Final = StepSolver(task.system, precision, limits)
+        self._steps.grounding = conjunction([*task.invariant.values()])
+        self.grounder: Final = self._steps.grounder
         self.grounder.work.apart = precision is not Precision.EXACT
         self._before: SymbolicStep | None = None
         self._premises: dict[str, Lit] = {}
         self._untyped: list[str] = []
         self._sizes: list[Lit] = []
-        self._column: tuple[int, SymbolicStep, ModelSearch, bool] | None = None
+        self._column: tuple[int, Ternary, bool] | None = None
         self._too_large: dict[int | None, str] = {}
-        self._grounding: Term = conjunction([*task.invariant.values()])
         self.overflow = self.doubt = ""
 
     @property
@@ -219,7 +220,7 @@ class _Encoding:
             try:
                 return self._solve(column, name)
             except TOO_LARGE as error:
-                self.overflow = describe_overflow(error, self._grounding, self.grounder)
+                self.overflow = describe_overflow(error, self._steps.grounding, self.grounder)
                 if self._before is None:
                     self._too_large[None] = self.overflow
                 elif self._column is None or self._column[0] != column.number:
@@ -234,22 +235,19 @@ class _Encoding:
         unsupported = describe_unsupported(self.grounder)
         if not unsupported and doubt != _OTHER_CHOICE:
             return ""  # the evaluator has found no value either
-        step, search, _ = self._take_step(column)
+        guard, _ = self._take_step(column)
         assert self._before is not None
-        circuit, goal = self.grounder.circuit, self._ground(self._task.invariant[name], step.state)
-        premises = [self._ground(formula, self._before.state) for formula in self._task.premises.values()]
-        parts = [self._before.guard, step.guard, *([] if self._is_initial else premises), negate(goal)]
+        steps, circuit = self._steps, self._steps.circuit
+        goal = steps.ground(self._task.invariant[name], after=True)
+        premises = [] if self._is_initial else map(steps.ground, self._task.premises.values())
+        parts = [self._before.guard, guard, *premises, negate(goal)]
         violation = self.grounder.combine.all_of(parts)
         is_undefined = circuit.and_((-violation.holds, -violation.fails))
-        is_small = search.limit_integers(0, 2)  # that large numbers index nothing is one of the stated bounds
+        is_small = steps.limit_integers(0, 2)  # that large numbers index nothing is one of the stated bounds
         query = [is_undefined] if unsupported else [is_undefined, is_small]
         if CircuitSolver(circuit, self._system.budget).is_satisfiable(query) is False:
             return ""
         return unsupported or f"the encoder cannot compute a part of {show_briefly(column.formula)}"
-
-    def _ground(self, formula: Term, state: SymbolicState) -> Ternary:
-        self._grounding = formula
-        return self.grounder.formula(formula, {}, SymbolicFrame(state, None))
 
     def _assume_invariant(self) -> SymbolicStep:
         task, variables = self._task, self._system.variables
@@ -260,7 +258,8 @@ class _Encoding:
         self._sizes = list(self.grounder.memberships)
         self._untyped = [variable.name for variable in variables if variable not in typed]
         state = {variable: or_undefined(typed.get(variable)) for variable in variables}
-        self._premises = {name: self._ground(formula, state).holds for name, formula in task.premises.items()}
+        self._steps.enter(state, {})
+        self._premises = {name: self._steps.ground(formula).holds for name, formula in task.premises.items()}
         return SymbolicStep(self.grounder.combine.all_of((assumed, guard)), state)
 
     def _require_generated_state(self, before: SymbolicStep) -> None:
@@ -270,90 +269,83 @@ class _Encoding:
             if not solver.is_satisfiable([-before.guard.fails, *self._premises.values()]):
                 self.grounder.cut("no state of the invariant was found within them")
 
-    def _take_step(self, column: ColumnTask) -> tuple[SymbolicStep, ModelSearch, bool]:
-        """The step, a solver that asserts it, and whether it may be enabled."""
+    def _take_step(self, column: ColumnTask) -> tuple[Ternary, bool]:
+        """Let the solver require the step.  Returns its guard, and whether it may be enabled."""
         if self._before is None:
             self._before = self._assume_invariant()
             self._require_generated_state(self._before)
         if self._column is None or self._column[0] != column.number:
-            self._grounding = column.formula
-            before = None if self._is_initial else self._before.state
-            step = StepBuilder(self.grounder, self._system.variables, before).build(column.formula)
-            search = ModelSearch(self.grounder, self._system.budget)
-            for guard in (self._before.guard, step.guard):
-                search.solver.require(-guard.fails if self.grounder.is_exact else guard.holds)
+            steps, self._column = self._steps, None
+            guard = steps.take_step(column.formula, None if self._is_initial else self._before.state)
+            steps.restart()
+            for own in (self._before.guard, guard):
+                steps.solver.require(-own.fails if self.grounder.is_exact else own.holds)
             if not self._task.wants_cores:
-                search.solver.require(*self._premises.values())
-            is_enabled = not self._is_initial or self._may_have_state(column, step, search)
-            self._column = column.number, step, search, is_enabled
+                steps.solver.require(*self._premises.values())
+            self._column = column.number, guard, not self._is_initial or self._may_have_state(column)
         return self._column[1:]
 
-    def _may_have_state(self, column: ColumnTask, step: SymbolicStep, search: ModelSearch) -> bool:
+    def _may_have_state(self, column: ColumnTask) -> bool:
         """A model of Init is not enough, as it may have wrong witnesses for a quantifier."""
+        steps = self._steps
 
         def confirm(model: Assignment) -> bool | None:
-            state = decode_state(step.state, model) | self._read_constants(model)
-            meaning = self._system.interpret(state, None, search.read_witnesses(model))
+            state = decode_state(steps.after.state, model) | steps.read_constants(model)
+            meaning = self._system.interpret(state, None, steps.read_witnesses(model))
             return evaluate_claim(column.formula, meaning) is True or None
 
-        return search.find([], confirm) is not NoModel.UNSATISFIABLE
-
-    def _read_constants(self, model: Assignment) -> dict[Symbol, Value]:
-        return decode_state({c: self.grounder.constants[c] for c in self._system.unknowns}, model)
+        return not isinstance(steps.find([], confirm), Core)
 
     def _solve(self, column: ColumnTask, name: str) -> FiniteAnswer | None:
-        grounder = self.grounder
-        step, search, is_enabled = self._take_step(column)
+        grounder, steps = self.grounder, self._steps
+        _, is_enabled = self._take_step(column)
         if self._untyped and not grounder.is_exact:
             return FiniteAnswer(
                 FiniteResult.UNKNOWN, reason=f"the invariant gives no type to {', '.join(self._untyped)}"
             )
-        goal = self._ground(self._task.invariant[name], step.state)
+        goal = steps.ground(self._task.invariant[name], after=True)
         bounds = [] if grounder.is_exact else [f"every expression has a value, and {AS_IN_TLC}"]
         premises = [name]
         if goal.holds in (TRUE, self._premises.get(name)):
-            holds = conclude_holds(grounder, search.solver, goal.fails, self._premises.values())
+            core = steps.refute_trivially(goal.fails, self._premises.values())
+            holds = conclude_holds(core, goal.fails, self._premises.values()) if core else None
         else:
-            given = self._premises | {
-                n: self._ground(f, step.state).holds for n, f in self._task.primed.items()
-            }
+            primed = {row: steps.ground(f, after=True).holds for row, f in self._task.primed.items()}
+            given = self._premises | primed
             assumed = [goal.fails, *given.values()]
             confirm = partial(self._replay, column, name)
-            found = search.find(assumed, confirm, self._sizes)
-            if found is NoModel.SPURIOUS and not grounder.is_exact and grounder.circuit.integer_inputs:
+            found = steps.find(assumed, confirm, self._sizes)
+            if found is NoAnswer.SPURIOUS and not grounder.is_exact and grounder.circuit.integer_inputs:
                 low, high = min(grounder.integers), max(grounder.integers) - 1
                 bounds.append(f"numbers in {low}..{high}")
-                found = search.find([*assumed, search.limit_integers(low, high)], confirm, self._sizes)
+                found = steps.find([*assumed, steps.limit_integers(low, high)], confirm, self._sizes)
             if isinstance(found, ConfirmedStep):
                 return FiniteAnswer(FiniteResult.COUNTEREXAMPLE, step=found)
-            if found is NoModel.GAVE_UP:
+            if found is NoAnswer.GAVE_UP:
                 return FiniteAnswer(FiniteResult.UNKNOWN, reason="the solver's budget ran out")
-            if found is NoModel.SPURIOUS:
+            if not isinstance(found, Core):
                 return None
-            holds = conclude_holds(grounder, search.solver, goal.fails, given.values())
-            premises = self._read_premises(search.solver, goal.fails, given, name)
+            holds = conclude_holds(found, goal.fails, given.values())
+            premises = self._read_premises(found, goal.fails, given, name)
         if not grounder.is_exact and grounder.circuit.integer_inputs:
             bounds.append(f"numbers that index a set or a function are at most {max(grounder.integers)}")
         bounds += grounder.cuts
         result = FiniteResult.HOLDS if holds and not holds.bounds else FiniteResult.BOUNDED
         return FiniteAnswer(result, tuple(bounds), tuple(premises), is_enabled=is_enabled, holds=holds)
 
-    def _read_premises(
-        self, solver: CircuitSolver, fails: Lit, given: Mapping[str, Lit], goal: str
-    ) -> list[str]:
+    def _read_premises(self, core: Core, fails: Lit, given: Mapping[str, Lit], goal: str) -> list[str]:
         if not self._task.wants_cores:
             return list(given)
         optional = [name for name in self._task.optional if name != goal]
-        core = solver.read_core()
         # A core would not prefer the premises about the next state, which are there to replace the others.
         needed = [
             name
             for name, lit in given.items()
-            if lit in core or self._task.primed or (optional and name not in optional)
+            if lit in core.literals or self._task.primed or (optional and name not in optional)
         ]
         for dropped in bisect(optional, lambda: needed):
             fewer = [name for name in needed if name not in dropped]
-            answer = solver.is_satisfiable([fails, *(given[name] for name in fewer)])
+            answer = self._steps.solver.is_satisfiable([fails, *(given[name] for name in fewer)])
             if answer is False:
                 needed[:] = fewer
             elif answer is None and not self._task.primed:
@@ -361,15 +353,11 @@ class _Encoding:
         return needed
 
     def _replay(self, column: ColumnTask, name: str, model: Assignment) -> ConfirmedStep | None:
-        step, search, _ = self._take_step(column)
-        assert self._before is not None
-        before, after = decode_state(self._before.state, model), decode_state(step.state, model)
-        found = ConfirmedStep(after, {}, ()) if self._is_initial else ConfirmedStep(before, after, ())
-        found = replace(
-            found,
-            before={**found.before, **self._read_constants(model)},
-            witnesses=search.read_witnesses(model),
-        )
+        steps = self._steps
+        before, after = decode_state(steps.before.state, model), decode_state(steps.after.state, model)
+        if self._is_initial:
+            before, after = after, {}
+        found = ConfirmedStep(before | steps.read_constants(model), after, steps.read_witnesses(model))
         self.doubt = find_flaw(self._task, column, name, found)
         return None if self.doubt else found
 

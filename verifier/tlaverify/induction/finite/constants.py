@@ -13,8 +13,9 @@ from typing import Any, Final
 from tlaverify.check.ledger.model import QuestionPart
 from tlaverify.encodings.finite.circuit import Assignment
 from tlaverify.encodings.finite.ground import Limits, Precision
-from tlaverify.induction.finite.models import ModelSearch, NoModel, decode_state, evaluate_claim
+from tlaverify.induction.finite.claims import evaluate_claim
 from tlaverify.induction.finite.problem import TOO_LARGE, FixedSystem
+from tlaverify.induction.finite.steps import Core, NoAnswer, StepSolver
 from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.hypotheses import module_assumption
@@ -186,7 +187,7 @@ def _solve_for_small_sets(system: TransitionSystem) -> Iterator[Instance]:
             (first,) = small_instances(simple, size, explores=False)
             given = {constant: first.constants[constant] for constant in free if constant in first.constants}
             found = solve_assumptions(system, given, find_unknowns(system, given))
-            if not isinstance(found, NoModel):
+            if not isinstance(found, Core | NoAnswer):
                 yield first.for_system(system, constants=found)
 
 
@@ -251,9 +252,9 @@ def list_initialised(model: TlcModel, record: ModelRecord) -> list[ModelRecord]:
     if allowed and all(truth(formula, interpret_instance(i, system.definitions)) is True for i in allowed):
         return [replace(record, initialised=tuple((c.name, i.constants[c]) for c in open_)) for i in allowed]
     found = solve_assumptions(system, known, find_unknowns(system, known))
-    if found is NoModel.UNSATISFIABLE:
+    if isinstance(found, Core):
         problem, hint = "allows no constants", "it must agree with the configuration and the ASSUMEs"
-    elif isinstance(found, NoModel):
+    elif isinstance(found, NoAnswer):
         problem, hint = "gives no finite values that were found", "write C = e or C \\in S for each constant"
     elif record.symbolic:
         return [replace(record, initialised=tuple((c.name, found[c]) for c in open_), is_example=True)]
@@ -274,28 +275,28 @@ def assume_initialiser(system: TransitionSystem, model: TlcModel) -> TransitionS
 
 def solve_assumptions(
     system: TransitionSystem, given: _Values, unknowns: Mapping[Symbol, Term]
-) -> _Values | NoModel:
+) -> _Values | Core | NoAnswer:
     """Small values for the unknown constants, with which the evaluator confirms all assumptions."""
     if not all(constant in given or constant in unknowns for constant in system.constants):
-        return NoModel.GAVE_UP
+        return NoAnswer.GAVE_UP
     fixed = FixedSystem((), system.definitions, given, unknowns=unknowns, assumed=tuple(system.assumed))
-    grounder = fixed.make_grounder(Precision.INTEGERS, Limits())
-    search = ModelSearch(grounder, _SOLUTION_BUDGET)
+    search = StepSolver(replace(fixed, budget=_SOLUTION_BUDGET), Precision.INTEGERS, Limits())
 
     def confirm(model: Assignment) -> _Values | None:
-        values = decode_state({constant: grounder.constants[constant] for constant in unknowns}, model)
+        values = search.read_constants(model)
         if any(map(is_lazy, values.values())):  # an instance cannot have a function on all numbers
             return None
         meaning = fixed.interpret(values, None, search.read_witnesses(model))
         return values if all(evaluate_claim(f, meaning) is True for f in fixed.assumed) else None
 
     try:
-        assumed = fixed.pick_constants(grounder)
+        assumed = fixed.pick_constants(search.grounder)
         found = search.find([assumed.holds], confirm)
     except TOO_LARGE:
-        return NoModel.GAVE_UP
-    is_sure = not grounder.cuts and assumed.holds == -assumed.fails
-    return NoModel.GAVE_UP if found is NoModel.UNSATISFIABLE and not is_sure else found
+        return NoAnswer.GAVE_UP
+    if isinstance(found, Core) and (found.cuts or assumed.holds != -assumed.fails):
+        return NoAnswer.GAVE_UP
+    return found
 
 
 def _read_model(system: TransitionSystem, model: TlcModel, formula: Term) -> FixedConstants:

@@ -4,19 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from random import Random
 from typing import Final
 
-from tlaverify.encodings.finite.circuit import Lit
-from tlaverify.encodings.finite.environment import SymbolicFrame
+from tlaverify.encodings.finite.circuit import Assignment, Lit
 from tlaverify.encodings.finite.ground import Grounder, Limits, Precision
 from tlaverify.encodings.finite.numbers import is_between
-from tlaverify.encodings.finite.step import StepBuilder
 from tlaverify.encodings.finite.symbolic import SymbolicInt
-from tlaverify.induction.finite.models import ModelSearch, decode_state
 from tlaverify.induction.finite.problem import TOO_LARGE, FixedSystem, State
 from tlaverify.induction.finite.states import make_state
+from tlaverify.induction.finite.steps import Core, StepSolver, decode_state
 from tlaverify.kernel.term import Term
 from tlaverify.models.evaluate.values import Value
 
@@ -53,32 +51,31 @@ def draw_states(task: DrawTask) -> Iterator[DrawnState]:
 
 def _draw_states(task: DrawTask) -> Iterator[DrawnState]:
     system, formula = task.system, task.system.rename(task.formula)
-    grounder = system.make_grounder(Precision.INTEGERS, Limits(length=3))
+    steps = StepSolver(replace(system, budget=system.budget * _BUDGET), Precision.INTEGERS, Limits(length=3))
+    grounder = steps.grounder
     grounder.work.apart = True
-    search = ModelSearch(grounder, system.budget * _BUDGET)
-    search.solver.require(system.pick_constants(grounder).holds)
+    steps.solver.require(system.pick_constants(grounder).holds)
     if task.is_initial:
-        guard, state = StepBuilder(grounder, system.variables, None).build(formula)
+        guard = steps.take_step(formula, None)
     else:
-        guard, state = make_state(system, grounder, [formula])
-        search.solver.require(grounder.formula(formula, {}, SymbolicFrame(state, None)).holds)
-    search.solver.require(guard.holds)
-    if len(state) < len(system.variables):
+        guard, typed = make_state(system, grounder, [formula])
+        steps.enter({}, typed)
+        steps.solver.require(steps.ground(formula, after=True).holds)
+    steps.solver.require(guard.holds)
+    if len(steps.after.state) < len(system.variables):
         return
 
-    unknowns = {**state, **{constant: grounder.constants[constant] for constant in system.unknowns}}
     random, seen = Random(0), []
     for _ in range(task.count):
         wishes = _make_wishes(grounder, random)
-        while (answer := search.solver.is_satisfiable(wishes)) is False and wishes:
-            conflict = search.solver.read_core().intersection(wishes) or wishes
+        while isinstance(answer := steps.ask(wishes), Core) and wishes:
+            conflict = answer.literals.intersection(wishes) or wishes
             wishes = [wish for wish in wishes if wish != max(conflict)]
-        if not answer:
+        if not isinstance(answer, Assignment):
             return
-        model = search.solver.read_assignment()
-        if (values := decode_state(unknowns, model)) not in seen:
+        if (values := decode_state(steps.after.state, answer) | steps.read_constants(answer)) not in seen:
             seen.append(values)
-            yield DrawnState(values, search.read_witnesses(model))
+            yield DrawnState(values, steps.read_witnesses(answer))
         if not (grounder.circuit.inputs or grounder.circuit.integer_inputs):
             return
 

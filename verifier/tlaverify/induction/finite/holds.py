@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import dataclass
 
-from tlaverify.encodings.finite.circuit import FALSE, Lit
-from tlaverify.encodings.finite.ground import GENERATED, Grounder
-from tlaverify.solvers.circuits import CircuitSolver
+from tlaverify.encodings.finite.circuit import Lit
+from tlaverify.encodings.finite.ground import GENERATED
+from tlaverify.induction.finite.steps import Core
 
 
 @dataclass(frozen=True, slots=True)
@@ -20,17 +20,9 @@ class Holds:
     bounds: tuple[str, ...]
 
 
-def conclude_holds(
-    grounder: Grounder, solver: CircuitSolver, violation: Lit, premises: Collection[Lit]
-) -> Holds | None:
-    """``Holds`` if the circuit is exact, and the premises exclude the violation; else None.
-
-    Unless that is trivial, the solver's last query must have been about these literals, and unsatisfiable.
-    """
-    has_own_cuts = any(not cut.startswith(GENERATED) for cut in grounder.cuts)
-    if not grounder.is_exact or has_own_cuts:
-        return None
-    is_trivial = violation == FALSE or -violation in premises
-    if is_trivial or solver.has_refuted([violation, *premises]):
-        return Holds(tuple(grounder.cuts))
+def conclude_holds(core: Core, violation: Lit, premises: Collection[Lit]) -> Holds | None:
+    """``Holds`` if the circuit is exact, and the premises alone exclude the violation; else None."""
+    has_own_cuts = any(not cut.startswith(GENERATED) for cut in core.cuts)
+    if core.is_exact and not has_own_cuts and core.literals <= {violation, *premises}:
+        return Holds(core.cuts)
     return None

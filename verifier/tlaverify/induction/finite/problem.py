@@ -101,6 +101,13 @@ class FixedSystem:
             memory=options.memory or fixed.memory,
         )
 
+    @classmethod
+    def for_guesses(cls, instance: Instance, memory: int) -> FixedSystem:
+        """An instance for a search whose answers the prover confirms.  No formula needs ``rename``."""
+        system = instance.system
+        definitions = {s: own for s, own in system.definitions.items() if s not in instance.constants}
+        return cls(system.variables, definitions, instance.constants, instance.order, memory=memory)
+
     def rename(self, term: Term) -> Term:
         """A formula of the module, with the aliases.  Every formula must pass through here."""
         if not self.aliases:

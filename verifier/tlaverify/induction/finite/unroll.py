@@ -12,9 +12,8 @@ from itertools import pairwise
 from typing import Final, TypeVar
 
 from tlaverify.encodings.finite.circuit import TRUE, Assignment, Circuit, Lit
-from tlaverify.encodings.finite.environment import SymbolicFrame
 from tlaverify.encodings.finite.ground import Limits, Precision
-from tlaverify.encodings.finite.step import StepBuilder, SymbolicState
+from tlaverify.encodings.finite.step import SymbolicState
 from tlaverify.encodings.finite.symbolic import (
     Cases,
     Choice,
@@ -25,7 +24,7 @@ from tlaverify.encodings.finite.symbolic import (
     Ternary,
     split,
 )
-from tlaverify.induction.finite.models import ModelSearch, NoModel, decode_state, evaluate_claim
+from tlaverify.induction.finite.claims import evaluate_claim
 from tlaverify.induction.finite.problem import (
     TOO_LARGE,
     FixedSystem,
@@ -33,6 +32,7 @@ from tlaverify.induction.finite.problem import (
     describe_overflow,
     describe_unsupported,
 )
+from tlaverify.induction.finite.steps import Core, NoAnswer, StepSolver, decode_state
 from tlaverify.kernel.term import Term, builtin
 from tlaverify.models.evaluate.values import Value
 
@@ -125,7 +125,7 @@ def unroll(task: UnrollTask) -> Iterator[UnrollEvent]:
     except _Stop as stop:
         reason = str(stop)
     except TOO_LARGE as error:
-        reason = describe_overflow(error, unrolling.grounding, unrolling.grounder)
+        reason = describe_overflow(error, unrolling.steps.grounding, unrolling.grounder)
     yield from unrolling.take_missing()
     yield UnrollStopped(reason)
 
@@ -137,9 +137,9 @@ class _Stop(Exception):
 class _Unrolling:
     def __init__(self, task: UnrollTask) -> None:
         self._task: Final = task
-        self.grounder: Final = task.system.make_grounder(Precision.INTEGERS, Limits(length=3))
-        self.grounding = task.init
-        self._search: Final = ModelSearch(self.grounder, task.system.budget)
+        self.steps: Final = StepSolver(task.system, Precision.INTEGERS, Limits(length=3))
+        self.steps.grounding = task.init
+        self.grounder: Final = self.steps.grounder
         self._states: Final[list[SymbolicState]] = []
         self._missing: Final[list[MissingValue]] = []
         self._doubt = ""
@@ -149,7 +149,7 @@ class _Unrolling:
             yield self._missing.pop(0)
 
     def run(self) -> Iterator[UnrollEvent]:
-        task, solver = self._task, self._search.solver
+        task, solver = self._task, self.steps.solver
         open_ = {**task.invariants, **task.steps}
         assumed = task.system.pick_constants(self.grounder)
         self._require_value(self.grounder.circuit.or_(assumed))
@@ -160,8 +160,9 @@ class _Unrolling:
                 yield from self._end(depth - 1)
                 return
             solver.require(is_taken)
+            self.steps.enter(self._states[-1] if depth else {}, state)
             self._states.append(state)
-            if not depth and self._search.find([], self._replay) is NoModel.UNSATISFIABLE:
+            if not depth and isinstance(self.steps.find([], self._replay), Core):
                 raise _Stop(self._doubt or NO_INITIAL_STATE)
             for name in [name for name in open_ if depth or name not in task.steps]:
                 if violation := self._check(name, open_[name]):
@@ -180,9 +181,8 @@ class _Unrolling:
 
     def _build_step(self, formula: Term) -> tuple[Lit, SymbolicState]:
         """The condition under which a step is taken from the last state, and its next state."""
-        self.grounding, circuit = formula, self.grounder.circuit
-        before = self._states[-1] if self._states else None
-        guard, state = StepBuilder(self.grounder, self._task.system.variables, before).build(formula)
+        circuit, before = self.grounder.circuit, self._states[-1] if self._states else None
+        guard, state = self.steps.execute([(formula, {})], before)
         is_clear = circuit.and_([guard.holds, *(_is_defined(circuit, value) for value in state.values())])
         self._require_value(circuit.or_((guard.fails, is_clear)))
         return guard.holds, {variable: _assume_defined(circuit, value) for variable, value in state.items()}
@@ -192,20 +192,17 @@ class _Unrolling:
         task, cuts = self._task, tuple(self.grounder.cuts)
         is_real = not (task.constraints or task.action_constraints or cuts)
         yield DepthChecked(task.depth, cuts, longest if is_real else None)
-        if is_real and not isinstance(found := self._search.find([], self._replay), NoModel):
+        if is_real and not isinstance(found := self.steps.find([], self._replay), Core | NoAnswer):
             yield DeadEnd(*found, is_longest=True)
 
     def _ground(self, formula: Term, is_action: bool) -> Ternary:
-        self.grounding, frame = formula, SymbolicFrame(self._states[-1], None)
-        found = self.grounder.formula(
-            formula, {}, SymbolicFrame(self._states[-2], frame) if is_action else frame
-        )
+        found = self.steps.ground(formula, after=not is_action)
         self._require_value(self.grounder.circuit.or_(found))
         return found
 
     def _require_value(self, is_defined: Lit) -> None:
         """Go on only with the behaviours in which the literal is true.  That is a cut if there are others."""
-        solver = self._search.solver
+        solver = self.steps.solver
         if is_defined != TRUE and (answer := solver.is_satisfiable([-is_defined])) is not False:
             if answer is None:
                 raise _Stop("the solver's budget ran out")
@@ -219,23 +216,23 @@ class _Unrolling:
         holds, fails = self._ground(formula, name in self._task.steps)
         found = self._find([fails], partial(self._replay_violation, name, formula), f"a violation of {name}")
         if found is None:
-            self._search.solver.require(holds)  # it helps at the next depths
+            self.steps.solver.require(holds)  # it helps at the next depths
         return found
 
     def _find(self, assumed: Sequence[Lit], confirm: Callable[[Assignment], T | None], what: str) -> T | None:
         """None if the literals are unsatisfiable.  Raises _Stop if that stays open."""
-        found = self._search.find(assumed, confirm)
-        if found is NoModel.GAVE_UP:
+        found = self.steps.find(assumed, confirm)
+        if found is NoAnswer.GAVE_UP:
             raise _Stop("the solver's budget ran out")
-        if found is NoModel.SPURIOUS:
+        if found is NoAnswer.SPURIOUS:
             raise _Stop(f"the evaluator cannot confirm {what}")
-        return None if isinstance(found, NoModel) else found
+        return None if isinstance(found, Core | NoAnswer) else found
 
     def _replay(self, model: Assignment) -> tuple[tuple[State, ...], tuple[Value, ...]] | None:
         """The states and the witnesses of the model, if the evaluator takes them for a behaviour."""
-        task, witnesses = self._task, self._search.read_witnesses(model)
-        unknowns = {constant: self.grounder.constants[constant] for constant in task.system.unknowns}
-        states = tuple(decode_state(state | unknowns, model) for state in self._states)
+        task, witnesses = self._task, self.steps.read_witnesses(model)
+        constants = self.steps.read_constants(model)
+        states = tuple(decode_state(state, model) | constants for state in self._states)
         claims = [(claim, s, s) for s in states[:1] for claim in (*task.system.assumed, task.init)]
         claims += ((task.next, *pair) for pair in pairwise(states))
         if all(

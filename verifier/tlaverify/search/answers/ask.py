@@ -12,6 +12,7 @@ from typing import Final
 from tlaverify.check.session.consistency import possibly_vacuous
 from tlaverify.explain.refute import Refutation
 from tlaverify.induction.engine.turns import BudgetSpent
+from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.premises.constants import Strength
 from tlaverify.induction.problem.problem import ModelStates, NotSearched, Problem
 from tlaverify.induction.question.context import QuestionContext
@@ -26,7 +27,6 @@ from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.answers.answer import ProofAttempt
-from tlaverify.search.infer.cti.refusal import TOO_LARGE
 from tlaverify.search.invariance.model_graph import ModelGraph
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
 from tlaverify.search.invariance.partial_proof import write_partial_proof

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field, replace
 from typing import Final
 
 from tlaverify.induction.engine.turns import BudgetSpent, Cost, note_progress, pause
+from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.premises.consistency import require_consistent
 from tlaverify.induction.premises.constants import Strength
 from tlaverify.induction.premises.missing_assumptions import IS_FINITE
@@ -25,7 +26,6 @@ from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.search.answers.answer import ProofAttempt
 from tlaverify.search.answers.ask import InvariantSearch, explain_refusal
-from tlaverify.search.infer.cti.refusal import TOO_LARGE
 from tlaverify.search.invariance.outcome import Falsified, Synthesised, is_open
 from tlaverify.search.invariance.partial_proof import list_open_premises
 from tlaverify.search.properties.certify import check_property, prove_as_theorem

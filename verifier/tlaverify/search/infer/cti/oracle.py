@@ -1,35 +1,39 @@
-"""Find counterexamples to induction in a small instance with a SAT solver, in milliseconds."""
+r"""Find counterexamples to induction in a small instance with a SAT solver, in milliseconds.
+
+The learners know only the states within a sample's bounds, so a step must end in one.  An assignment
+``v' = e`` *escapes* if e has no value or is outside the type of v.  A guard without a value may be true.
+"""
 
 from __future__ import annotations
 
 import random
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
 from copy import copy
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import Enum, auto
-from functools import partial
 from itertools import chain
 from typing import Final
 
-from tlaverify.encodings.finite.circuit import FALSE, Lit
-from tlaverify.encodings.finite.state_pair import StatePair
+from tlaverify.encodings.finite.circuit import FALSE, Assignment, Lit
+from tlaverify.encodings.finite.step import SymbolicStep
 from tlaverify.encodings.finite.symbolic import TooLarge
+from tlaverify.induction.finite.problem import TOO_LARGE
+from tlaverify.induction.finite.steps import Core, decode_state
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import mentions_next, variables_in
+from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Symbol, Term, conjunction
 from tlaverify.models.evaluate.show import explicit
-from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.states.symmetry import representatives, symmetric_values
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
-from tlaverify.search.infer.cti.actions import ActionGrounder, GroundAction
-from tlaverify.search.infer.cti.refusal import TOO_LARGE
+from tlaverify.search.infer.cti.refusal import pick_states
 from tlaverify.search.infer.cti.steps import Unclear, Values, changes_only_others, list_parts_of_step
 from tlaverify.search.infer.samples.sample import Sample, list_ones
 from tlaverify.solvers.minimal import minimal
-from tlaverify.solvers.sat import SatSolver
 
 _SHARES: Final = (0.1, 0.3, 0.5, 0.7, 0.9)
 """The shares of the circuit's inputs that are true in random states.
@@ -48,18 +52,29 @@ class Consecution(Enum):
     UNKNOWN = auto()
 
 
+@dataclass(frozen=True, slots=True)
+class GroundAction:
+    """``possible`` says that the states are a step, apart from the variables whose assignments escape.
+
+    escapes  for each variable, that its assignment escapes in such a step.
+    """
+
+    possible: Lit
+    escapes: Mapping[Symbol, Lit] = field(default_factory=dict)
+
+
 @dataclass(frozen=True, slots=True, eq=False)
 class CTI:
     """A counterexample to induction: a step from the state ``before`` that falsifies ``target``.
 
     target  the lemma that becomes false; None stands for the goal, here and in all queries.
-    model   the true inputs of the oracle's circuit.
+    model   of the oracle's circuit.
     """
 
     oracle: CtiOracle
     target: Lemma | None
     before: State
-    model: frozenset[Lit]
+    model: Assignment
 
     @property
     def row(self) -> int:
@@ -75,12 +90,10 @@ class CTI:
 class CtiOracle:
     """A circuit for the steps between any two states that satisfy the type invariant.
 
-    Each lemma has two inputs: one assumes the lemma before the step, the other denies it after the step.
-
     steps  the largest number of ground formulas. Raises one of TOO_LARGE if the circuit needs more.
     wider  whether a step may leave the sample's bounds by one number or one element of a sequence.
 
-    While ``escaping`` is true, an assignment that escapes (``actions.py``) may assign any value of the type.
+    While ``escaping`` is true, an assignment that escapes may assign any value of the type.
     The unsat cores then include the lemmas that give the assigned expressions a value.
     """
 
@@ -88,34 +101,23 @@ class CtiOracle:
         system = sample.instance.system
         self.sample: Final = sample
         self._types, self._steps = problem.typing.types, steps
-        self._step: Final = StatePair(
-            sample.instance.constants,
-            self._types,
-            system.definitions,
-            integers=sample.bounds.numbers,
-            searched=sample.bounds.wider,
-            steps=steps,
-            longest=sample.longest or (sample.bounds.longest if wider else 0),
-        )
+        longest = sample.longest or (sample.bounds.longest if wider else 0)
+        self._step: Final = pick_states(sample, self._types, steps, longest)
         stated = conjunction((problem.searched, *problem.steps, *problem.related))
         classes = symmetric_values(sample.instance, stated)
-        self._grounder: Final = ActionGrounder(self._step)
+        before, fill = self._step.before.state, self._step.after.state.__getitem__
         self._cases: Final = {
-            a.closed: self._grounder.execute(representatives(sample.instance, a, classes))
+            a.closed: self._step.execute(representatives(sample.instance, a, classes), before, fill)
             for a in system.actions
         }
         actions: dict[Term | None, Lit] = {a: g.possible for a, g in self._ground_actions({}).items()}
         actions[None] = self._step.circuit.or_(actions.values())
-        true = [-self._step.formula(fact).fails for fact in problem.typing.frozen]
-        self._solver: Final = SatSolver(self._step.circuit, true)
+        self._step.solver.require(*(-self._step.ground(fact).fails for fact in problem.typing.frozen))
         self._literals: Final[dict[tuple[int, bool], Lit]] = {}
         self._assume: Final[dict[Lemma, Lit]] = {}
-        self._false: Final[dict[Lemma, Lit]] = {}
         self._fails: Final[dict[Lemma, Lit]] = {}
         self._inexpressible: Final[set[Lemma]] = set()
-        self._true: Final[dict[Lit, Lit]] = {}
         self._possible: Final = actions
-        self._actions: Final = {action: self._add_switch(holds) for action, holds in actions.items()}
         self._escapes: Final[dict[Term, GroundAction]] = {}
         self._typed: Sample | None = None
         self.first_size: Final = self.size
@@ -132,9 +134,9 @@ class CtiOracle:
         """Ground the goal. Without a value it may be true before a step, and it must not lose its value."""
         goal, pair = problem.searched, self._step
         self._stated = conjunction((goal, *problem.steps))
-        before, after = pair.formula(goal), pair.formula(goal, after=True)
-        self._goal = [self._add_switch(-before.fails)]
-        broken = (pair.formula(action).fails for action in problem.steps)
+        before, after = pair.ground(goal), pair.ground(goal, after=True)
+        self._goal = [-before.fails]
+        broken = (pair.ground(action).fails for action in problem.steps)
         self._goal_fails = pair.circuit.or_(
             [after.fails, pair.circuit.and_((before.holds, -after.holds)), *broken]
         )
@@ -143,7 +145,21 @@ class CtiOracle:
         self.work = 0  # the number of gates in the circuit, added for each query
 
     def _ground_actions(self, types: Mapping[Symbol, Term]) -> dict[Term, GroundAction]:
-        return {action: self._grounder.tie(step, types) for action, step in self._cases.items()}
+        return {action: self._confine(step, types) for action, step in self._cases.items()}
+
+    def _confine(self, step: SymbolicStep, types: Mapping[Symbol, Term]) -> GroundAction:
+        """Let the step end in the second state.  ``types`` has the variables whose assignments may escape."""
+        before, grounder, circuit = self._step.before, self._step.grounder, self._step.circuit
+        conditions, escapes = [-step.guard.fails], {}
+        for variable, value in step.state.items():
+            if variable in types and value is not before.state[variable]:
+                with suppress(TooLarge):  # the prover decides
+                    members = grounder.value(types[variable], {}, before)
+                    escapes[variable] = -grounder.member(value, members).holds
+            is_same = grounder.equal(self._step.after.state[variable], value).holds
+            conditions.append(circuit.or_((is_same, escapes.get(variable, FALSE))))
+        possible = circuit.and_(conditions)
+        return GroundAction(possible, {v: circuit.and_((possible, lit)) for v, lit in escapes.items()})
 
     def _ground_escapes(self) -> dict[Term, GroundAction]:
         if not self._escapes:
@@ -160,23 +176,21 @@ class CtiOracle:
         return {action: own.escapes.get(variable, FALSE) for action, own in self._ground_escapes().items()}
 
     def _encode_violation(self, target: Lemma | None, action: Term | None) -> list[Lit]:
-        """The inputs that say that a step of the action falsifies the target."""
+        """The literals that say that a step of the action falsifies the target."""
 
         def encode_step(cases: Mapping[Term, Lit]) -> Lit:
-            return self._get_input(cases[action] if action else self._step.circuit.or_(cases.values()))
+            return cases[action] if action else self._step.circuit.or_(cases.values())
 
         if isinstance(target, TypeLemma):
             return [encode_step(self._encode_escapes(target.variable))]
-        fails = self._get_input(self._goal_fails if target is None else self._fails[target])
+        fails = self._goal_fails if target is None else self._fails[target]
         if self.escaping:
             return [fails, encode_step({a: own.possible for a, own in self._ground_escapes().items()})]
-        return [fails, self._actions[action]]
+        return [fails, self._possible[action]]
 
     def implies(self, lemma: Lemma, other: Lemma) -> bool:
         """Whether one installed lemma implies another in all states of this instance."""
-        return (
-            self._solver.is_satisfiable([self._assume[lemma], self._get_input(self._false[other])]) is False
-        )
+        return isinstance(self._step.ask([self._assume[lemma], -self._assume[other]]), Core)
 
     def resolves(self, cti: CTI, lemmas: Iterable[Lemma]) -> bool:
         """Whether the lemmas exclude all CTIs that have this CTI's target and action."""
@@ -189,12 +203,12 @@ class CtiOracle:
             if self.escaping
             else self._possible
         )
-        return next((a for a in self._cases if self._step.holds(cases[a], cti.model)), None)
+        return next((a for a in self._cases if cti.model.holds(cases[a])), None)
 
     def find_escaping_action(self, cti: CTI) -> Term | None:
         """The action of a CTI for a type; None for other CTIs."""
         cases = self._encode_escapes(cti.target.variable) if isinstance(cti.target, TypeLemma) else {}
-        return next((action for action, lit in cases.items() if self._step.holds(lit, cti.model)), None)
+        return next((action for action, lit in cases.items() if cti.model.holds(lit)), None)
 
     def check(
         self, lemmas: Iterable[Lemma], target: Lemma | None, action: Term | None = None, goal: bool = True
@@ -204,30 +218,32 @@ class CtiOracle:
         action  restricts the steps to one action of the system, with its parameters bound.
         goal    whether the goal is assumed before the step, too.
         """
-        lemmas = list(lemmas)
+        answer = self._ask(list(lemmas), target, action, goal)
+        return Consecution.FAILS if isinstance(answer, Assignment) else answer
+
+    def _ask(
+        self, lemmas: Sequence[Lemma], target: Lemma | None, action: Term | None, goal: bool
+    ) -> Assignment | Consecution:
         if goal and self._recall_core(lemmas, target, action) is not None:
             return Consecution.HOLDS
         for lemma in (*lemmas, target):
             if lemma is not None:
                 self._install(lemma)
         self.work += self.size
-        switches = {self._assume[x]: x for x in lemmas}
+        given = {self._assume[x]: x for x in lemmas}
         denied, *step = self._encode_violation(target, action)
-        assumed = [denied, *switches, *step, *self._goal * goal]
-        answer = self._solver.is_satisfiable(assumed, sparse=True)
-        if answer is not False:
-            return Consecution.FAILS if answer else Consecution.UNKNOWN
+        answer = self._step.ask([denied, *given, *step, *self._goal * goal], sparse=True)
+        if not isinstance(answer, Core):
+            return answer if isinstance(answer, Assignment) else Consecution.UNKNOWN
         if goal:
-            core = frozenset(switches[x] for x in self._solver.read_core() if x in switches)
+            core = frozenset(given[x] for x in answer.literals if x in given)
             self._cores.setdefault((target, action), []).append(core)
         return Consecution.HOLDS
 
     def find_counterexample(self, lemmas: Iterable[Lemma], target: Lemma | None) -> CTI | None:
         """Return a CTI if ``check`` fails. None does not imply that ``target`` is inductive."""
-        if self.check(lemmas, target) is not Consecution.FAILS:
-            return None
-        model = self._solver.read_last_model()
-        return CTI(self, target, self._state(self._step.read(model).state), model)
+        model = self._ask(list(lemmas), target, None, goal=True)
+        return CTI(self, target, self._read_state(model), model) if isinstance(model, Assignment) else None
 
     def find_lemma_core(
         self, lemmas: Sequence[Lemma], target: Lemma | None, action: Term | None = None
@@ -238,33 +254,35 @@ class CtiOracle:
 
     def read_successor(self, cti: CTI) -> State:
         """The state after the step."""
-        return self._state(self._step.read(cti.model).next_state)
+        return self._read_state(cti.model, after=True)
 
-    def _state(self, values: Mapping[Symbol, Value]) -> State:
+    def _read_state(self, model: Assignment, after: bool = False) -> State:
+        values = decode_state((self._step.after if after else self._step.before).state, model)
+        charge(Operation.GATE, len(model.known))
         return tuple(explicit(values[v]) for v in self.sample.instance.system.variables)
 
     def encode_harmless(self, cti: CTI) -> Lit | None:
-        """Return an input that says: the CTI's ground action is disabled or preserves the target.
+        """Return a literal that says: the CTI's ground action is disabled or preserves the target.
 
         Returns None if the disjunct of the next-state relation cannot be identified.
         """
         if isinstance(cti.target, TypeLemma):
             action = self.find_escaping_action(cti)
-            return self._add_switch(-self._encode_escapes(cti.target.variable)[action]) if action else None
+            return -self._encode_escapes(cti.target.variable)[action] if action else None
         guards: list[Lit] = []
         changes: list[Lit] = []
         try:
             for term, values in self._list_conjuncts(cti):
                 given = {s: v for s, v in values.items() if s in term.free}
                 later = mentions_next(term, self.sample.instance.system.definitions)
-                (changes if later else guards).append(self._step.formula(term, given).holds)
+                (changes if later else guards).append(self._step.ground(term, values=given).holds)
         except (Unclear, TooLarge, NotExplored):
             return None
         circuit = self._step.circuit
         preserves = circuit.and_(
             [*changes, -(self._goal_fails if cti.target is None else self._fails[cti.target])]
         )
-        return self._add_switch(circuit.or_([*(-g for g in guards), preserves]))
+        return circuit.or_([*(-g for g in guards), preserves])
 
     def slice(self, cti: CTI) -> frozenset[Symbol]:
         """The variables that decide whether the CTI's step falsifies its target (Schultz et al., 2024)."""
@@ -290,7 +308,7 @@ class CtiOracle:
     def find_unsat_cores(self, harmless: Lit, row: int, usable: int, tries: int) -> list[int]:
         """Return up to ``tries`` minimal sets of ground atoms whose values make a CTI's step harmful.
 
-        harmless  the input that ``encode_harmless`` returned for the CTI.
+        harmless  the literal that ``encode_harmless`` returned for the CTI.
         row       the atoms that are true before the step. All sets of atoms are bit vectors.
         usable    the atoms to choose from.
 
@@ -301,14 +319,12 @@ class CtiOracle:
             literal = self._encode_literal(bit, False)
             if abs(literal) != 1:  # 1 is TRUE
                 true = literal if row >> bit & 1 else -literal
-                bits.setdefault(self._get_input(true), bit)
+                bits.setdefault(true, bit)
 
         def find_conflict(assumed: list[Lit]) -> list[Lit] | None:
             self.work += self.size
-            if self._solver.is_satisfiable([harmless, *self._goal, *assumed]) is not False:
-                return None
-            core = self._solver.read_core()
-            return [x for x in assumed if x in core]
+            core = self._step.ask([harmless, *self._goal, *assumed])
+            return [x for x in assumed if x in core.literals] if isinstance(core, Core) else None
 
         if (first := find_conflict(list(bits))) is None:
             return []
@@ -355,7 +371,7 @@ class CtiOracle:
         return frozenset(
             self.sample.ground[bit][0].index
             for (bit, after), literal in self._literals.items()
-            if not after and self._step.holds(literal, cti.model) != bool(row >> bit & 1)
+            if not after and cti.model.holds(literal) != bool(row >> bit & 1)
         )
 
     @property
@@ -370,8 +386,12 @@ class CtiOracle:
     def draw_random_states(self, count: int) -> list[State]:
         """States that satisfy the type invariant, most of them unreachable; the same in each run."""
         choose = random.Random(1)
-        shares = (share for share in _SHARES for _ in range(count // len(_SHARES)))
-        return [self._state(self._step.any_state(partial(_toss_coin, choose, share))) for share in shares]
+        circuit, states = self._step.circuit, []
+        for share in _SHARES:
+            for _ in range(count // len(_SHARES)):
+                true = frozenset(lit for lit in circuit.inputs if choose.random() < share)
+                states.append(self._read_state(Assignment(circuit, true)))
+        return states
 
     def find_breaking_action(self, cti: CTI, formula: Term) -> str:
         """Name an action that falsifies the formula in the CTI's step; "" if none is found."""
@@ -400,8 +420,7 @@ class CtiOracle:
                 literals.append(
                     circuit.and_(cube + [-self._encode_literal(b, later) for b in list_ones(false)])
                 )
-        self._false[lemma] = circuit.or_(before)
-        self._assume[lemma] = self._add_switch(-self._false[lemma])
+        self._assume[lemma] = -circuit.or_(before)
         self._fails[lemma] = circuit.or_(after)
 
     def _encode_literal(self, bit: int, after: bool) -> Lit:
@@ -410,21 +429,5 @@ class CtiOracle:
         if found is None:
             atom, elements = self.sample.ground[bit]
             values = dict(zip(atom.parameters, elements, strict=True))
-            found = self._literals[bit, after] = self._step.formula(atom.term, values, after).holds
+            found = self._literals[bit, after] = self._step.ground(atom.term, after, values).holds
         return found
-
-    def _get_input(self, literal: Lit) -> Lit:
-        """Like ``_add_switch``, but the same input for the same literal."""
-        if literal not in self._true:
-            self._true[literal] = self._add_switch(literal)
-        return self._true[literal]
-
-    def _add_switch(self, literal: Lit) -> Lit:
-        """A new input that implies the literal."""
-        switch = self._step.circuit.new_input()
-        self._solver.require(-switch, literal)
-        return switch
-
-
-def _toss_coin(choose: random.Random, share: float) -> bool:
-    return choose.random() < share

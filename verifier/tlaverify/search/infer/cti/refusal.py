@@ -1,25 +1,47 @@
-"""Explain why the steps of an instance cannot be searched: which type or action has too many values."""
+"""Make the unknown states of a sample's instance, or say which type or action has too many values."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from typing import Final
 
-from tlaverify.encodings.finite.state_pair import StatePair
-from tlaverify.encodings.finite.symbolic import TooLarge
+from tlaverify.encodings.finite.ground import Limits, Precision
+from tlaverify.induction.finite.problem import TOO_LARGE, FixedSystem
+from tlaverify.induction.finite.steps import StepSolver
 from tlaverify.induction.problem.problem import NotSearched, Problem
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.sequent import Place
-from tlaverify.kernel.term import Symbol
+from tlaverify.kernel.term import Symbol, Term
 from tlaverify.language.semantics.printing import show
 from tlaverify.language.semantics.scope import Defined
-from tlaverify.models.evaluate.work import OutOfFuel
 from tlaverify.search.infer.samples.sample import Sample
 
-TOO_LARGE: Final = (TooLarge, OutOfFuel, OverflowError, RecursionError, MemoryError)
-"""The exceptions for a step formula that is too large."""
-
+_MEMORY: Final = 3_000
+"""In MiB.  The limits on formulas and gates are reached much earlier."""
 _NARROWER: Final = "name a type invariant with fewer values: --types TypeOK"
+
+
+def pick_states(sample: Sample, types: Mapping[Symbol, Term], steps: int, longest: int = 0) -> StepSolver:
+    """A circuit about any two states of these types, within the sample's bounds.  Raises one of TOO_LARGE.
+
+    steps    the largest number of ground formulas.
+    longest  if given, the length of sequences in the first state.  The second may then exceed the bounds by
+             one element, or by the wider numbers.
+    """
+    bounds, system = sample.bounds, FixedSystem.for_guesses(sample.instance, _MEMORY)
+    limits = Limits(length=longest or len(bounds.numbers) or Limits().length)
+    solver = StepSolver(system, Precision.FINITE, limits, is_brief=True)
+    grounder = solver.grounder
+    grounder.allow(steps)
+    grounder.set_integers(bounds.numbers)
+    before = solver.pick_state(types)
+    if longest:
+        grounder.set_integers(bounds.wider)
+        grounder.limits = replace(limits, length=longest + 1)
+    solver.enter(before, solver.pick_state(types))
+    grounder.set_integers(bounds.wider)
+    return solver
 
 
 def build_refusal(problem: Problem, sample: Sample, steps: int) -> NotSearched:
@@ -37,28 +59,17 @@ def build_refusal(problem: Problem, sample: Sample, steps: int) -> NotSearched:
 
 def _blame_action(problem: Problem, sample: Sample, steps: int) -> Iterator[tuple[str, Place | None, str]]:
     system, types = problem.system, problem.typing.types
-
-    def build_step(variables: Iterable[Symbol]) -> StatePair:
-        return StatePair(
-            sample.instance.constants,
-            types={v: types[v] for v in variables},
-            definitions=system.definitions,
-            integers=sample.bounds.numbers,
-            searched=sample.bounds.wider,
-            steps=steps,
-        )
-
     typed = system.module.scope.lookup(problem.typing.name) if problem.typing.name else None
     where = typed.definition.place if isinstance(typed, Defined) else system.place
     for variable, type_ in types.items():
         try:
-            build_step([variable])
+            pick_states(sample, {variable: type_}, steps)
         except TOO_LARGE:
             yield f"{variable.name} \\in {show(type_)} has too many values", where, _NARROWER
             return
-    whole = build_step(types)
+    whole = pick_states(sample, types, steps)
     for action in system.actions:
         try:
-            whole.formula(action.closed)
+            whole.ground(action.closed)
         except TOO_LARGE:
             yield f"{action.name} has too many cases, or may range over an infinite set", action.place, ""

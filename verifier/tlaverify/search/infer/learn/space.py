@@ -7,10 +7,11 @@ from contextlib import suppress
 from typing import Final
 
 from tlaverify.encodings.finite.symbolic import TooLarge
+from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.models.states.explore import State
 from tlaverify.search.infer.cti.oracle import CtiOracle
-from tlaverify.search.infer.cti.refusal import TOO_LARGE, build_refusal
+from tlaverify.search.infer.cti.refusal import build_refusal
 from tlaverify.search.infer.grammar.grammar import Grammar
 from tlaverify.search.infer.grammar.sources import GrammarContext
 from tlaverify.search.infer.grammar.vocabulary import AtomTable

@@ -11,6 +11,7 @@ from itertools import chain
 from typing import Final
 
 from tlaverify.explain.counterexample.finite_search import Counterexample
+from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import variables_in
@@ -20,7 +21,6 @@ from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.cti.oracle import CTI, Consecution, CtiOracle
-from tlaverify.search.infer.cti.refusal import TOO_LARGE
 from tlaverify.search.infer.grammar.call_stacks import guess_call_stacks
 from tlaverify.search.infer.grammar.windows import guess_windows
 from tlaverify.search.infer.learn.labels import widen_labels

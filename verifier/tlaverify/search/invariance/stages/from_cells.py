@@ -38,7 +38,7 @@ _SECONDS: Final = 4.0
 """After so many nominal seconds, a goal gets no further proposal."""
 _MAX_WASTE: Final = 5.0
 """After so many without a proof, the other goals of the model skip this source."""
-MANY_VARIABLES: Final = 15
+_MANY_VARIABLES: Final = 15
 """With more, the conjectures take seconds, which no goal should wait for only because of the types."""
 CELLS: Final = "cells"
 """The name of this source."""
@@ -111,7 +111,7 @@ def _has_hard_types(run: InferenceRun, search: SupportSearch) -> bool:
         return True
     types = _choose_types(run, search).formula
     return not search.is_allowed(types) or (
-        len(system.variables) > MANY_VARIABLES and not search.holds_with(search.mine.written, types)
+        len(system.variables) > _MANY_VARIABLES and not search.holds_with(search.mine.written, types)
     )
 
 
@@ -231,7 +231,7 @@ def _propose(
     proposal = Proposal(
         replace(run.problem, typing=typing), lemmas, Depth.PATIENT, locate=True, restate=add_positions
     )
-    if formulas and search.circuits[0].implies([typing.formula, *formulas], goal):
+    if formulas and search.implies([typing.formula, *formulas], goal):
         implication = yield replace(proposal, depth=Depth.BRIEF, aim=Aim.IMPLICATION)
         if implication.holds:
             proposal = replace(proposal, continues=implication.proof)

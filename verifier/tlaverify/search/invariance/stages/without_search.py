@@ -8,6 +8,7 @@ from dataclasses import replace
 from typing import Final
 
 from tlaverify.induction.engine.turns import Cost, pause
+from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.graph.cells import INIT, CellKey
 from tlaverify.induction.problem.choices import find_choices
@@ -19,7 +20,6 @@ from tlaverify.kernel.term import Term
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
-from tlaverify.search.infer.cti.refusal import TOO_LARGE
 from tlaverify.search.infer.learn.proof_graph import has_cti
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.synthesis import Synthesis
