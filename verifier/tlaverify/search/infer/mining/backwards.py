@@ -1,0 +1,178 @@
+r"""Read an action backwards: which states would it take to a violation of a formula?
+
+For ``eye = "sure" => copy = source`` and an action ``eye = "check" /\ Fresh /\ eye' = "sure"``, they are
+those with ``eye = "check" /\ Fresh /\ copy # source``.  If the formula is an invariant, none of them is
+reachable, so the negation is an invariant, too.  It gets stronger with each literal that the known states
+let us drop.  The result is only a candidate, so what cannot be read is simply left out.
+
+Source: Bradley, "SAT-based model checking without unrolling" (VMCAI 2011), on generalising predecessors.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from itertools import islice
+from typing import Final, NamedTuple
+
+from tlaverify.induction.problem.simplify import simplify_lemma
+from tlaverify.kernel.binders import forall, fresh, open_bind
+from tlaverify.kernel.mentions import mentions_next, variables_in
+from tlaverify.kernel.rewrite import map_children, replace_terms, subterms
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Str,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    is_builtin_of,
+    negation,
+    ref,
+)
+from tlaverify.models.systems.system import Action, TransitionSystem
+from tlaverify.models.systems.unfold import components, unfold_head
+
+_MAX_CUBES: Final = 32
+"""The cases of an action, and of a formula after it.  Their number can grow exponentially."""
+
+
+class Cube(NamedTuple):
+    r"""The formula ``\E bounds : literals[0] /\ literals[1] /\ ...``."""
+
+    bounds: tuple[Bound, ...] = ()
+    literals: tuple[Term, ...] = ()
+
+    def conjoin(self, other: Cube) -> Cube:
+        return Cube(self.bounds + other.bounds, tuple(dict.fromkeys(self.literals + other.literals)))
+
+    def negate(self) -> Term:
+        """The clause that excludes the cube, without the variables that it does not use."""
+        clause = negation(conjunction(self.literals))
+        for bound in reversed(self.bounds):
+            if bound.symbol in clause.free:
+                clause = forall([bound], clause)
+        return clause
+
+
+def list_predecessors(formula: Term, action: Action, system: TransitionSystem) -> Iterator[Cube]:
+    """Cubes for the states from which a step of the action falsifies the formula."""
+    for step in islice(_list_cubes(action.closed, system), _MAX_CUBES):
+        guard, values = _read_assignments(step, system)
+        violation = negation(_substitute(formula, values, system))
+        for cube in islice(_list_cubes(violation, system), _MAX_CUBES):
+            yield guard.conjoin(cube)
+
+
+def generalise(cube: Cube, is_true: Callable[[Term], bool]) -> Iterator[Term]:
+    """Minimal true clauses that exclude an unreachable cube: without its first or its last literals."""
+    for order in (cube.literals, cube.literals[::-1]):
+        kept = cube
+        for literal in order:
+            fewer = kept._replace(literals=tuple(other for other in kept.literals if other != literal))
+            if fewer.literals and is_true(fewer.negate()):
+                kept = fewer
+        readable = simplify_lemma(kept.negate())
+        yield readable if is_true(readable) else kept.negate()
+
+
+def _list_cubes(formula: Term, system: TransitionSystem) -> Iterator[Cube]:
+    """The disjunctive normal form.  Universal quantifiers and constant formulas are literals."""
+    is_negated = is_builtin(formula, "~")
+    atom = negation(formula) if is_negated else formula
+    head = unfold_head(atom, system.own)
+
+    def sign(part: Term) -> Term:
+        return negation(part) if is_negated else part
+
+    if is_builtin(head, "=>"):
+        head = builtin("\\/", negation(head.args[0]), head.args[1])
+    if is_builtin(head, "~"):
+        yield from _list_cubes(sign(head), system)
+    elif is_builtin(head, "\\/" if is_negated else "/\\"):
+        yield from _list_product([sign(part) for part in head.args], system)
+    elif is_builtin_of(head, ("/\\", "\\/")):
+        for part in head.args:
+            yield from _list_cubes(sign(part), system)
+    elif isinstance(head, Bind) and head.binder is (Binder.FORALL if is_negated else Binder.EXISTS):
+        bounds, body = open_bind(head)
+        yield from (Cube(tuple(bounds)).conjoin(cube) for cube in _list_cubes(sign(body), system))
+    elif choice := _find_choice(head):
+        test, then, otherwise = choice.args
+        for condition, value in ((test, then), (negation(test), otherwise)):
+            yield from _list_product([condition, sign(replace_terms(head, {choice: value}))], system)
+    elif is_builtin(head, "=") and all(isinstance(side, Str) for side in head.args):
+        if (head.args[0] == head.args[1]) != is_negated:
+            yield Cube()
+    else:
+        yield Cube((), (sign(head),))
+
+
+def _list_product(parts: Sequence[Term], system: TransitionSystem) -> Iterator[Cube]:
+    cubes = [Cube()]
+    for part in parts:
+        own = list(islice(_list_cubes(part, system), _MAX_CUBES))
+        cubes = [cube.conjoin(other) for cube in cubes for other in own][:_MAX_CUBES]
+    return iter(cubes)
+
+
+def _find_choice(atom: Term) -> Apply | None:
+    """An IF in the atom that no binder of the atom concerns."""
+    choices = (term for term in subterms(atom) if is_builtin(term, "IF"))
+    return next((term for term in choices if all(symbol.is_fresh for symbol in term.free)), None)
+
+
+def _read_assignments(step: Cube, system: TransitionSystem) -> tuple[Cube, dict[Term, Term]]:
+    """The guard of a step, and the next value of each variable that it changes."""
+    guard, values = Cube(step.bounds), dict[Term, Term]()
+    for literal in step.literals:
+        if is_builtin(literal, "UNCHANGED"):
+            values |= {variable: variable for variable in components(literal.args[0], system.own)}
+            continue
+        literal = replace_terms(literal, {builtin("'", v): value for v, value in values.items()})
+        if not mentions_next(literal, system.definitions):
+            guard = guard.conjoin(Cube((), (literal,)))
+        elif is_builtin_of(literal, ("=", "\\in")) and is_builtin(primed := literal.args[0], "'"):
+            value = literal.args[1]
+            if mentions_next(value, system.definitions):
+                continue
+            if is_builtin(literal, "\\in"):
+                guard = guard.conjoin(Cube((Bound(element := fresh("new"), value),)))
+                value = ref(element)
+            values[primed.args[0]] = value
+    return guard, {variable: value for variable, value in values.items() if value != variable}
+
+
+def _substitute(term: Term, values: Mapping[Term, Term], system: TransitionSystem) -> Term:
+    """The term in the next state, as a term about the present one."""
+    if values.keys().isdisjoint(map(ref, variables_in(term, system.definitions))):
+        return term
+    if isinstance(term, Apply) and term.op.kind is Kind.VARIABLE:
+        return values[term]
+    inner = map_children(unfold_head(term, system.own), lambda part: _substitute(part, values, system))
+    return _read_over_write(inner, system)
+
+
+def _read_over_write(term: Term, system: TransitionSystem) -> Term:
+    """Let the term look into the value that an action has built, so that its cases become literals."""
+    if is_builtin(term, "APPLY"):
+        function, key = unfold_head(term.args[0], system.own), term.args[1]
+        if is_builtin(function, "IF"):
+            test, *cases = function.args
+            return builtin("IF", test, *(_read_over_write(builtin("APPLY", f, key), system) for f in cases))
+        if is_builtin(function, "EXCEPT"):
+            old, changed, value = function.args
+            other = _read_over_write(builtin("APPLY", old, key), system)
+            return value if key == changed else builtin("IF", builtin("=", key, changed), value, other)
+        if is_builtin(function, "REC") and key in function.args[::2]:
+            return function.args[2 * function.args[::2].index(key) + 1]
+    if is_builtin(term, "\\in") and is_builtin(term.args[1], "\\cup"):
+        return builtin("\\/", *(builtin("\\in", term.args[0], part) for part in term.args[1].args))
+    if isinstance(term, Bind) and term.binder is Binder.FORALL and len(term.bounds) == 1:
+        (bound,), body = open_bind(term)
+        if is_builtin(bound.domain, "\\cup"):
+            return conjunction([forall([Bound(bound.symbol, part)], body) for part in bound.domain.args])
+    return term
