@@ -6,7 +6,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from test_strategies import found
+from test_strategies import found, is_proved_by_whole_search
 
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
@@ -64,7 +64,6 @@ THEOREM Alone == Spec => [](\A p, q \in Proc : pc[p] = "write" /\ pc[q] = "write
     [
         (COUNTER, "Fine", True),
         (COUNTER, "Wrong", False),
-        (LAMP, "Amber", True),
         (LAMP, "Blue", False),
         (STAY, "Ended", True),
         (STAY, "Again", False),
@@ -80,6 +79,11 @@ def test_what_infer_knows_is_used(
     path.write_text(text, encoding="utf-8")
     proof, proved = found(path, name, answers)
     assert proved is true, proof
+
+
+def test_liveness_in_two_steps_needs_no_stated_types(tmp_path: Path) -> None:
+    (tmp_path / "Lamp.tla").write_text(LAMP, encoding="utf-8")
+    assert is_proved_by_whole_search(tmp_path / "Lamp.tla", "Amber")
 
 
 def test_a_proof_without_an_open_theorem_is_preferred(loaded: str, tmp_path: Path) -> None:

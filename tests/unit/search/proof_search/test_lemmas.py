@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 from sampling import sample
-from test_strategies import found
+from test_strategies import found, is_proved_by_whole_search
 
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
@@ -31,7 +31,6 @@ def alone(module: str, name: str, folder: Path) -> Path:
             ("Ballots", "Safe", "GeneralNatInduction"),
             ("Ballots", "Added", r"P(k) == \A a1 \in Nat : Add(k, a1) = a1 + 2 * k"),
             ("Ballots", "Paid", r"<1>1. \A k \in Nat : 2 * k <= Fee(k)"),
-            ("Locking", "RefinesFairly", r"Inv /\ [Next]_vars => [O!Next]_inside"),
             ("Lamp", "Hot", "BY <1>1, <1>2, Step, PTL"),
             ("Lamp", "Shines", r"<1>1. heat = 3 => heat \in 3..4"),
             ("Lamp", "Both", "<1>2. Spec => heat = 0 ~> (heat > 2)"),
@@ -44,7 +43,6 @@ def alone(module: str, name: str, folder: Path) -> Path:
             ("Seats", "Twice", r"[x \in Seat |-> m[n[x]]]"),
             ("Seats", "Stay", "DEFINE s == <<a>>"),
             ("Seats", "Outside", r"{x \in S : x \notin x}"),
-            ("Fork", "Either", "x < 0"),
             ("Images", "Image", "DEFINE h =="),
             ("Lengths", "Length", "SequencesInduction"),
         ],
@@ -83,6 +81,11 @@ def test_the_lemma_is_found(module: str, name: str, words: str, tmp_path: Path, 
 def test_its_false_twin_stays_open(module: str, name: str, tmp_path: Path, answers: SqliteCache) -> None:
     proof, proved = found(alone(module, name, tmp_path), name, answers)
     assert not proved, proof
+
+
+@pytest.mark.parametrize(("module", "name"), sample([("Fork", "Either"), ("Locking", "RefinesFairly")], 2))
+def test_liveness_that_no_tactic_proves_is_proved(module: str, name: str, tmp_path: Path) -> None:
+    assert is_proved_by_whole_search(alone(module, name, tmp_path), name)
 
 
 def test_a_step_lemma_may_spell_the_subscript_differently(tmp_path: Path, answers: SqliteCache) -> None:

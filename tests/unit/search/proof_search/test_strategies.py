@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from tlaverify import api
 from tlaverify.check.proofs.draft import DraftStep, OpenLeaf, StepsProof, lines
 from tlaverify.check.proofs.elaborate import obligations_of_draft
 from tlaverify.language.semantics.load import load_module
@@ -124,6 +125,12 @@ def found(path: Path, name: str, answers: SqliteCache) -> tuple[str, bool]:
         proved = all(r.proved for r in run_or_raise(made, options, answers, pool))
     assert proved == (not attempt.open(theorem.id))
     return "\n".join(lines(attempt.draft)), proved
+
+
+def is_proved_by_whole_search(path: Path, name: str) -> bool:
+    """Whether ``verify prove`` finds a proof.  Unlike ``found``, it also searches in ``properties/``."""
+    (proof,) = api.prove(path, name, job=api.Job(Options(jobs=1))).proofs
+    return proof.confirmed
 
 
 def test_an_invariant_that_is_not_inductive_is_proved_with_one_that_is(
@@ -246,18 +253,12 @@ THEOREM EveryThough == Moving /\ (\E p \in Pad : WF_at(Move(p))) => \A p \in Pad
 
 @pytest.mark.parametrize(
     ("name", "true"),
-    [
-        ("Flies", True),
-        ("FliesThough", False),
-        ("Every", True),
-        pytest.param("Leads", True, marks=pytest.mark.slow),
-        ("EveryThough", False),
-    ],
+    [("Flies", True), ("FliesThough", False), ("Every", True), ("Leads", True), ("EveryThough", False)],
 )
-def test_fair_steps_lead_on_in_stages(tmp_path: Path, name: str, true: bool, answers: SqliteCache) -> None:
+def test_fair_steps_lead_on_in_stages(tmp_path: Path, name: str, true: bool) -> None:
     path = tmp_path / "Rocket.tla"
     path.write_text(ROCKET, encoding="utf-8")
-    assert found(path, name, answers)[1] == true
+    assert is_proved_by_whole_search(path, name) == true
 
 
 LOCK = r"""---- MODULE Lock ----
@@ -279,14 +280,10 @@ THEOREM FreesThough == Runs /\ (\A p \in Proc : WF_vars(Enter(p))) => []<>free
 
 
 @pytest.mark.parametrize(("name", "true"), [("Frees", True), ("FreesThough", False)])
-def test_it_is_always_some_process_that_leads_on(
-    tmp_path: Path, name: str, true: bool, answers: SqliteCache
-) -> None:
+def test_it_is_always_some_process_that_leads_on(tmp_path: Path, name: str, true: bool) -> None:
     path = tmp_path / "Lock.tla"
     path.write_text(LOCK, encoding="utf-8")
-    text, proved = found(path, name, answers)
-    assert proved == true
-    assert not true or "\\E p \\in Proc : in[p]" in text
+    assert is_proved_by_whole_search(path, name) == true
 
 
 @pytest.mark.parametrize(

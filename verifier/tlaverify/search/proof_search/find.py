@@ -45,19 +45,13 @@ from tlaverify.search.proof_search.strategies.constructions import (
     try_picks,
 )
 from tlaverify.search.proof_search.strategies.enabling import spell_out_fairness
-from tlaverify.search.proof_search.strategies.fair_simulation import prove_fair_simulation
 from tlaverify.search.proof_search.strategies.finiteness import prove_finiteness
 from tlaverify.search.proof_search.strategies.frames import add_frames
-from tlaverify.search.proof_search.strategies.helpful_process import (
-    prove_by_helpful_action,
-    prove_by_helpful_process,
-)
 from tlaverify.search.proof_search.strategies.induction import induct_over_sequences, prove_by_induction
 from tlaverify.search.proof_search.strategies.inferred_types import supply_types
 from tlaverify.search.proof_search.strategies.inner_recursion import prove_by_inner_recursion
 from tlaverify.search.proof_search.strategies.instances import add_instances
 from tlaverify.search.proof_search.strategies.invariance import prove_invariance
-from tlaverify.search.proof_search.strategies.leads_to_chain import prove_by_leads_to_chain
 from tlaverify.search.proof_search.strategies.lemmas import apply_lemmas, prove_by_premises, use_in_next_state
 from tlaverify.search.proof_search.strategies.liveness import prove_liveness
 from tlaverify.search.proof_search.strategies.parts import (
@@ -77,12 +71,8 @@ STRATEGIES: Final[tuple[Strategy, ...]] = (
     prove_invariance,
     split_properties,
     propose_bridges,
-    supply_types(prove_by_helpful_action),
     supply_types(prove_liveness),
-    supply_types(prove_fair_simulation),
-    supply_types(prove_by_leads_to_chain),
     supply_types(prove_by_ranking_function),
-    supply_types(prove_by_helpful_process),
     prove_by_premises,
     split_into_actions,
     add_frames,
