@@ -135,7 +135,7 @@ def test_json_has_it_all(readings: dict[str, Reading]) -> None:
     found = counterexample_object(readings["Forgetting"])
     assert found["not_inductive"] is True
     assert found["assumed"] == ["Inv"]
-    assert found["action"]["name"] == "Forget"
+    assert found["action"] is not None and found["action"]["name"] == "Forget"
     assert found["changed"] == ["bal"]
     assert found["false"][-1]["formula"] == "m.bal <= bal[m.acc]"
     assert found["false"][-1]["state"] == "after"

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Any, Final
+from typing import Final
 
 from tlaverify.encodings.finite.scope import SearchBounds
 from tlaverify.explain.counterexample.finite_search import Counterexample, find_counterexample
 from tlaverify.explain.counterexample.names import with_short_names
 from tlaverify.explain.counterexample.reading import Reading, read_counterexample
 from tlaverify.explain.render.json_object import counterexample_object
+from tlaverify.explain.render.json_types import CounterexampleObject
 from tlaverify.explain.render.text import short_lines, violation_text
 from tlaverify.kernel.sequent import Obligation
 
@@ -48,7 +49,7 @@ class Refutation:
         """The short explanation, in lines of at most ``width`` columns."""
         return short_lines(self.reading, width)
 
-    def as_object(self) -> dict[str, Any]:
+    def as_object(self) -> CounterexampleObject:
         """The counterexample as plain values for JSON."""
         return counterexample_object(self.reading)
 

@@ -6,12 +6,12 @@ import json
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Final
+from typing import Annotated, Any, Final, Literal
 
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.files import shown_path
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.report.serialise import INLINE, JsonObject, serialise
+from tlaverify.report.serialise import OPTIONAL, JsonObject, serialise
 
 FORMAT: Final = 2
 """The number in ``format``.  It changes if a key is removed or changes its meaning, not if one is added."""
@@ -45,19 +45,21 @@ class Document:
     """The result of a command for programs.
 
     schema       the name of its schema in ``report/schemas``.
-    body         the command's own keys: a dataclass or a dict for ``serialise``.
+    body         the command's own keys: the dataclass that ``tools/json_schemas.py`` lists for the schema.
     next         what to do next, the most useful suggestion first.
     not_checked  each thing that was asked for and has no answer, with the reason.
     timed_out    whether a time limit has interrupted the command.  ``exit`` is then that of what is known.
+    unanswered   whether it has ended without results.  The required keys that ``body`` lacks are then empty.
     """
 
     schema: str
     exit: Exit
-    body: Any = field(default_factory=dict)
+    body: Any
     diagnostics: tuple[Diagnostic, ...] = ()
     next: tuple[Suggestion, ...] = ()
     not_checked: tuple[tuple[str, str], ...] = ()
     timed_out: bool = False
+    unanswered: bool = False
 
     def as_object(self) -> JsonObject:
         """The JSON object.  Errors in the input come first among the next steps."""
@@ -67,38 +69,71 @@ class Document:
             steps = [Suggestion(_FALLBACKS[self.exit])]
         if not steps and self.timed_out:
             steps = [Suggestion(_FALLBACKS[Exit.INTERRUPTED])]
-        envelope = _Envelope(
+        envelope = Envelope(
             format=FORMAT,
             schema=self.schema,
-            exit=int(self.exit),
+            exit=self.exit,
             interrupted=self.exit is Exit.INTERRUPTED or self.timed_out,
             diagnostics=self.diagnostics,
             next=steps,
-            not_checked=[_NotChecked(name, why) for name, why in dict.fromkeys(self.not_checked)],
-            body=self.body,
+            not_checked=[UnansweredJson(name, why) for name, why in dict.fromkeys(self.not_checked)],
         )
         plain: JsonObject = serialise(envelope)
+        if self.unanswered:
+            from tlaverify.report.schemas import empty_body
+
+            plain |= empty_body(self.schema)
+        plain |= serialise(self.body) or {}
         if "run" in plain:  # an error after the run may have changed the exit code
             plain["run"]["exit"] = int(self.exit)
         return plain
 
 
 @dataclass(frozen=True, slots=True)
-class _NotChecked:
+class UnansweredJson:
     id: str
     reason: str
 
 
 @dataclass(frozen=True, slots=True)
-class _Envelope:
-    format: int
+class NextStepJson(Suggestion):
+    """A next step.
+
+    command    a shell command; null if the step is an edit.
+    tool       only from the MCP server: the tool to call.
+    arguments  the arguments of that tool.
+    """
+
+    tool: str | None = field(default=None, metadata=OPTIONAL)
+    arguments: JsonObject | None = field(default=None, metadata=OPTIONAL)
+
+
+@dataclass(frozen=True, slots=True)
+class ShortenedJson:
+    """Only from the MCP server: the keys whose values were cut."""
+
+    keys: Sequence[str]
+    hint: str
+
+
+@dataclass(frozen=True, slots=True)
+class Envelope:
+    """The keys of every document.
+
+    interrupted  whether Ctrl-C, a cancellation or a time limit ended the work.
+    diagnostics  errors and warnings about the input.
+    next         what to do next, the most useful step first.
+    not_checked  everything that was asked for and has no answer.
+    """
+
+    format: Annotated[int, Literal[FORMAT]]
     schema: str
-    exit: int
+    exit: Exit
     interrupted: bool
     diagnostics: Sequence[Diagnostic]
-    next: Sequence[Suggestion]
-    not_checked: Sequence[_NotChecked]
-    body: Any = field(metadata=INLINE)
+    next: Sequence[Annotated[Suggestion, NextStepJson]]
+    not_checked: Sequence[UnansweredJson]
+    shortened: ShortenedJson | None = field(default=None, metadata=OPTIONAL)
 
 
 def _remedies(error: Diagnostic) -> tuple[str, ...]:
@@ -110,24 +145,22 @@ def _remedies(error: Diagnostic) -> tuple[str, ...]:
 
 
 def unanswered_document(
-    schema: str, code: Exit, diagnostics: Iterable[Diagnostic], asked: Iterable[str], **known: object
+    schema: str, code: Exit, diagnostics: Iterable[Diagnostic], asked: Iterable[str], known: object = None
 ) -> Document:
     """The document of a command that ended without results.  It has all required keys.
 
-    known  the values of some keys; the others are empty.
+    known  a dataclass with the values of some keys; the others are empty.
     """
-    from tlaverify.report.schemas import empty_body
-
     problems = tuple(diagnostics)
     interrupted = code is Exit.INTERRUPTED or any(d.code == "interrupted" for d in problems)
     why = INTERRUPTED if interrupted else next((d.message for d in problems), "an error")
     return Document(
         schema,
         exit=code,
-        body=empty_body(schema) | known,
+        body=known,
         diagnostics=problems,
-        next=(),
         not_checked=tuple((name, why) for name in asked),
+        unanswered=True,
     )
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import Annotated, Literal, TypeAlias, TypedDict
 
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.files import shown_path
@@ -18,15 +19,28 @@ from tlaverify.check.session.transcript import (
     Sequents,
     Transcript,
 )
+from tlaverify.explain.render.json_types import CounterexampleObject
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.report.confirmed import ConfirmedProofs, TestedTheorems, count_confirmed, count_tested
 from tlaverify.report.document import INTERRUPTED, Document, next_steps
 from tlaverify.report.failures import failures
-from tlaverify.report.serialise import INLINE, OPTIONAL, JsonObject
+from tlaverify.report.serialise import INLINE, OPTIONAL, if_unanswered
 from tlaverify.solvers.schedule.result import Parts
 
 _UNANSWERED = {INTERRUPTED: INTERRUPTED, "cancelled": INTERRUPTED, STOPPED: STOPPED}
 """The reasons of unknown obligations that no solver has finished."""
+
+Verdicts: TypeAlias = Literal["proved", "refuted", "unknown", "omitted", "error"]
+VerdictWord: TypeAlias = Annotated[str, Verdicts]
+TheoremVerdictWord: TypeAlias = Annotated[str, Literal[Verdicts, "conditional", "partial"]]
+
+
+class VerdictCounts(TypedDict):
+    proved: int
+    refuted: int
+    unknown: int
+    omitted: int
+    error: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,7 +50,7 @@ class ObligationJson:
     kind: str
     line: int
     column: int
-    verdict: str
+    verdict: VerdictWord
     reason: str
     parts: Sequence[Parts] | None = field(metadata=OPTIONAL)
     solver: str | None
@@ -48,18 +62,21 @@ class ObligationJson:
 
 @dataclass(frozen=True, slots=True)
 class OpenStepJson:
-    """An unproved obligation.  ``formula`` is None if the module has changed since the run."""
+    """An unproved obligation.
+
+    formula  the whole statement in TLA+; null if it cannot be stated, or the module has changed since.
+    """
 
     id: str
     step: str
     path: str
     line: int
-    verdict: str
+    verdict: VerdictWord
     reason: str
     goal: str
     formula: str | None
     parts: Sequence[Parts]
-    counterexample: JsonObject | None
+    counterexample: CounterexampleObject | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,16 +93,22 @@ class OpenFactJson:
 @dataclass(frozen=True, slots=True)
 class StepJson:
     id: str
-    verdict: str
+    verdict: TheoremVerdictWord
     obligations: int
 
 
 @dataclass(frozen=True, slots=True)
 class TheoremJson:
+    """A checked theorem.
+
+    verdict  conditional: it rests on an unproved theorem; partial: only a part was selected.
+    open     the unproved theorems that it rests on.
+    """
+
     name: str
     id: str
     line: int
-    verdict: str
+    verdict: TheoremVerdictWord
     rests_on: Sequence[str]
     open: Sequence[OpenFactJson]
     steps: Sequence[StepJson]
@@ -102,11 +125,13 @@ class ModuleJson:
 
 @dataclass(frozen=True, slots=True)
 class SummaryJson:
+    """The counts of a run.  The verdicts count obligations."""
+
     modules: int
     theorems: int
     steps: int
     obligations: int
-    verdicts: Mapping[str, int] = field(metadata=INLINE)
+    verdicts: Annotated[Mapping[str, int], VerdictCounts] = field(metadata=INLINE)
     theorems_proved: int
     theorems_conditional: int
     steps_proved: int
@@ -118,6 +143,8 @@ class SummaryJson:
 
 @dataclass(frozen=True, slots=True)
 class CircumstancesJson:
+    """How the run came about.  ``digest`` is that of the texts of all modules."""
+
     version: str
     command: str
     began: str
@@ -127,17 +154,30 @@ class CircumstancesJson:
 
 @dataclass(frozen=True, slots=True)
 class ModelCheckJson:
+    """A check of a TLC model.
+
+    model   the path of the configuration.
+    status  as in the checks of verify infer.
+    trace   the violating behaviour as text, or empty.
+    """
+
     model: str
     check: str
     status: str
-    effect: str
+    effect: Literal["holds", "violated", "open", "skipped"]
     summary: str
     trace: str
 
 
 @dataclass(frozen=True, slots=True)
 class RunJson:
-    selected: str
+    """The verdicts of the proofs and models.
+
+    model_checks    absent if no model is selected.
+    model_coverage  by the path of the configuration; absent if no model is selected.
+    """
+
+    selected: Literal["all", "partial"] = field(metadata=if_unanswered("partial"))
     run: CircumstancesJson
     summary: SummaryJson
     open_steps: Sequence[OpenStepJson]

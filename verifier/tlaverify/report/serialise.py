@@ -3,6 +3,9 @@
 A dataclass becomes an object with a key for each field, in their order.  An enum becomes its value.  The
 field ``for_`` gives the key ``for``, which is a keyword of Python.
 
+``tools/json_schemas.py`` generates the schemas from the same types and their docstrings.  A field of the type
+``Annotated[T, U]`` is a T for Python, and the schema describes it as the narrower U.
+
 >>> from tlaverify.report.document import Suggestion
 >>> serialise([Suggestion("fix it")])
 [{'text': 'fix it', 'command': None}]
@@ -13,10 +16,10 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import fields, is_dataclass
 from functools import cache
-from typing import TYPE_CHECKING, Any, Final, TypeAlias
+from typing import TYPE_CHECKING, Any, Final, TypeAlias, TypedDict, is_typeddict
 
 from tlaverify.check.session.files import shown_path
-from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.diagnostic import Diagnostic, Severity
 
 if TYPE_CHECKING:
     from cattrs import Converter
@@ -28,6 +31,31 @@ OPTIONAL: Final = {"json": "optional"}
 """The metadata of a field whose key is left out if its value is None."""
 INLINE: Final = {"json": "inline"}
 """The metadata of a field whose value's keys take its place.  None has no keys."""
+ANSWERED: Final = {"json": "answered"}
+"""The metadata of a field whose key is left out if the command ends without results."""
+
+
+def if_unanswered(word: str) -> dict[str, str]:
+    """The metadata of a field that has this value if the command ends without results."""
+    return {"default": word}
+
+
+class AnnotationJson(TypedDict):
+    path: str
+    line: int
+    column: int
+    end_line: int
+    end_column: int
+    label: str
+
+
+class DiagnosticJson(TypedDict):
+    code: str
+    severity: Severity
+    message: str
+    annotations: list[AnnotationJson]
+    notes: list[str]
+    hints: list[str]
 
 
 def serialise(value: object) -> Any:
@@ -40,10 +68,14 @@ def _converter() -> Converter:
     from cattrs import Converter  # this takes 30 ms, which a run without JSON should not pay
 
     converter = Converter(unstruct_collection_overrides={tuple: list})
-    converter.register_unstructure_hook_func(lambda kind: kind == JsonObject, lambda plain: plain)
+    converter.register_unstructure_hook_func(_is_plain, lambda plain: plain)
     converter.register_unstructure_hook_factory(is_dataclass, _make_dataclass_hook)
     converter.register_unstructure_hook(Diagnostic, _serialise_diagnostic)
     return converter
+
+
+def _is_plain(kind: object) -> bool:
+    return kind == JsonObject or is_typeddict(kind)
 
 
 def _make_dataclass_hook(kind: Any) -> Callable[[object], JsonObject]:
@@ -65,7 +97,7 @@ def _make_dataclass_hook(kind: Any) -> Callable[[object], JsonObject]:
     return hook
 
 
-def _serialise_diagnostic(diagnostic: Diagnostic) -> JsonObject:
+def _serialise_diagnostic(diagnostic: Diagnostic) -> DiagnosticJson:
     """Paths are printed as in the text, and an annotation is one flat object."""
     return {
         "code": diagnostic.code,

@@ -12,13 +12,14 @@ import sys
 from pathlib import Path
 from typing import Any
 
+import json_schemas
 import jsonschema
 import pytest
 import typer
 
 from tlaverify.frontends.cli.main import app
 from tlaverify.frontends.cli.start import run
-from tlaverify.report.schemas import read_schema, schema_name, schema_names
+from tlaverify.report.schemas import FOLDER, read_schema, schema_name, schema_names
 
 DATA = Path(__file__).parents[3] / "data" / "assistants"
 WITHOUT_DOCUMENT = {"lsp", "mcp", "schema"}
@@ -99,6 +100,11 @@ def edit(file: str, old: str, new: str) -> None:
 def test_each_command_has_a_schema_and_a_case() -> None:
     assert {name for name in commands() if schema_name(name) is None} == WITHOUT_DOCUMENT
     assert set(commands()) - WITHOUT_DOCUMENT - {"watch"} == set(RUNS)
+
+
+def test_the_schemas_are_those_of_the_types() -> None:
+    stored = {file.name: file.read_text(encoding="utf-8") for file in FOLDER.glob("*.json")}
+    assert stored == json_schemas.generate(), "run python tools/json_schemas.py"
 
 
 @pytest.mark.parametrize("name", schema_names())

@@ -13,11 +13,17 @@ from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.results import Run, TheoremRun
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.report.document import Document, Suggestion
-from tlaverify.report.json_report import OpenStepJson
+from tlaverify.report.json_report import OpenStepJson, TheoremVerdictWord
 
 
 @dataclass(frozen=True, slots=True)
 class DependencyJson:
+    """Something that a theorem rests on.
+
+    chain        the theorems that lead to it.
+    proved_from  for a proved theorem of the library, the facts under it.
+    """
+
     kind: str
     name: str
     path: str | None
@@ -29,7 +35,7 @@ class DependencyJson:
 @dataclass(frozen=True, slots=True)
 class AuditedTheorem:
     id: str
-    verdict: str
+    verdict: TheoremVerdictWord
     path: str
     line: int
     rests_on: Sequence[DependencyJson]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from typing import Literal
 
 from tlaverify.api.documents.project import goals, list_unanswered
 from tlaverify.api.explaining import ExplainResult
@@ -14,13 +15,13 @@ from tlaverify.check.session.suggestions import find_proof
 from tlaverify.check.session.transcribe import checked
 from tlaverify.explain.claim import ClaimSearch
 from tlaverify.explain.render.json_object import counterexample_object
+from tlaverify.explain.render.json_types import CounterexampleObject
 from tlaverify.explain.render.text import WIDTH
 from tlaverify.explain.render.trace_text import PrintedTrace, print_trace
 from tlaverify.kernel.verdict import Error, Omitted, Proved, Refuted, word
 from tlaverify.report.document import Document, next_steps
 from tlaverify.report.explanations import advice_lines, found_lines
-from tlaverify.report.json_report import OpenStepJson, describe_open_step
-from tlaverify.report.serialise import JsonObject
+from tlaverify.report.json_report import OpenStepJson, VerdictWord, describe_open_step
 from tlaverify.solvers.schedule.result import Parts
 
 
@@ -37,6 +38,8 @@ class ClaimJson:
 
 @dataclass(frozen=True, slots=True)
 class MissingJson:
+    """Citations that prove the step."""
+
     facts: Sequence[str]
     definitions: Sequence[str]
     unproved: Mapping[str, str]
@@ -46,8 +49,8 @@ class MissingJson:
 class ExplanationJson:
     id: str
     step: str
-    verdict: str
-    counterexample: JsonObject | None
+    verdict: Literal["refuted", "unknown"]
+    counterexample: CounterexampleObject | None
     claim: ClaimJson | None
     parts: Sequence[Parts]
     missing: MissingJson | None
@@ -56,7 +59,14 @@ class ExplanationJson:
 
 @dataclass(frozen=True, slots=True)
 class ExplainJson:
-    verdicts: Mapping[str, str]
+    """Why steps are not proved.
+
+    verdicts       by the id of each answered obligation.
+    contradictory  the obligations whose hypotheses are contradictory.
+    links          for each theorem without a proof of its own, the theorem of another module that has one.
+    """
+
+    verdicts: Mapping[str, VerdictWord]
     open_steps: Sequence[OpenStepJson]
     explanations: Sequence[ExplanationJson]
     contradictory: Sequence[str]

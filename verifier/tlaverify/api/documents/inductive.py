@@ -3,12 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 
 from tlaverify.api.induction import InductiveResult
 from tlaverify.models.modelcheck.results import MODEL
 from tlaverify.report.document import INTERRUPTED, Document, unanswered_document
 from tlaverify.report.inductive.json_types import as_suggestion, describe_table
 from tlaverify.report.inductive.words import next_step, step_after_writing
+
+
+@dataclass(frozen=True, slots=True)
+class _NoTable:
+    result: str
 
 
 def inductive_document(result: InductiveResult, asked: Sequence[str], written: str | None = None) -> Document:
@@ -20,7 +26,7 @@ def inductive_document(result: InductiveResult, asked: Sequence[str], written: s
     table, code = result.table, result.exit_code
     if table is None:
         word = "interrupted" if result.interrupted else "error"
-        return unanswered_document("inductive", code, result.diagnostics, asked, result=word)
+        return unanswered_document("inductive", code, result.diagnostics, asked, _NoTable(word))
     suggestion = as_suggestion(next_step(table) if written is None else step_after_writing(table, written))
     cells = (cell for cell in table.cells if cell.was_skipped or (cell.is_open and table.interrupted))
     left = tuple((cell.name, INTERRUPTED if table.interrupted else cell.reason) for cell in cells)

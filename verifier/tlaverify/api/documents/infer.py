@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.api.documents.models import configured_checks
@@ -14,6 +15,7 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.models.modelcheck.results import ASSERTIONS, CheckKind, Status
 from tlaverify.report.answers.table import summary
 from tlaverify.report.document import INTERRUPTED, Document, Suggestion, unanswered_document
+from tlaverify.report.serialise import JsonObject
 from tlaverify.search.answers.answer import Conclusion, InferReport
 
 _EXITS: Final = {
@@ -23,6 +25,17 @@ _EXITS: Final = {
     Conclusion.CONTRADICTORY: Exit.INTERNAL,
     Conclusion.INTERRUPTED: Exit.INTERRUPTED,
 }
+
+
+@dataclass(frozen=True, slots=True)
+class _UnreadModel:
+    file: str
+    configuration: str | None
+
+
+@dataclass(frozen=True, slots=True)
+class _SeveralModels:
+    models: Sequence[JsonObject]
 
 
 def infer_exit(result: InferResult) -> Exit:
@@ -60,9 +73,8 @@ def unanswered_model(question: Question, code: Exit, diagnostics: Sequence[Diagn
     """The document of a model that was not read.  It lists the checks that its configuration names."""
     file = question.configuration
     names = question.properties or configured_checks(question.file, file, "properties")
-    return unanswered_document(
-        "infer", code, diagnostics, names, file=str(question.file), configuration=file and str(file)
-    )
+    known = _UnreadModel(str(question.file), str(file) if file else None)
+    return unanswered_document("infer", code, diagnostics, names, known)
 
 
 def models_document(models: Sequence[Document]) -> Document:
@@ -76,10 +88,10 @@ def models_document(models: Sequence[Document]) -> Document:
     return Document(
         schema="infer",
         exit=first_of(m.exit for m in models) if models else Exit.NOTHING,
-        body={"checks": [], "models": objects},
-        diagnostics=(),
+        body=_SeveralModels(objects),
         next=tuple(step for m in models for step in m.next),
         not_checked=tuple(left),
+        unanswered=True,  # the answers are in the documents of the models
     )
 
 

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from typing import Annotated, Literal, TypeAlias
 
+from tlaverify.api.documents.short import FileJson
 from tlaverify.api.gate.compare import Comparison, GateOutcome
 from tlaverify.api.gate.run import GateRun
 from tlaverify.api.gate.update import LedgerFile
@@ -15,7 +17,11 @@ from tlaverify.check.session.transcript import Transcript
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.report.document import INTERRUPTED, Document, next_steps
 from tlaverify.report.json_report import RunJson, run_document
-from tlaverify.report.serialise import INLINE
+from tlaverify.report.serialise import ANSWERED, INLINE, if_unanswered
+
+_CheckVerdicts: TypeAlias = Literal[
+    "proved", "tested", "violated as expected", "violated", "unfinished", "holds", "bounded", "failed"
+]
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,37 +37,52 @@ class HarmlessChange:
 
 
 @dataclass(frozen=True, slots=True)
+class CheckLineJson(CheckLine):
+    """A check of a TLC model, or an inductive check of a module.
+
+    statement  a digest.
+    theorem    the theorem that covers the check, if any.
+    """
+
+    verdict: Annotated[str, _CheckVerdicts]
+
+
+@dataclass(frozen=True, slots=True)
+class GateJson:
+    proofs: RunJson = field(metadata=INLINE)
+    models: Mapping[str, Sequence[Annotated[CheckLine, CheckLineJson]]]
+
+
+@dataclass(frozen=True, slots=True)
 class ComparisonJson:
-    outcome: GateOutcome
+    """The run, compared with the ledgers.
+
+    outcome  passed only with exit code 0; failed: see the exit code and the diagnostics.
+    """
+
+    gate: GateJson = field(metadata=INLINE)
+    outcome: GateOutcome = field(metadata=if_unanswered("failed"))
     violations: Sequence[Diagnostic]
-    diagnoses: Sequence[Diagnostic]
+    diagnoses: Sequence[Diagnostic] = field(metadata=ANSWERED)
     regressions: Sequence[FailingChange]
     restated: Sequence[FailingChange]
     changes: Sequence[HarmlessChange]
 
 
 @dataclass(frozen=True, slots=True)
-class FileJson:
-    path: str
-    action: str
-
-
-@dataclass(frozen=True, slots=True)
 class UpdateJson:
+    """The run and its ledgers.  ``refusals`` are the failures because of which no ledger was written."""
+
+    gate: GateJson = field(metadata=INLINE)
     files: Sequence[FileJson]
     refusals: Sequence[Diagnostic]
 
 
-@dataclass(frozen=True, slots=True)
-class GateJson:
-    proofs: RunJson = field(metadata=INLINE)
-    models: Mapping[str, Sequence[CheckLine]]
-    result: ComparisonJson | UpdateJson = field(metadata=INLINE)
-
-
 def comparison_document(comparison: Comparison, transcript: Transcript) -> Document:
     changes = comparison.changes
-    result = ComparisonJson(
+    document = _gate_document("ledger-check", comparison.work, transcript, comparison.failures)
+    body = ComparisonJson(
+        gate=document.body,
         outcome=comparison.outcome,
         violations=comparison.violations,
         diagnoses=comparison.diagnoses,
@@ -69,24 +90,21 @@ def comparison_document(comparison: Comparison, transcript: Transcript) -> Docum
         restated=[FailingChange(c.name, diagnostic_of(c)) for c in changes if c.restated],
         changes=[HarmlessChange(c.name, c.message) for c in changes if not c.fails],
     )
-    return _gate_document("ledger-check", comparison.work, transcript, comparison.failures, result)
+    return replace(document, body=body)
 
 
 def update_document(
     work: GateRun, transcript: Transcript, files: Sequence[LedgerFile], refusals: Sequence[Diagnostic]
 ) -> Document:
-    result = UpdateJson([FileJson(shown_path(str(file.path)), file.action) for file in files], refusals)
-    return _gate_document("ledger-update", work, transcript, refusals, result)
+    document = _gate_document("ledger-update", work, transcript, refusals)
+    written = [FileJson(shown_path(str(file.path)), file.action) for file in files]
+    return replace(document, body=UpdateJson(document.body, written, refusals))
 
 
 def _gate_document(
-    schema: str,
-    work: GateRun,
-    transcript: Transcript,
-    failing: Sequence[Diagnostic],
-    result: ComparisonJson | UpdateJson,
+    schema: str, work: GateRun, transcript: Transcript, failing: Sequence[Diagnostic]
 ) -> Document:
-    """The document of the run, with the models and the command's result.  ``failing`` give the next steps."""
+    """The document of the run, with the models.  ``failing`` give the next steps."""
     checked = run_document(transcript, lambda: {o.id: o for o in work.project.obligations})
     models = work.models
     checks = {m.name: m.ledger.checks for m in models.recorded.values()}
@@ -106,7 +124,7 @@ def _gate_document(
     return replace(
         checked,
         schema=schema,
-        body=GateJson(checked.body, checks, result),
+        body=GateJson(checked.body, checks),
         diagnostics=(*checked.diagnostics, *models.warnings()),
         next=(*next_steps(hint for d in failing for hint in d.hints), *checked.next),
         not_checked=(*checked.not_checked, *left),

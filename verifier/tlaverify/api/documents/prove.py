@@ -10,9 +10,9 @@ from typing import Final
 from tlaverify.api.documents.project import list_unread
 from tlaverify.api.proving import FoundProof, ProveResult
 from tlaverify.check.session.exits import Exit, exit_for
+from tlaverify.explain.render.json_types import CounterexampleObject
 from tlaverify.report.document import INTERRUPTED, Document, Suggestion
 from tlaverify.report.sequent import sequent_formula
-from tlaverify.report.serialise import JsonObject
 
 _WIDTH: Final = 100
 
@@ -24,11 +24,19 @@ class UnprovedStepJson:
     step: str
     formula: str | None
     counterexample: Sequence[str] | None
-    values: JsonObject | None
+    values: CounterexampleObject | None
 
 
 @dataclass(frozen=True, slots=True)
 class FoundProofJson:
+    """The result of the search for one proof.
+
+    theorem   the id of the theorem or step.
+    unproved  the unproved theorems that the proof cites, with their states.
+    extends   the modules to add to EXTENDS.
+    proof     TLA+ text; open steps are OMITTED.
+    """
+
     theorem: str
     proved: bool
     unproved: Mapping[str, str]
@@ -36,6 +44,11 @@ class FoundProofJson:
     extends: Sequence[str]
     proof: str
     open: Sequence[UnprovedStepJson]
+
+
+@dataclass(frozen=True, slots=True)
+class ProveJson:
+    proofs: Sequence[FoundProofJson]
 
 
 def prove_exit(result: ProveResult) -> Exit:
@@ -53,7 +66,7 @@ def prove_document(result: ProveResult) -> Document:
     return Document(
         schema="prove",
         exit=prove_exit(result),
-        body={"proofs": [_describe_proof(proof) for proof in result.proofs]},
+        body=ProveJson([_describe_proof(proof) for proof in result.proofs]),
         diagnostics=(*result.diagnostics, *(d for proof in result.proofs for d in proof.diagnostics)),
         next=tuple(step for proof in result.proofs for step in _next(proof)),
         not_checked=(*list_unread(result.project), *((step, why) for step in result.unsought)),

@@ -25,6 +25,13 @@ class ViolationAfterRepair:
 
 @dataclass(frozen=True, slots=True)
 class RepairJson:
+    """The edits of one module.
+
+    proved  whether all theorems of the new text are proved.
+    diff    a unified diff.
+    open    the ids of the open steps.
+    """
+
     path: str
     proved: bool
     changes: Sequence[str]
@@ -34,6 +41,11 @@ class RepairJson:
     open_steps: Sequence[OpenStepJson]
     violations: Sequence[ViolationAfterRepair]
     notes: Sequence[str]
+
+
+@dataclass(frozen=True, slots=True)
+class RepairsJson:
+    modules: Sequence[RepairJson]
 
 
 def repair_document(results: Sequence[ModuleRepair], written: Sequence[ModuleRepair] = ()) -> Document:
@@ -48,7 +60,7 @@ def repair_document(results: Sequence[ModuleRepair], written: Sequence[ModuleRep
     return Document(
         schema="repair",
         exit=code,
-        body={"modules": [_describe_repair(r, r.path in saved) for r in results]},
+        body=RepairsJson([_describe_repair(r, r.path in saved) for r in results]),
         diagnostics=tuple(d for r in results for d in r.errors),
         next=tuple(step for r in results for step in _next(r, r.path in saved)),
         not_checked=tuple(left),

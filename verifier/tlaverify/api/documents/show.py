@@ -16,6 +16,12 @@ from tlaverify.report.sequent import sequent_formula, sequent_lines
 
 @dataclass(frozen=True, slots=True)
 class SequentJson:
+    """An obligation.
+
+    formula  the whole statement in TLA+; null if it cannot be stated.
+    text     the facts with their names, the usable definitions and the goal; or SMT-LIB with --smt2.
+    """
+
     id: str
     step: str
     kind: str
@@ -27,18 +33,16 @@ class SequentJson:
     text: str
 
 
+@dataclass(frozen=True, slots=True)
+class ShowJson:
+    obligations: Sequence[SequentJson]
+
+
 def show_document(project: Project, smt2: bool = False, encodings: Sequence[str] = ()) -> Document:
     """The selected obligations as TLA+; with ``smt2``, their ``text`` is that of ``script_lines``."""
-    body = {"obligations": [_describe_obligation(o, smt2, encodings) for o in project.obligations]}
+    body = ShowJson([_describe_obligation(o, smt2, encodings) for o in project.obligations])
     code = exit_for(project, nothing=not project.obligations)
-    return Document(
-        schema="show",
-        exit=code,
-        body=body,
-        diagnostics=project.diagnostics,
-        next=(),
-        not_checked=list_unread(project),
-    )
+    return Document("show", code, body, project.diagnostics, not_checked=list_unread(project))
 
 
 def script_lines(obligation: Obligation, encodings: Sequence[str]) -> Iterator[str]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from typing import Annotated, Literal
 
 from tlaverify.api.documents.check import check_document, open_steps
 from tlaverify.api.documents.project import diff_lines, list_unread
@@ -12,16 +13,28 @@ from tlaverify.check.session.exits import exit_for
 from tlaverify.check.session.project import Project
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.report.document import Document, Suggestion
-from tlaverify.report.json_report import OpenStepJson
+from tlaverify.report.json_report import OpenStepJson, Verdicts
 
 
 @dataclass(frozen=True, slots=True)
 class CandidateJson:
-    verdict: str
+    """A candidate proof.
+
+    verdict  rejected: the text is not just a proof of this step; conditional: it cites an unproved theorem.
+    diff     the change of the module that was checked.
+    """
+
+    verdict: Annotated[str, Literal[Verdicts, "conditional", "rejected", "not checked"]]
     reason: str
     diff: str
     diagnostics: Sequence[Diagnostic]
     open_steps: Sequence[OpenStepJson]
+
+
+@dataclass(frozen=True, slots=True)
+class TryJson:
+    step: str
+    candidates: Sequence[CandidateJson]
 
 
 def try_document(result: TryResult) -> Document:
@@ -37,7 +50,7 @@ def try_document(result: TryResult) -> Document:
     if failed:
         steps.append(Suggestion("read the open steps, and split the goal into smaller steps"))
     left = ((f"candidate {n}", c.reason) for n, c in numbered if c.verdict == NOT_CHECKED)
-    body = {"step": result.step, "candidates": [_describe_candidate(result, c) for c in result.candidates]}
+    body = TryJson(result.step, [_describe_candidate(result, c) for c in result.candidates])
     return Document(
         schema="try-proofs",
         exit=code,

@@ -2,31 +2,30 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from tlaverify.explain.counterexample.blame import Blame
 from tlaverify.explain.counterexample.reading import Reading, Values
 from tlaverify.explain.render.itf import reading_itf
+from tlaverify.explain.render.json_types import ActionObject, CounterexampleObject, FalseFormula
 from tlaverify.explain.render.text import headline
 from tlaverify.language.semantics.printing import ONE_LINE
 from tlaverify.models.evaluate.action_taken import ActionTaken
 
 
-def counterexample_object(reading: Reading) -> dict[str, Any]:
+def counterexample_object(reading: Reading) -> CounterexampleObject:
     """The contents of the reading; ``next_state`` is empty if the counterexample has a single state."""
     layout = reading.layout()
 
     def values(pairs: Values) -> dict[str, str]:
         return {name: layout.flat(value) for name, value in pairs}
 
-    def action(found: ActionTaken) -> dict[str, Any]:
+    def action(found: ActionTaken) -> ActionObject:
         return {
             "name": found.name,
             "arguments": [None if v is None else layout.flat(v) for v in found.arguments],
             "witnesses": values(found.witnesses),
         }
 
-    def reason(found: Blame) -> dict[str, Any]:
+    def reason(found: Blame) -> FalseFormula:
         return {
             "formula": layout.formula(found.term, ONE_LINE),
             "holds": found.holds,
@@ -45,7 +44,7 @@ def counterexample_object(reading: Reading) -> dict[str, Any]:
         "constants": values(reading.constants),
         "operators": values(reading.table),
         "state": values(reading.before),
-        "action": reading.action and action(reading.action),
+        "action": action(reading.action) if reading.action else None,
         "next_state": values(reading.after),
         "changed": [name for name, _ in reading.changed()],
         "false": [reason(r) for r in reading.reasons],

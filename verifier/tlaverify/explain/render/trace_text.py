@@ -10,6 +10,7 @@ from typing import Any
 from tlaverify.explain.counterexample.names import fields_in, rename_model_values
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.itf import itf_states
+from tlaverify.explain.render.json_types import Itf
 from tlaverify.explain.render.text import WIDTH, action_text, changes, section
 from tlaverify.kernel.term import Symbol
 from tlaverify.kernel.words import plural
@@ -81,7 +82,11 @@ class PrintedAction:
 
 @dataclass(frozen=True, slots=True)
 class PrintedTrace:
-    """A trace whose values are TLA+ text on one line.  ``itf`` has the same trace in ITF."""
+    """A trace whose values are TLA+ text on one line.
+
+    loop  for a lasso, the index of the state from which it repeats; the last state is that state.
+    itf   the same trace in ITF.
+    """
 
     headline: str
     specification: str
@@ -90,7 +95,7 @@ class PrintedTrace:
     loop: int | None
     states: list[dict[str, str]]
     actions: list[PrintedAction]
-    itf: dict[str, Any]
+    itf: Itf
 
 
 def print_trace(trace: Trace) -> PrintedTrace:

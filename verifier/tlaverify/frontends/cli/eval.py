@@ -23,6 +23,7 @@ def verify_eval(words: Sequence[str], flags: EvalFlags) -> int:
     With a module, the expression may use its definitions and the constants of its TLC model. Without one, it
     may use the standard modules. Put -- before an expression that begins with a minus.
     """
+    from tlaverify.api.documents.short import ValueJson
     from tlaverify.api.evaluating import evaluate_text
     from tlaverify.frontends.cli.config import read_settings
     from tlaverify.frontends.cli.console import make_console
@@ -37,7 +38,7 @@ def verify_eval(words: Sequence[str], flags: EvalFlags) -> int:
     file = Path(words[1]) if words[1:] else None
     value, remarks = evaluate_text(words[0], file, flags.record(), settings.roots)
     if settings.output_format == "json":
-        return reply(Document("eval", Exit.PROVED, {"value": to_text(value)}, tuple(remarks)))
+        return reply(Document("eval", Exit.PROVED, ValueJson(to_text(value)), tuple(remarks)))
     console = make_console(True, settings.quiet, settings.color)  # only the value goes to the standard output
     console.diagnostics(remarks)
     print(to_text(value))

@@ -4,9 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Annotated, Final
+from typing import TYPE_CHECKING, Annotated, Final
 
 import typer
+
+if TYPE_CHECKING:
+    from tlaverify.api.documents.short import FileJson
 
 _SKILLS: Final = ".agents/skills"
 _WORKFLOW: Final = ".github/workflows/proofs.yml"
@@ -31,6 +34,7 @@ def command(
     from importlib import resources
 
     from tlaverify.api.configurations import configurations
+    from tlaverify.api.documents.short import FileJson, FilesJson
     from tlaverify.check.session.exits import Exit
     from tlaverify.check.session.files import write_new
     from tlaverify.frontends.cli.config import UsageProblem, read_settings
@@ -44,7 +48,7 @@ def command(
     if top != here:
         console.text(f"in {top}, the repository root:")
     texts: dict[str, str] = {}
-    files: list[dict[str, str]] = []
+    files: list[FileJson] = []
     skills = top / _SKILLS if skill else None
     if skill_dir is not None:
         skills = skill_dir.absolute()
@@ -61,7 +65,7 @@ def command(
         except OSError as problem:
             raise UsageProblem(f"cannot write {file}: {problem.strerror}") from None
         console.text(f"{'wrote' if written else 'kept '} {name}: {purpose}")
-        files.append({"path": name, "action": "written" if written else "unchanged"})
+        files.append(FileJson(name, "written" if written else "unchanged"))
         if "verify" not in texts[name]:
             console.text("      it does not mention verify yet; what to add:\n")
             console.text("".join(f"    {line}\n" for line in text.splitlines()))
@@ -83,18 +87,18 @@ def command(
     console.lines([*(f"  {line:<22} {why}" for line, why in steps), *(f"  {edit}" for edit in edits)])
     if json:
         following = (*(Suggestion(f"{line}: {why}", line) for line, why in steps), *map(Suggestion, edits))
-        reply(Document("init", Exit.PROVED, {"files": files}, (), following))
+        reply(Document("init", Exit.PROVED, FilesJson(files), (), following))
     return 0
 
 
-def _propose_models(top: Path, configurations: list[Path], settings: dict[str, str]) -> list[str]:
+def _propose_models(top: Path, configurations: list[Path], settings: FileJson) -> list[str]:
     """Add the proposed models to the file of settings, if it is new.  Returns the lines to print."""
     from tlaverify.api.propose_models import propose_models
 
-    name, tables = settings["path"], propose_models(top, configurations)
+    name, tables = settings.path, propose_models(top, configurations)
     if not tables:
         return []
-    if settings["action"] == "written":
+    if settings.action == "written":
         with (top / name).open("a", encoding="utf-8") as file:
             file.write(tables)
         return ["", f"review the [[models]] in {name}, and remove the # before each guess that is right"]

@@ -16,6 +16,7 @@ def command(
     import shlex
     from importlib import resources
 
+    from tlaverify.api.documents.short import FileJson, FilesJson
     from tlaverify.check.session.exits import Exit
     from tlaverify.check.session.files import shown_path, write_new
     from tlaverify.frontends.cli.config import UsageProblem
@@ -43,7 +44,7 @@ def command(
     console.text(f"next: {infer}")
     if json:
         step = Suggestion(f"{infer} finds the mistake", infer)
-        reply(Document("new", Exit.PROVED, {"files": [{"path": shown, "action": "written"}]}, (), (step,)))
+        reply(Document("new", Exit.PROVED, FilesJson([FileJson(shown, "written")]), (), (step,)))
     return 0
 
 

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
@@ -15,7 +15,7 @@ from tlaverify.check.session.exits import exit_for
 from tlaverify.frontends.cli.flags import ProofFlags, with_flags
 
 if TYPE_CHECKING:
-    from tlaverify.check.proofs.edit import ModuleEditor
+    from tlaverify.api.documents.minimise import MinimisedProof
     from tlaverify.check.session.project import SelectedModule
     from tlaverify.explain.citations.needed import NeededCitations
     from tlaverify.kernel.diagnostic import Diagnostic
@@ -37,6 +37,7 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
 
     A step stays as it is if it is not proved, or proved from contradictory facts.
     """
+    from tlaverify.api.documents.minimise import MinimiseJson, MinimiseSummary, describe_citations
     from tlaverify.api.documents.project import list_unanswered
     from tlaverify.check.proofs.edit import ModuleEditor
     from tlaverify.check.session.prove import Prover
@@ -56,7 +57,7 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
 
     failed: list[str] = []
     absurd: dict[str, Diagnostic] = {}
-    documents: list[dict[str, object]] = []
+    proofs: list[MinimisedProof] = []
     total = unused = 0
     done = 0
     with Prover(options, cache) as prover, suppress(KeyboardInterrupt):
@@ -74,9 +75,9 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
             for needed in found.needed:
                 total += len(needed.node.facts) + len(needed.node.defs)
                 unused += needed.unused
-                documents.append(_object(module, editor, needed))
+                proofs.append(describe_citations(module.path, editor, needed))
                 if needed.unused:
-                    console.lines(_lines(documents[-1]))
+                    console.lines(_lines(proofs[-1]))
             done += 1
     if caches is not None:
         caches.outcomes.checkpoint()
@@ -84,7 +85,7 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
         console.text(f"{name}: not proved, left as it is")
     console.diagnostics(absurd.values())
     state = "left out" if flags.write else "not needed"
-    console.text(f"{unused} of {total} citations {state} in {len(documents)} BY proofs")
+    console.text(f"{unused} of {total} citations {state} in {len(proofs)} BY proofs")
     left = project.modules[done:]
     console.lines(f"interrupted: {module.name} was not minimised" for module in left)
     code = exit_for(
@@ -95,12 +96,7 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
         nothing=not project.obligations,
     )
     if console.machine:
-        body = {
-            "summary": {"citations": total, "not_needed": unused, "written": flags.write},
-            "not_proved": failed,
-            "contradictory": list(absurd),
-            "proofs": documents,
-        }
+        body = MinimiseJson(MinimiseSummary(total, unused, flags.write), failed, list(absurd), proofs)
         hints = [explain_failure(name) for name in failed]
         if unused and not flags.write:
             hints.append(f"{shlex.join(['verify', 'minimise', *selectors])} --write makes these changes")
@@ -122,42 +118,19 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
 command = with_flags(MinimiseFlags, verify_minimise, "SELECTOR", "MODULE, FILE, MODULE!THEOREM!<1>2 ...")
 
 
-def _object(module: SelectedModule, editor: ModuleEditor, needed: NeededCitations) -> dict[str, object]:
-    node = needed.node
-    return {
-        "step": needed.step,
-        "path": str(module.path),
-        "line": node.span.line,
-        "column": node.span.column,
-        "only": node.only,
-        "facts": [editor.one_line(node.facts[i]) for i in needed.facts],
-        "definitions": [editor.one_line(node.defs[i]) for i in needed.defs],
-        "spare_facts": [editor.one_line(f) for i, f in enumerate(node.facts) if i not in needed.facts],
-        "spare_definitions": [editor.one_line(d) for i, d in enumerate(node.defs) if i not in needed.defs],
-    }
-
-
-def _lines(about: dict[str, Any]) -> list[str]:
-    facts, definitions = ", ".join(about["facts"]), ", ".join(about["definitions"])
-    short = " ".join(
-        [
-            "BY",
-            *(["ONLY"] if about["only"] else []),
-            *([facts] if facts else []),
-            *([f"DEF {definitions}"] if definitions else []),
-        ]
-    )
-    unused = ", ".join(
-        [
-            *about["spare_facts"],
-            *(["DEF " + ", ".join(about["spare_definitions"])] if about["spare_definitions"] else []),
-        ]
-    )
+def _lines(proof: MinimisedProof) -> list[str]:
+    needed = [", ".join(proof.facts), _list_definitions(proof.definitions)]
+    short = " ".join(filter(None, ["BY", "ONLY" if proof.only else "", *needed]))
+    unused = ", ".join(filter(None, [*proof.spare_facts, _list_definitions(proof.spare_definitions)]))
     return [
-        f"{about['step']}  {about['path']}:{about['line']}",
+        f"{proof.step}  {proof.path}:{proof.line}",
         f"  suffices    {short if short != 'BY' else 'OBVIOUS'}",
         f"  not needed  {unused}",
     ]
+
+
+def _list_definitions(names: Sequence[str]) -> str:
+    return f"DEF {', '.join(names)}" if names else ""
 
 
 def _write(module: SelectedModule, found: Sequence[NeededCitations]) -> None:

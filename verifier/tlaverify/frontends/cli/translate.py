@@ -17,6 +17,7 @@ def command(
     A translation that is up to date stays as it is. If the old one may have been edited by hand, the file is
     first copied to MODULE.old.
     """
+    from tlaverify.api.documents.short import FileJson, FilesJson
     from tlaverify.api.translating import translate_path
     from tlaverify.check.session.exits import first_of
     from tlaverify.frontends.cli.console import make_console
@@ -30,10 +31,10 @@ def command(
         kept = f"; the old text is in {result.backup}" if result.backup else ""
         console.text(f"{result.file}: {result.action}{kept}")
         action = {"translated": "written", "not translated": "not written"}.get(result.action, "unchanged")
-        files += [{"path": str(file), "action": action} for file in (result.file, result.backup) if file]
+        files += [FileJson(str(file), action) for file in (result.file, result.backup) if file]
     code = first_of(result.exit for result in results)
     if json:
         problems = tuple(problem for result in results for problem in result.diagnostics)
         failed = tuple((str(r.file), r.diagnostics[0].message) for r in results if r.exit)
-        reply(Document("translate", code, {"files": files}, problems, not_checked=failed))
+        reply(Document("translate", code, FilesJson(files), problems, not_checked=failed))
     return code

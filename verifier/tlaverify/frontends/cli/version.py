@@ -12,13 +12,14 @@ from tlaverify.frontends.cli.reply import reply
 
 def command(json: Annotated[bool, typer.Option("--json", help="Print a JSON document.")] = False) -> int:
     """Print the versions of verify, Python and the solvers."""
+    from tlaverify.api.documents.short import VersionJson
     from tlaverify.check.session.exits import Exit
     from tlaverify.check.session.internal import version
     from tlaverify.report.document import Document
 
     solvers = {"Z3": _find_version("z3-solver"), "cvc5": _find_version("cvc5")}
     if json:
-        body = {"version": version(), "python": platform.python_version(), "solvers": solvers}
+        body = VersionJson(version(), platform.python_version(), solvers)
         return reply(Document("version", Exit.PROVED, body))
     print(f"verify {version()}")
     print(f"Python {platform.python_version()}")

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from typing import Annotated, Literal, TypeAlias
 
 from tlaverify.check.session.transcript import ActionRow
 from tlaverify.explain.refute import Refutation
+from tlaverify.explain.render.json_types import CounterexampleObject, Itf
 from tlaverify.explain.render.trace_text import PrintedAction, PrintedTrace, print_trace
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.term import Term
@@ -20,7 +22,7 @@ from tlaverify.report.answers.missing import missing_assumptions
 from tlaverify.report.answers.property_text import ranking_rows, step_map_rows
 from tlaverify.report.answers.table import summary
 from tlaverify.report.answers.text import goal_name
-from tlaverify.report.serialise import INLINE, OPTIONAL, JsonObject
+from tlaverify.report.serialise import ANSWERED, INLINE, OPTIONAL, JsonObject
 from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
 from tlaverify.search.invariance.open_step import OpenStep
 from tlaverify.search.invariance.outcome import (
@@ -32,6 +34,10 @@ from tlaverify.search.invariance.outcome import (
 )
 from tlaverify.search.properties.outcome import PropertyOutcome
 from tlaverify.solvers.schedule.result import Result
+
+_Results: TypeAlias = Literal[
+    "proved", "explored", "not proved", "false", "not known", "no invariant", "interrupted", "not searched"
+]
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,14 +64,16 @@ class LemmaJson:
 @dataclass(frozen=True, slots=True)
 class UnprovedJson:
     id: str
-    verdict: str
+    verdict: Literal["refuted", "unknown"]
     reason: str
-    counterexample: JsonObject | None
+    counterexample: CounterexampleObject | None
     formula: str
 
 
 @dataclass(frozen=True, slots=True)
 class ProofJson:
+    """``text`` is the module that --write writes."""
+
     text: str
     obligations: int
     unproved: Sequence[UnprovedJson]
@@ -73,9 +81,16 @@ class ProofJson:
 
 @dataclass(frozen=True, slots=True)
 class CounterexampleToInduction:
+    """A step that the lemmas do not exclude, where the search ended early.
+
+    states    two states; one if the step evaluates an undefined expression.
+    together  the variables that have these values together in no reachable state.
+    missing   what kind of predicate is missing.
+    """
+
     constants: dict[str, str]
     states: list[dict[str, str]]
-    itf: JsonObject
+    itf: Itf
     action: PrintedAction
     breaks: str
     together: Sequence[str]
@@ -84,6 +99,14 @@ class CounterexampleToInduction:
 
 @dataclass(frozen=True, slots=True)
 class ViolationJson:
+    """A behaviour that violates a property.
+
+    conditions  replacements and other conditions on which the violation depends.
+    false       the innermost part of the formula that is false.
+    bindings    the quantified variables around that part.
+    cause       the failed assertion, or the expression without a value.
+    """
+
     behaviour: PrintedTrace = field(metadata=INLINE)
     shortest: bool
     conditions: Sequence[str]
@@ -94,12 +117,20 @@ class ViolationJson:
 
 @dataclass(frozen=True, slots=True)
 class ModelJson:
+    """The explored states of a TLC model, or of a small instance if there is no name.
+
+    complete  whether these are all states.
+    replaced  the definitions that mean something else in the model.
+    walked    the steps of random walks beyond these states.
+    refused   why the states could not be explored, or not all of them.
+    """
+
     name: str
     states: int
     complete: bool
     replaced: Sequence[str]
     constraints: Sequence[str]
-    reductions: Sequence[str]
+    reductions: Sequence[Annotated[str, Literal["SYMMETRY", "VIEW"]]]
     walked: int
     refused: str
 
@@ -118,6 +149,8 @@ class RankingJson:
 
 @dataclass(frozen=True, slots=True)
 class TemporalJson:
+    """The search for a temporal proof.  Without a proof, the step map and the rankings are conjectures."""
+
     step_map: Sequence[StepMapping]
     rankings: Sequence[RankingJson]
     lemmas: Sequence[LemmaJson]
@@ -127,7 +160,11 @@ class TemporalJson:
 
 @dataclass(frozen=True, slots=True)
 class CheckJson:
-    """A row of the table of checks."""
+    """A row of the table of checks.  A PROPERTY []P is an invariant.
+
+    selected  whether it counts for the exit code.
+    reason    why it is not checked, or is violated without a trace.
+    """
 
     name: str
     kind: CheckKind
@@ -143,9 +180,17 @@ class CheckJson:
 
 @dataclass(frozen=True, slots=True)
 class InvariantJson:
-    """The details of one invariant.  The optional keys exist only after a search."""
+    """The details of one invariant.  The optional keys exist only after a search.
 
-    result: str
+    result   proved: for constants of every size; explored: true in all states of a specification without
+             constants; not proved: true in small instances, but steps of the proof failed; false: in a
+             reachable state; not known: false if an undecided ASSUME holds; no invariant: the search gave up;
+             not searched: no search could begin.
+    unsaid   assumptions that nothing states and that may be meant.
+    refused  why no search could begin.
+    """
+
+    result: Annotated[str, _Results]
     property: NamedFormula
     lemmas: Sequence[LemmaJson] = ()
     assumptions: Sequence[NamedFormula] = ()
@@ -162,17 +207,20 @@ class InvariantJson:
 
 @dataclass(frozen=True, slots=True)
 class ReportJson:
-    """The answers about one model.  A single invariant is at the top level; several are in ``answers``."""
+    """The answers about one model.  A single invariant is at the top level; several are in ``answers``.
+
+    models  for a folder or several files: a document for each configuration; ``checks`` is then empty.
+    """
 
     only_invariant: InvariantJson | None = field(metadata=INLINE)
     answers: Sequence[InvariantJson] | None = field(metadata=OPTIONAL)
-    file: str
-    specification: str
-    configuration: str | None
+    file: str = field(metadata=ANSWERED)
+    specification: str = field(metadata=ANSWERED)
+    configuration: str | None = field(metadata=ANSWERED)
     checks: Sequence[CheckJson]
-    written: str | None
-    models: Sequence[JsonObject] = ()
-    coverage: Sequence[ActionRow] = ()
+    written: str | None = field(metadata=ANSWERED)
+    models: Sequence[Annotated[JsonObject, {"document": "infer"}]] = ()
+    coverage: Sequence[ActionRow] = field(default=(), metadata=ANSWERED)
 
 
 def describe_report(report: InferReport, written: str | None = None) -> ReportJson:

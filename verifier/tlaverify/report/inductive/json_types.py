@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
-from typing import Any
+from dataclasses import dataclass, field
+from typing import Annotated, Any, Literal
 
 from tlaverify.explain.render.itf import itf_states, itf_value
+from tlaverify.explain.render.json_types import Itf
 from tlaverify.explain.render.text import WIDTH
 from tlaverify.explain.render.trace_text import trace_itf
 from tlaverify.induction.table.table import Cell, CellStatus, ConjunctRow, InductionTable, Inductiveness
@@ -14,11 +15,13 @@ from tlaverify.models.evaluate.action_taken import ActionTaken
 from tlaverify.models.modelcheck.decision import ModelAnswer
 from tlaverify.report.document import Suggestion
 from tlaverify.report.inductive import words
-from tlaverify.report.serialise import JsonObject
+from tlaverify.report.serialise import ANSWERED, JsonObject, if_unanswered
 
 
 @dataclass(frozen=True, slots=True)
 class ActionJson:
+    """An action with the ITF values of its arguments and its quantified variables."""
+
     name: str
     arguments: Sequence[Any]
     witnesses: JsonObject
@@ -26,7 +29,9 @@ class ActionJson:
 
 @dataclass(frozen=True, slots=True)
 class TraceJson:
-    itf: JsonObject
+    """A trace, which is a behaviour of the specification under ``conditions``."""
+
+    itf: Itf
     actions: Sequence[ActionJson]
     conditions: Sequence[str]
     text: str
@@ -34,7 +39,9 @@ class TraceJson:
 
 @dataclass(frozen=True, slots=True)
 class CounterexampleJson:
-    itf: JsonObject
+    """A counterexample to induction.  It is ``new`` if the last run had none in this cell."""
+
+    itf: Itf
     action: ActionJson | None
     changed: Sequence[str]
     new: bool
@@ -43,6 +50,15 @@ class CounterexampleJson:
 
 @dataclass(frozen=True, slots=True)
 class CellJson:
+    """The claim that Init implies a conjunct, or that an action preserves it.
+
+    premises  the conjuncts that the proof assumes.
+    reason    why it is unknown.
+    lemma     the LEMMA that states an unproved cell in the written proof.
+    parts     which parts of it are open, in words.
+    bounds    those of a bounded cell.
+    """
+
     column: str
     status: CellStatus
     formula: str
@@ -57,6 +73,8 @@ class CellJson:
 
 @dataclass(frozen=True, slots=True)
 class RowJson:
+    """A conjunct, with a cell for each column.  ``false`` says that a reachable state violates it."""
+
     name: str
     formula: str
     false: bool
@@ -79,31 +97,49 @@ class AssumptionJson:
 @dataclass(frozen=True, slots=True)
 class ColumnJson:
     name: str
-    kind: str
+    kind: Annotated[str, Literal["init", "action", "stuttering"]]
 
 
 @dataclass(frozen=True, slots=True)
 class TableJson:
-    result: Inductiveness
+    """A table of conjuncts and actions.
+
+    replaced        the definitions that the configuration replaces.
+    false_in_model  the invariants and lemmas that are false with these replacements.
+    notes           the limits of the answer.
+    invariants      the definitions in the candidate.
+    lemmas          the formulas of --lemma.
+    untyped         the variables that have no type.
+    added_types     the row with the types that the candidate lacks.
+    constants       the values for which the cells were decided.
+    round           what has changed since the last run.
+    objection       why there is no proof although every cell is proved.
+    proof           the text of the proof module.
+    draft           the same with a LEMMA for each open cell, if a file was named.
+    asked           the obligations and searches that the cache could not answer.
+    written         the file of --write.
+    """
+
+    result: Inductiveness | Literal["error"] = field(metadata=if_unanswered("error"))
     summary: str
-    file: str
-    specification: str
-    configuration: str | None
-    replaced: Sequence[str]
-    false_in_model: Sequence[ViolatedCheck]
-    notes: Sequence[str]
+    file: str = field(metadata=ANSWERED)
+    specification: str = field(metadata=ANSWERED)
+    configuration: str | None = field(metadata=ANSWERED)
+    replaced: Sequence[str] = field(metadata=ANSWERED)
+    false_in_model: Sequence[ViolatedCheck] = field(metadata=ANSWERED)
+    notes: Sequence[str] = field(metadata=ANSWERED)
     invariants: Sequence[str]
     lemmas: Sequence[str]
     assumptions: Sequence[AssumptionJson]
     untyped: Sequence[str]
-    added_types: str | None
-    constants: str
-    round: str
+    added_types: str | None = field(metadata=ANSWERED)
+    constants: str = field(metadata=ANSWERED)
+    round: str = field(metadata=ANSWERED)
     columns: Sequence[ColumnJson]
     conjuncts: Sequence[RowJson]
     objection: str
     proof: str | None
-    draft: str | None
+    draft: str | None = field(metadata=ANSWERED)
     asked: int
     written: str | None
 

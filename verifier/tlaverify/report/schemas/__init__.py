@@ -1,4 +1,7 @@
-"""The JSON Schemas (draft 2020-12) of the documents: one file for each, and ``common.json``."""
+"""The JSON Schemas (draft 2020-12) of the documents: one file for each, and ``common.json``.
+
+Do not edit them: ``python tools/json_schemas.py`` generates them from the types of the documents.
+"""
 
 from __future__ import annotations
 
@@ -13,6 +16,7 @@ _SHARED: Final = {"all": "check", "watch": "check", "stability": "check", "ledge
 """The commands that print the document of another command."""
 
 _REFERENCE: Final = re.compile(r'"#/\$defs/(\w+)')
+_FILE: Final = re.compile(r'"\$ref": "[\w-]+\.json#')
 
 
 def schema_names() -> list[str]:
@@ -43,19 +47,21 @@ def empty_body(name: str) -> dict[str, Any]:
     schema = read_schema(name)
 
     def empty(part: dict[str, Any]) -> Any:
-        if "$ref" in part:
-            return empty(schema["$defs"][part["$ref"].rpartition("/")[2]])
         if "default" in part:
             return part["default"]
+        if "$ref" in part:
+            return empty(schema["$defs"][part["$ref"].rpartition("/")[2]])
+        if {"type": "null"} in part.get("anyOf", ()):
+            return None
         if part["type"] == "object":
             return {key: empty(part["properties"][key]) for key in part.get("required", ())}
         return {"array": [], "string": "", "integer": 0, "number": 0, "boolean": False}[part["type"]]
 
-    envelope = _read("common")["$defs"]["envelope"]["properties"]
+    envelope = _read("common")["$defs"]["Envelope"]["properties"]
     return {key: empty(schema["properties"][key]) for key in schema["required"] if key not in envelope}
 
 
 def _read(name: str) -> dict[str, Any]:
     text = (FOLDER / f"{name}.json").read_text(encoding="utf-8")
-    schema: dict[str, Any] = json.loads(text.replace('"common.json#', '"#'))
+    schema: dict[str, Any] = json.loads(_FILE.sub('"$ref": "#', text))
     return schema

@@ -1,0 +1,123 @@
+"""The document of ``verify check --list``."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from typing import Literal
+
+from tlaverify.api.documents.project import list_unread
+from tlaverify.check.session.exits import exit_for
+from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.project import Project, SelectedModule, SelectedTheorem
+from tlaverify.report.document import Document
+from tlaverify.report.serialise import if_unanswered
+
+
+@dataclass(frozen=True, slots=True)
+class ListedObligation:
+    id: str
+    step: str
+    kind: str
+    line: int
+    column: int
+    omitted: bool
+    backends: Sequence[str]
+
+
+@dataclass(frozen=True, slots=True)
+class ListedStep:
+    id: str
+    keyword: str
+    line: int
+    end_line: int
+
+
+@dataclass(frozen=True, slots=True)
+class ListedTheorem:
+    name: str
+    id: str
+    keyword: str
+    line: int
+    end_line: int
+    steps: Sequence[ListedStep]
+    obligations: Sequence[ListedObligation]
+
+
+@dataclass(frozen=True, slots=True)
+class ListedModule:
+    name: str
+    path: str
+    readable: bool
+    theorems: Sequence[ListedTheorem]
+
+
+@dataclass(frozen=True, slots=True)
+class ListSummary:
+    modules: int
+    theorems: int
+    steps: int
+    obligations: int
+
+
+@dataclass(frozen=True, slots=True)
+class ListJson:
+    selected: Literal["all", "partial"] = field(metadata=if_unanswered("partial"))
+    summary: ListSummary
+    modules: Sequence[ListedModule]
+
+
+def list_document(project: Project) -> Document:
+    theorems = [theorem for module in project.modules for theorem in module.theorems]
+    steps = sum(len(count_obligations(theorem)) - 1 for theorem in theorems)
+    body = ListJson(
+        selected="partial" if project.partial else "all",
+        summary=ListSummary(len(project.modules), len(theorems), steps, len(project.obligations)),
+        modules=[_describe_module(module) for module in project.modules],
+    )
+    code = exit_for(project, nothing=not project.obligations)
+    return Document("list", code, body, project.diagnostics, not_checked=list_unread(project))
+
+
+def count_obligations(theorem: SelectedTheorem) -> Counter[str]:
+    """The number of selected obligations of each step, including the steps below it."""
+    counts = Counter[str]()
+    for obligation in theorem.obligations:
+        name = obligation.step
+        while name.startswith(theorem.outline.id):
+            counts[name] += 1
+            if name == theorem.outline.id:
+                break
+            name = name.rpartition("!")[0]
+    return counts
+
+
+def _describe_module(module: SelectedModule) -> ListedModule:
+    theorems = [_describe_theorem(theorem) for theorem in module.theorems]
+    return ListedModule(module.name, shown_path(str(module.path)), module.info is not None, theorems)
+
+
+def _describe_theorem(theorem: SelectedTheorem) -> ListedTheorem:
+    outline = theorem.outline
+    steps = (step for step in outline.walk() if step is not outline)
+    return ListedTheorem(
+        name=outline.name,
+        id=outline.id,
+        keyword=outline.keyword,
+        line=outline.place.line,
+        end_line=outline.place.end_line,
+        steps=[ListedStep(s.id, s.keyword, s.place.line, s.place.end_line) for s in steps],
+        obligations=[
+            ListedObligation(
+                id=o.id,
+                step=o.step,
+                kind=o.kind,
+                line=o.place.line,
+                column=o.place.column,
+                omitted=o.omitted,
+                backends=sorted(o.backends),
+            )
+            for o in theorem.obligations
+        ],
+    )
