@@ -1,4 +1,4 @@
-"""Sphinx settings for ``make docs`` (ADR 047).
+"""Sphinx settings for ``make docs``.
 
 The source folder is the repository, so a relative link works both on the site and in a Git browser.
 """

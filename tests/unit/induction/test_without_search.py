@@ -1,4 +1,4 @@
-"""The verifier stands without its searches (ADR 097)."""
+"""The verifier stands without its searches."""
 
 from __future__ import annotations
 

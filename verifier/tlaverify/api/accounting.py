@@ -1,4 +1,4 @@
-"""Account for every file of a command: none is passed over in silence (ADR 065)."""
+"""Account for every file of a command: none is passed over in silence."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Tell why the proof fails: the table decides the cells of the changed actions (ADR 118).
+"""Tell why the proof fails: the table decides the cells of the changed actions.
 
 A diagnosis is advice.  It never makes a theorem count as proved.
 """

@@ -1,4 +1,4 @@
-"""Answer an unchanged model from the cache, without parsing it (ADR 068)."""
+"""Answer an unchanged model from the cache, without parsing it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Save what a model has written, and change no other file without the user's consent (ADR 091)."""
+"""Save what a model has written, and change no other file without the user's consent."""
 
 from __future__ import annotations
 

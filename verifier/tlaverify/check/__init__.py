@@ -3,6 +3,6 @@
 audit      the assumptions and open proofs under each theorem
 falsify    tests of a theorem's statement in small interpretations (ADR 051)
 session    changing modules, selection, runs, certificates and exit codes
-proofs     proofs as trees (``Draft``), with their text and their obligations (ADR 034)
-ledger     the committed record of meanings and verdicts, and regressions against it (ADR 038)
+proofs     proofs as trees (``Draft``), with their text and their obligations
+ledger     the committed record of meanings and verdicts, and regressions against it
 """

@@ -10,5 +10,5 @@ Begin with ``check_candidate`` in ``table/run.py``.  Each subpackage imports onl
     question  what the user asks about, and the check that a proof answers it
     finite    circuits for fixed constants, and the last check of their answers (ADR 090)
     table     ``verify inductive``: a table of conjuncts and actions, and its loop (ADR 116)
-    symbolic  ``verify check --symbolic``: bounded model checking (ADR 099)
+    symbolic  ``verify check --symbolic``: bounded model checking
 """

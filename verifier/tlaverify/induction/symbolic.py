@@ -1,4 +1,4 @@
-"""``verify check --symbolic``: search a model's first steps with a solver (ADR 099)."""
+"""``verify check --symbolic``: search a model's first steps with a solver."""
 
 from __future__ import annotations
 

@@ -1,10 +1,10 @@
 """Explore the behaviours of a specification for given constants.  Nothing here proves anything.
 
     systems     ``TransitionSystem``: the initial predicate and the actions of a specification
-    evaluate    values, and the three-valued meaning of each operator (ADR 027)
+    evaluate    values, and the three-valued meaning of each operator
     states      actions compiled to Python; small constants; TLC's .cfg files
     traces      a shortest behaviour that violates ``Spec => []P``
-    modelcheck  all checks of a TLC model in one exploration, and the status of each (ADR 036, 052)
+    modelcheck  all checks of a TLC model in one exploration, and the status of each (ADR 052)
 
 These rules hold throughout:
 

@@ -7,8 +7,8 @@ Each subpackage imports only those listed before it:
     proof_search  proofs of single goals: premise selection and goal splitting
     invariance    the proof of an invariant for all values of the constants
     properties    step maps, rankings and proofs of temporal properties (ADR 044)
-    answers       ``verify infer``: one answer for each check of a model (ADR 036)
-    repair        ``verify repair``: edits of a module's text (ADR 039)
+    answers       ``verify infer``: one answer for each check of a model
+    repair        ``verify repair``: edits of a module's text
 
 A search reports a proof only if ``session.certificate`` finds that the final theorem is the question and
 rests on nothing open (ADR 037).  ``docs/searches.md`` explains the design.

@@ -1,4 +1,4 @@
-"""Incremental SAT solving over one growing circuit (ADR 028).
+"""Incremental SAT solving over one growing circuit.
 
 Source: G. Audemard, J.-M. Lagniez and L. Simon, "Improving Glucose for incremental SAT solving with
 assumptions", SAT 2013.

@@ -29,13 +29,19 @@ IN_EMPTY_FOLDER = [
     pytest.param("docs/pluscal.md", "", [0, 0, 4, 0, 10]),
     pytest.param("docs/from-apalache.md", "", [0, 10, 0, 0]),
     pytest.param("docs/from-tlc.md", "", [0, 0]),
-    pytest.param("docs/infer.md", "", [10, 0, 0, 10, 11, 0], marks=pytest.mark.slow),
+    pytest.param("docs/infer.md", "", [10, 11, 0], marks=pytest.mark.slow),
 ]
 """The page, the start of a section's heading ("" for the whole page), and the exit codes of its commands."""
 
+WITH_A_MODEL = [
+    pytest.param("docs/ci.md", "", [0, 0, 0, 0, 0, 0]),
+    pytest.param("docs/models.md", "", [0, 0, 0, 0]),
+]
+"""These pages need a model, and get that of ``docs/from-tlc.md``."""
+
 IN_REPOSITORY = [
     pytest.param("README.md", "Paxos and the Bakery", [0, 0, 10], marks=pytest.mark.slow),
-    pytest.param("docs/systems.md", "", [0, 0, 0], marks=pytest.mark.slow),
+    pytest.param("docs/systems.md", "", [0, 0], marks=pytest.mark.slow),
 ]
 
 
@@ -59,15 +65,20 @@ def matches(shown: str, printed: str) -> bool:
     return not shown or re.fullmatch(pattern, printed) is not None
 
 
+def write_file(folder: Path, kind: str, block: str) -> None:
+    """Save a block if it is a module or a configuration."""
+    if kind == "tla" and block.startswith("---- MODULE"):
+        (folder / f"{block.split()[2]}.tla").write_text(block, encoding="utf-8")
+    elif kind == "cfg":
+        (folder / block.split()[1]).write_text(block, encoding="utf-8")
+
+
 def follow(verify: str, folder: Path, page: str, heading: str, write_golden: bool) -> list[int]:
     """Write the files, make the edits and run the commands of a section.  Return the exit codes."""
     codes = []
     for kind, block in FENCED.findall(NOT_RUN.sub("", section(page, heading))):
-        if kind == "tla" and block.startswith("---- MODULE"):
-            (folder / f"{block.split()[2]}.tla").write_text(block, encoding="utf-8")
-        elif kind == "cfg":
-            (folder / block.split()[1]).write_text(block, encoding="utf-8")
-        elif kind == "diff":
+        write_file(folder, kind, block)
+        if kind == "diff":
             apply_diff(folder, block)
         for command, shown in COMMAND.findall(block):
             program, *arguments = shlex.split(command, comments=True)
@@ -109,6 +120,15 @@ def test_examples_in_an_empty_folder(
         assert drawn.read_bytes() == shown.read_bytes()
 
 
+@pytest.mark.parametrize(("page", "heading", "codes"), WITH_A_MODEL)
+def test_examples_with_a_model(
+    loaded: str, tmp_path: Path, write_golden: bool, page: str, heading: str, codes: list[int]
+) -> None:
+    for kind, block in FENCED.findall(section("docs/from-tlc.md", "")):
+        write_file(tmp_path, kind, block)
+    assert follow(loaded, tmp_path, page, heading, write_golden) == codes
+
+
 @pytest.mark.parametrize(("page", "heading", "codes"), IN_REPOSITORY)
 def test_examples_in_the_repository(
     installed: str, tmp_path: Path, write_golden: bool, page: str, heading: str, codes: list[int]
@@ -122,10 +142,17 @@ def test_examples_in_the_repository(
 def test_every_example_is_run_or_marked() -> None:
     pages = [ROOT / "README.md", *ROOT.glob("docs/**/*.md"), *ROOT.glob("specs/*/README.md")]
     texts = {page.relative_to(ROOT).as_posix(): page.read_text(encoding="utf-8") for page in pages}
-    for example in (*IN_EMPTY_FOLDER, *IN_REPOSITORY):
+    for example in (*IN_EMPTY_FOLDER, *WITH_A_MODEL, *IN_REPOSITORY):
         page, heading = map(str, example.values[:2])
         texts[page] = texts[page].replace(section(page, heading), FENCED.sub("", section(page, heading)))
     assert [page for page, text in texts.items() if "$ verify" in NOT_RUN.sub("", text)] == []
+
+
+def test_commands_stand_only_in_blocks_that_run() -> None:
+    for page in (ROOT / "README.md", *ROOT.glob("docs/*.md")):
+        blocks = FENCED.findall(NOT_RUN.sub("", page.read_text(encoding="utf-8")))
+        others = "".join(block for kind, block in blocks if kind != "console")
+        assert not re.search(r"(^|: )verify ", others, re.MULTILINE), page.name
 
 
 @pytest.mark.slow

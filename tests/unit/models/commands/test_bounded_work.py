@@ -1,4 +1,4 @@
-"""A run with a budget ends, also if one evaluation would take years (ADR 115)."""
+"""A run with a budget ends, also if one evaluation would take years."""
 
 from __future__ import annotations
 

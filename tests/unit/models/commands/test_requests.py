@@ -1,4 +1,4 @@
-"""Each flag, setting, pattern and PlusCal option takes effect or is refused (ADR 092)."""
+"""Each flag, setting, pattern and PlusCal option takes effect or is refused."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""A model changes no file without consent (ADR 091)."""
+"""A model changes no file without consent."""
 
 import json
 from pathlib import Path
@@ -47,7 +47,9 @@ def test_ledgers_are_never_written(folder, tmp_path: Path, monkeypatch, name: st
     folder.copy("wrong/01-*")
     monkeypatch.chdir("app")
     folder.edit("vendor/Guest.tla", "ledgers", name)
-    assert folder.verify(f"ledger update specs --ledgers {name}") == 0
+    with monkeypatch.context() as patch:  # the later run does not know the folder
+        patch.setenv("TLAVERIFY_LEDGERS", name)
+        assert folder.verify("ledger update specs") == 0
     before = snapshot(tmp_path / "app" / name)
     monkeypatch.chdir("..")
     folder.verify("check app/vendor/Guest.tla --writable app")

@@ -1,4 +1,4 @@
-"""The queries of one trial share a context, but no two trials do (ADR 114)."""
+"""The queries of one trial share a context, but no two trials do."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""Decide which checks of a TLC model a theorem covers, and test all of them in the model (ADR 038)."""
+"""Decide which checks of a TLC model a theorem covers, and test all of them in the model."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Compare the inductive invariants of a module with their ledger (ADR 100)."""
+"""Compare the inductive invariants of a module with their ledger."""
 
 from __future__ import annotations
 

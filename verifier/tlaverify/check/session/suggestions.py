@@ -83,7 +83,7 @@ def show_behaviour(configuration: str) -> str:
 
 def write_ledgers() -> str:
     """Suggest writing ledgers in a repository that has theorems but no ledgers."""
-    return "verify ledger update writes them; --ledgers DIR or the ledgers setting says where"
+    return "verify ledger update writes them; the ledgers setting says where"
 
 
 def _quote_id(identifier: str) -> str:

@@ -1,4 +1,4 @@
-"""Let ``dataclasses`` compile each generated method when it is first used (ADR 098).
+"""Let ``dataclasses`` compile each generated method when it is first used.
 
 A command imports some 400 dataclasses with six methods each, and calls few of those.  Compiling
 all of them takes a quarter of a short run.

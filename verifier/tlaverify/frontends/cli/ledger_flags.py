@@ -27,16 +27,9 @@ class LedgerFlags(ConfirmFlags):
 
     UNLISTED = ("keywords", "fail_fast")
 
-    ledgers: Annotated[
-        str | None, typer.Option(metavar="DIR", help="The ledger folder (default: the ledgers setting).")
-    ] = None
-
     max_states: Annotated[
         int | None, typer.Option("--max-states", metavar="N", help="Explore this many states of a model.")
     ] = None
-
-    def settings(self) -> dict[str, Any]:
-        return ConfirmFlags.settings(self) | {"ledgers": self.ledgers}
 
 
 @dataclass(frozen=True, slots=True)

@@ -46,6 +46,7 @@ from tlaverify.frontends.cli.modes import current_spelling
 
 app = typer.Typer(
     name="verify",
+    add_completion=False,
     rich_markup_mode=None,
     pretty_exceptions_enable=False,
     no_args_is_help=True,

@@ -1,7 +1,7 @@
 """Parse the command lines of the everyday commands without typer.
 
 On a small module, these commands take less time than typer needs to parse their flags.
-Typer still handles everything else: other commands, help, errors and completion.
+Typer still handles everything else: other commands, help and errors.
 """
 
 from __future__ import annotations

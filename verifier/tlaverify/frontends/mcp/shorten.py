@@ -1,4 +1,4 @@
-"""Cut a result down to a size that an assistant can afford, and say what is missing (ADR 103)."""
+"""Cut a result down to a size that an assistant can afford, and say what is missing."""
 
 from __future__ import annotations
 

@@ -37,7 +37,7 @@ _MAX_CALLS: Final = 2
 _ERRORS: Final = (Exit.USAGE, Exit.INTERNAL, Exit.UNREADABLE, Exit.NOTHING)
 """The exit codes of calls that count as errors.  A proof that fails is an ordinary result."""
 _ENVELOPE: Final = {"type": "object", "required": ["schema", "exit", "diagnostics", "next", "not_checked"]}
-"""What each tool declares.  The whole schemas would take 60 KB of an assistant's context (ADR 103)."""
+"""What each tool declares.  The whole schemas would take 60 KB of an assistant's context."""
 
 ModulePath = Annotated[str, Field(description="A .tla file; a relative path starts at the server's folder.")]
 Text = Annotated[str | None, Field(description="The module's text, in place of the file's.")]

@@ -1,4 +1,4 @@
-r"""Turn Apalache's ``Gen(n)`` and ``Guess(S)`` into existential quantifiers (ADR 099).
+r"""Turn Apalache's ``Gen(n)`` and ``Guess(S)`` into existential quantifiers.
 
     x' = Guess(S) + 1           becomes   \E choice \in S : x' = choice + 1
     f = [p \in P |-> Gen(1)]    becomes   \E choice \in [P -> Int] : f = [p \in P |-> choice[p]]

@@ -71,7 +71,7 @@ class PacedExploration:
             pass
 
     def explore_before_passing(self, states: int, seconds: float) -> None:
-        """Like ``explore``, but a costly recursion gets a whole run for the first states (ADR 115)."""
+        """Like ``explore``, but a costly recursion gets a whole run for the first states."""
         self.explore(states, seconds)
         checker = self._exploration.checker
         while checker and checker.needs_states and checker.coverage.states < min(states, _FIRST_STATES):

@@ -1,4 +1,4 @@
-"""Give a module the translation of its PlusCal algorithm (ADR 063).
+"""Give a module the translation of its PlusCal algorithm.
 
 The translator is imported only when it is needed, because most modules have no algorithm.
 """

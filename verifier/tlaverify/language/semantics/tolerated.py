@@ -1,4 +1,4 @@
-"""Warn of text that we accept, although SANY rejects it, warns of it or ignores it (ADR 062)."""
+"""Warn of text that we accept, although SANY rejects it, warns of it or ignores it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Compare a written PlusCal translation with its algorithm: is it stale, and what comes from where (ADR 063).
+"""Compare a written PlusCal translation with its algorithm: is it stale, and what comes from where.
 
 The translator is imported only when it is needed, because most modules have no algorithm.
 """

@@ -5,7 +5,7 @@ Every node has the span of its text.  Names have their canonical ASCII spelling 
 nodes, because they affect how operators may be combined.
 
 Never change a node: use ``dataclasses.replace``.  The classes are not frozen only because that makes the
-creation of a node four times as slow (ADR 070).
+creation of a node four times as slow.
 
 Source: L. Lamport, "Specifying Systems", part IV, and "TLA+2: A Preliminary Guide" for proofs, labels and
 subexpression names.

@@ -1,4 +1,4 @@
-"""A file of records that survives a kill at any moment (ADR 069).
+"""A file of records that survives a kill at any moment.
 
 Records are only appended.  Each has its length with a checksum, and a digest that covers it and all records
 before it.  So an unfinished last record is ignored, and any other change is noticed.

@@ -1,4 +1,4 @@
-"""Save a breadth-first search as it grows, and resume it in another process (ADR 069)."""
+"""Save a breadth-first search as it grows, and resume it in another process."""
 
 from __future__ import annotations
 

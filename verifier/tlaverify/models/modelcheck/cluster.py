@@ -1,4 +1,4 @@
-"""Compute the chunks of waves on other machines (ADR 083).
+"""Compute the chunks of waves on other machines.
 
 Each task carries all that it needs, so any machine can take it, or repeat it.  As with local workers, this
 process computes whatever they do not deliver, and only it reports findings.
@@ -68,7 +68,7 @@ class RemoteModel:
 
 
 class ClusterTrial:
-    """Compares the speed of this machine with that of the cluster, which includes shipping (ADR 101).
+    """Compares the speed of this machine with that of the cluster, which includes shipping.
 
     Each side explores for some periods, and its last one counts.  The cluster gets no turn if a rehearsal
     shows that it cannot win.  No result depends on which side wins.

@@ -1,4 +1,4 @@
-"""The known states, the queue and the values of a search that has outgrown the memory (ADR 069).
+"""The known states, the queue and the values of a search that has outgrown the memory.
 
 All keep their newest entries in memory, and the others in a temporary SQLite database.  Keys are stored in
 full, so no two states can collide.  All methods raise sqlite3.Error.

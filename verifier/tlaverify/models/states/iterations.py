@@ -1,4 +1,4 @@
-"""Count and limit the work of generated code (ADR 115).
+"""Count and limit the work of generated code.
 
 A call of generated code is charged by the size of its term.  That says nothing about long loops and
 recursions, so the code also calls a function ``step`` in each iteration.

@@ -1,4 +1,4 @@
-"""Decide whether an exploration has seen every behaviour of the specification (ADR 079)."""
+"""Decide whether an exploration has seen every behaviour of the specification."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Repair the proofs of a module after a change of its specification (docs/repair.md, ADR 039).
+"""Repair the proofs of a module after a change of its specification (docs/repair.md).
 
 A repair is a function from one ``Version`` of the module's text to the next.  Nothing here is trusted: the
 ordinary checker proves the final text, and ``protected`` rejects a text that says something else.

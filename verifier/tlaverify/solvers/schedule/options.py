@@ -41,7 +41,7 @@ class Options:
     learn       find a hint for each obligation that has none.
     trial       the obligations often fail, so each query is asked before the next one is written.
                 The encoder then gets the argument ``on_query``.
-    in_series   the easy queries of one trial share a context of Z3, and bypass the cache (ADR 114).
+    in_series   the easy queries of one trial share a context of Z3, and bypass the cache.
     cluster     address of a Dask scheduler whose workers prove the obligations; empty: this machine does.
     """
 

@@ -1,4 +1,4 @@
-"""Tell the user's text in a proof file from the generated text, and write the file again (ADR 102).
+"""Tell the user's text in a proof file from the generated text, and write the file again.
 
 A file is cut into *pieces* of whole lines: units, comments and empty lines.  Its last lines list a digest for
 each generated piece.  Every other piece is the user's, and appears again in the next version.

@@ -1,4 +1,4 @@
-"""Read what a project's settings say about its models and its PlusCal translations (ADR 064).
+"""Read what a project's settings say about its models and its PlusCal translations.
 
 These settings are found from the file that they are about, and not from the working directory.  So every
 command, the editor and the MCP server see the same model.  All functions may raise DiagnosticError.

@@ -1,4 +1,4 @@
-"""Everything that says which model is checked, and how (ADR 064)."""
+"""Everything that says which model is checked, and how."""
 
 from __future__ import annotations
 

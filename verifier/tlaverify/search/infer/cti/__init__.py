@@ -1,4 +1,4 @@
-"""Counterexamples to induction (CTIs) in a small instance, found by a SAT solver (ADR 028).
+"""Counterexamples to induction (CTIs) in a small instance, found by a SAT solver.
 
 Types: a ``CtiOracle`` answers a consecution query with a ``CTI``, or with the unsat core of the query.
 

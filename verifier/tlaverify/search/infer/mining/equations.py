@@ -4,7 +4,7 @@ r"""Linear equations between numbers in the state, constants, cardinalities and 
     count[o] = Cardinality({c \in Client : <<c, o>> \in holds})         for o \in Object
 
 They are computed from reachable states.  The coefficients of the equations that hold in all states
-solve a system of linear equations.  It is solved by Gaussian elimination (ADR 026).
+solve a system of linear equations.  It is solved by Gaussian elimination.
 
 Source: M. Karr, "Affine relationships among variables of a program", 1976.
 """
