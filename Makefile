@@ -51,8 +51,9 @@ help:
 verify: .venv/.runtime-stamp
 	$(BIN)/verify all $(SPECS)
 
+# It lists its slowest tests, so that one that needs the mark `slow` is noticed.
 test: .venv/.dev-stamp
-	$(BIN)/python -m pytest $(PYTEST_ARGS) -m "not slow"
+	$(BIN)/python -m pytest $(PYTEST_ARGS) --durations 10 -m "not slow"
 
 # The longest tests come first (tests/conftest.py), and few wait for one process, so that all end at the same time.
 test-slow: .venv/.dev-stamp

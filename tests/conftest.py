@@ -9,6 +9,7 @@ import signal
 import subprocess
 import sys
 import sysconfig
+from collections import Counter
 from collections.abc import Callable, Iterator
 from functools import partial
 from importlib import resources
@@ -60,9 +61,23 @@ def pytest_configure(config: pytest.Config) -> None:
     sampling.all_cases = config.getoption("--all-cases")
 
 
+@pytest.hookimpl(tryfirst=True)  # before ``-m`` selects the tests
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """The longest tests first: one that began last would run alone."""
+    _mark_all_but_samples(items)
+    # The longest tests come first, because one that began last would run alone.
     items.sort(key=lambda item: not item.get_closest_marker("slow"))
+
+
+def _mark_all_but_samples(items: list[pytest.Item]) -> None:
+    """Of the tests under a mark ``mostly_slow(n)``, the first and every nth after it stay quick."""
+    seen = Counter[int]()
+    for item in items:
+        mark = item.get_closest_marker("mostly_slow")
+        if mark is None or item.get_closest_marker("slow"):
+            continue
+        if seen[id(mark)] % mark.args[0]:
+            item.add_marker(pytest.mark.slow)
+        seen[id(mark)] += 1
 
 
 @pytest.hookimpl(tryfirst=True)

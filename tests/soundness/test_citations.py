@@ -10,6 +10,8 @@ from random_citations import check_project
 
 from tlaverify.frontends.cli.start import run
 
+pytestmark = pytest.mark.mostly_slow(12)
+
 DATA = Path(__file__).parent.parent / "data/unsound"
 GATE = "ledger check --strict --confirm"
 LARGE_AND_SMALL = """EXTENDS Naturals
@@ -85,12 +87,14 @@ def test_variant(folder: str, command: str, code: int) -> None:
     assert verify(f"{command} --budget 0.1") == code
 
 
+@pytest.mark.slow
 def test_the_gate_passes_no_contradiction() -> None:
     copy("04")
     verify("ledger update")
     assert verify(GATE) != 0
 
 
+@pytest.mark.slow
 def test_repair_writes_no_vacuous_proof() -> None:
     copy("05")
     before = Path("Mend.tla").read_bytes()

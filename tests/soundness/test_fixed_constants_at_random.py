@@ -8,6 +8,8 @@ import pytest
 from random_circuits import FAULTS, check_seed, exposes
 from random_inductive import ask_commands
 
+pytestmark = pytest.mark.mostly_slow(13)
+
 
 @pytest.mark.parametrize("seed", range(60))
 def test_cells_and_depths_agree_with_listing_all_states(seed: int, tmp_path: Path) -> None:

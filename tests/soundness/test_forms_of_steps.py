@@ -8,6 +8,8 @@ import pytest
 
 from tlaverify.frontends.cli.start import run
 
+pytestmark = pytest.mark.mostly_slow(2)
+
 MODULE = r"""---- MODULE M ----
 EXTENDS Integers, Sequences
 CONSTANTS Host, h

@@ -12,6 +12,8 @@ from tlaverify.language.semantics.load import load_module
 from tlaverify.models.modelcheck.model import default_system
 from tlaverify.models.states.constants.sizes import list_fixed_sizes
 
+pytestmark = pytest.mark.mostly_slow(5)
+
 DATA = Path(__file__).parent.parent / "data"
 ROLES = 'Roles == [u \\in User |-> IF u = 1 THEN "reader" ELSE "writer"]'
 

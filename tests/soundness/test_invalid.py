@@ -7,7 +7,8 @@ remaining ones of the theorem must hold the mistake, unless the comment ends in
 with a diagnostic or stay unproved.
 
 CI asks both solvers with a tiny budget, because a mistake in an encoding usually makes a query
-contradictory, which shows at once; ``make test`` asks only Z3, with the first strategy.
+contradictory, which shows at once; ``make test`` asks only Z3, with the first strategy, about a
+sample of each module.
 With ``--all-cases``, each query gets TLAVERIFY_SOUNDNESS_BUDGET (default 0.02) nominal seconds.
 """
 
@@ -16,7 +17,7 @@ from __future__ import annotations
 import os
 import re
 from functools import cache
-from itertools import product
+from itertools import groupby, product
 from pathlib import Path
 
 import pytest
@@ -123,19 +124,24 @@ def test_there_are_enough() -> None:
     assert len(checked()) >= 900
 
 
-@pytest.mark.parametrize(
-    ("strategies", "budgets"),
-    [
-        pytest.param(STRATEGIES[:1], {"z3": QUICK}, id="first"),
-        pytest.param(STRATEGIES[:1], {"cvc5": QUICK}, id="first-cvc5", marks=pytest.mark.slow),
-        pytest.param(STRATEGIES[1:], {"z3": QUICK, "cvc5": QUICK}, id="others", marks=pytest.mark.slow),
-    ],
-)
+def test_a_sample_of_each_module_is_never_proved(answers: SqliteCache) -> None:
+    modules = groupby(checked(), key=lambda theorem: theorem.id.partition("!")[0])
+    own = tuple(theorem for _, stated in modules for theorem in list(stated)[::12])
+    assert_not_proved(own, STRATEGIES[:1], {"z3": QUICK}, answers)
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("half", [0, 1])
-def test_never_proved(
-    half: int, strategies: tuple[str, ...], budgets: dict[str, float], answers: SqliteCache
+def test_never_proved(half: int, answers: SqliteCache) -> None:
+    assert_not_proved(checked()[half::2], STRATEGIES, {"z3": QUICK, "cvc5": QUICK}, answers)
+
+
+def assert_not_proved(
+    own: tuple[TheoremObligations, ...],
+    strategies: tuple[str, ...],
+    budgets: dict[str, float],
+    answers: SqliteCache,
 ) -> None:
-    own = checked()[half::2]
     for way, outcomes in verdicts(own, strategies, answers, budgets).items():
         assert wrongly_proved(own, outcomes) == [], way
         assert [f"{i}: {v.reason}" for i, v in outcomes.items() if isinstance(v, Error)] == [], way

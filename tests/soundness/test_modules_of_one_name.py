@@ -8,6 +8,8 @@ import pytest
 
 from tlaverify.frontends.cli.start import run
 
+pytestmark = pytest.mark.mostly_slow(3)
+
 
 def module(name: str, body: str) -> str:
     return f"---- MODULE {name} ----\n{body}\n====\n"

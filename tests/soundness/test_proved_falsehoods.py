@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from tlaverify.frontends.cli.start import run
 
 MODULE = r"""---- MODULE M ----
@@ -25,6 +27,7 @@ THEOREM T == 1 = 2
 """
 
 
+@pytest.mark.slow
 def test_a_proved_falsehood_fails_also_from_the_cache(tmp_path: Path) -> None:
     (tmp_path / "M.tla").write_text(MODULE, encoding="utf-8")
     words = ["check", str(tmp_path / "M.tla"), "--jobs", "1", "--cache-dir", str(tmp_path / "cache")]

@@ -145,6 +145,7 @@ def list_wrong_proofs(seeds: range, methods: tuple[str, ...] = METHODS) -> Itera
         yield from ((seed, method) for method in methods if is_proved(write_queries(obligation, method)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "seeds",
     [range(60), *(pytest.param(range(n, n + 500), marks=pytest.mark.slow) for n in range(60, 2_060, 500))],

@@ -11,6 +11,8 @@ from random_projects import compare
 from tlaverify.frontends.cli.start import run
 from tlaverify.language.semantics.load import library_modules
 
+pytestmark = pytest.mark.mostly_slow(8)
+
 DATA = Path(__file__).parent.parent / "data/reading"
 ANSWERS = json.loads((DATA / "tlc_answers.json").read_text(encoding="utf-8"))
 

@@ -10,6 +10,8 @@ import pytest
 
 from tlaverify.frontends.cli.start import run
 
+pytestmark = pytest.mark.mostly_slow(9)
+
 DATA = Path(__file__).parent.parent / "data" / "assumed"
 INTERSECTION = r"\A Q, R \in Quorum : Q \cap R # {}"
 
@@ -86,6 +88,7 @@ def test_an_order_passes_on_the_negative_numbers_of_a_type(tmp_path: Path) -> No
     assert run(["inductive", str(tmp_path / "M.tla"), "--no-cache"]) == 10
 
 
+@pytest.mark.slow
 def test_a_type_with_a_label_is_not_narrowed_to_numbers(verify: Verify) -> None:
     edit("Retry.tla", r"Retries \in Nat", r'Retries \in Nat \cup {"unlimited"}')
     edit("Retry.tla", "tries <= Retries", r"Retries \in Nat")
@@ -143,6 +146,7 @@ def test_a_null_value_stays_outside_a_set_without_a_type(verify: Verify) -> None
     assert code == 0 and r'with "none" \notin Pid' in output
 
 
+@pytest.mark.slow
 def test_the_gate_guesses_no_deleted_assume(verify: Verify, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir("gate")
     assert verify("ledger update")[0] == 0

@@ -10,6 +10,8 @@ import pytest
 
 from tlaverify.frontends.cli.start import run
 
+pytestmark = pytest.mark.mostly_slow(8)
+
 DATA = Path(__file__).parent.parent / "data/written_for_tlapm"
 Output = pytest.CaptureFixture[str]
 
@@ -102,6 +104,7 @@ def test_explain_names_the_theorem_with_the_proof(capsys: Output) -> None:
     assert json.loads(capsys.readouterr().out)["links"] == {"X!T": "X_proofs!U"}
 
 
+@pytest.mark.slow
 def test_explain_names_a_missing_premise_before_the_citation_that_gives_it(capsys: Output) -> None:
     write(
         M="EXTENDS Integers, FiniteSets, FiniteSetTheorems CONSTANT S ASSUME Few == IsFiniteSet(S)\n"

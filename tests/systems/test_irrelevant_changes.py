@@ -20,6 +20,8 @@ from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.systems.read import read_system
 from tlaverify.models.systems.unread import without_unread
 
+pytestmark = pytest.mark.mostly_slow(2)
+
 PROTOCOLS = Path(__file__).parents[2] / "specs" / "protocols"
 PROPERTIES = {
     "AlternatingBit": "Delivered",
@@ -145,6 +147,7 @@ Covered == spent <= Total
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("guard", ["TRUE", pytest.param("Len(minutes) >= 0", marks=pytest.mark.slow)])
 def test_quorums_and_a_sequence_do_not_hide_a_linear_equation(guard: str, tmp_path: Path) -> None:
     """If the sequence is read, the strategy for quorums and sequences fails, and the general one follows."""

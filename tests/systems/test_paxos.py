@@ -23,6 +23,8 @@ from tlaverify.obligations.generate import obligations_of
 from tlaverify.solvers.schedule.options import REFUTER, Options
 from tlaverify.solvers.schedule.run import run
 
+pytestmark = pytest.mark.mostly_slow(11)
+
 ROOT = Path(__file__).parents[2]
 SPECS = ROOT / "specs/paxos"
 MODULES = ("PaxosHistVar", "PaxosHistVarAuto")

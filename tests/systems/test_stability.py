@@ -9,6 +9,8 @@ import pytest
 
 from tlaverify.frontends.cli.start import run
 
+pytestmark = pytest.mark.mostly_slow(2)
+
 SPECS = Path(__file__).parents[2] / "specs"
 MODULES = sorted(
     p for p in SPECS.glob("*/*.tla") if re.search("(?m)^(THEOREM|LEMMA)", p.read_text(encoding="utf-8"))

@@ -11,6 +11,8 @@ import pytest
 
 from tlaverify import api
 
+pytestmark = pytest.mark.mostly_slow(2)
+
 TEXT = r"""---- MODULE Sums ----
 EXTENDS Naturals
 Double(n) == n + n

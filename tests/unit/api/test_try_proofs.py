@@ -8,6 +8,8 @@ from tlaverify import api
 from tlaverify.api.documents.try_proofs import try_document
 from tlaverify.check.session.usage import UsageProblem
 
+pytestmark = pytest.mark.mostly_slow(4)
+
 MODULE = api.ModuleText(
     "M.tla",
     r"""---- MODULE M ----

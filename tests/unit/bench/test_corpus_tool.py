@@ -7,6 +7,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 ROOT = Path(__file__).parents[3]
 SOURCES = [str(ROOT / part) for part in ("verifier", "encodings", "obligations")]
 
@@ -19,6 +21,7 @@ def corpus(*arguments):
     )  # fmt: skip
 
 
+@pytest.mark.slow
 def test_modules_that_can_be_read():
     done = corpus("--no-solve", "tests/data/cli")
     assert done.returncode == 0, done.stderr
@@ -28,6 +31,7 @@ def test_modules_that_can_be_read():
     ]  # fmt: skip
 
 
+@pytest.mark.slow
 def test_modules_that_cannot_be_read_stop_nothing():
     done = corpus("--no-solve", "--jobs", "1", "tests/data/bad")
     assert done.returncode == 1

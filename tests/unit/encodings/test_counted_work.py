@@ -12,6 +12,8 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
 
+pytestmark = pytest.mark.mostly_slow(8)
+
 MANY = 30
 WHOLE = [s for s in STRATEGIES if s not in ("numeric", "sorted")]  # these decline most sequents
 

@@ -17,6 +17,8 @@ from tlaverify.encodings.identities import confirmed, normalize
 from tlaverify.encodings.polynomials import Polynomial, expanded, normal_form
 from tlaverify.encodings.smt import BOOL, INT, Expr, U, add, eq, forall, integer, le, mul, neg, sub
 
+pytestmark = pytest.mark.mostly_slow(2)
+
 X, Y, Z = (smt.app(name, (), INT) for name in "xyz")
 ROOTS = [str(Path(__file__).parents[3] / root) for root in ("verifier", "encodings", "obligations")]
 
@@ -79,12 +81,14 @@ PARTS = terms(4)
 POINTS = st.fixed_dictionaries({name: st.integers(-7, 7) for name in "xyz"})
 
 
+@pytest.mark.slow
 @settings(max_examples=60, deadline=None)
 @given(TERMS, POINTS)
 def test_a_term_keeps_its_value(e: Expr, at: Values) -> None:
     assert value(normal(e), at) == value(e, at)
 
 
+@pytest.mark.slow
 @settings(max_examples=60, deadline=None)
 @given(TERMS, TERMS, POINTS)
 def test_a_comparison_keeps_its_truth(a: Expr, b: Expr, at: Values) -> None:
@@ -92,6 +96,7 @@ def test_a_comparison_keeps_its_truth(a: Expr, b: Expr, at: Values) -> None:
         assert value(normal(atom), at) == value(atom, at)
 
 
+@pytest.mark.slow
 @settings(max_examples=30, deadline=None)
 @given(PARTS, PARTS, PARTS)
 @example(mul(add(X, X), add(X, X)), mul(add(X, X), add(X, X)), mul(add(X, X), add(X, X)))

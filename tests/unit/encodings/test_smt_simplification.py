@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 import z3
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -9,6 +10,8 @@ from hypothesis import strategies as st
 from tlaverify.encodings import smt
 from tlaverify.encodings.names import symbol_text
 from tlaverify.encodings.smt import BOOL, INT, Expr, U
+
+pytestmark = pytest.mark.mostly_slow(4)
 
 VARIABLES = [("?x", INT), ("?y", INT), ("?u", U), ("?b", BOOL)]
 """Names and sorts.  The variables are made when they are drawn, because none outlives ``smt.forget``."""
@@ -115,12 +118,14 @@ def difference(one: str, two: str) -> z3.CheckSatResult:
     return solver.check()
 
 
+@pytest.mark.slow
 @settings(max_examples=250, deadline=None)
 @given(formulas(3))
 def test_simplified_formulas_are_equivalent(pair: Pair) -> None:
     assert difference(text(pair.e), pair.plain) != z3.sat
 
 
+@pytest.mark.slow
 @settings(max_examples=150, deadline=None)
 @given(formulas(3), integers(1))
 def test_replacement_is_substitution(pair: Pair, by: Pair) -> None:

@@ -18,6 +18,8 @@ from tlaverify.obligations.generate import obligations_of
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.run import run
 
+pytestmark = pytest.mark.mostly_slow(5)
+
 DOUBLINGS = 60
 
 

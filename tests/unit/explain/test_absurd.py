@@ -9,6 +9,8 @@ import pytest
 
 from tlaverify.frontends.cli.start import run as verify
 
+pytestmark = pytest.mark.mostly_slow(2)
+
 MODULE = """---- MODULE Bad ----
 EXTENDS Integers, TLAPS
 CONSTANT N
@@ -66,6 +68,7 @@ def test_a_theorem_whose_assumptions_contradict_is_not_proved(
     assert warned(json.loads(capsys.readouterr().out)) == ["Vacuous", "Deep"]
 
 
+@pytest.mark.slow
 def test_the_rest_is_strictly_fine(path: Path) -> None:
     assert (
         verify(

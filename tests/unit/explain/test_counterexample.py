@@ -25,6 +25,8 @@ from tlaverify.models.evaluate.evaluate import truth
 from tlaverify.models.evaluate.show import show_value
 from tlaverify.obligations.generate import obligations_of
 
+pytestmark = pytest.mark.mostly_slow(13)
+
 ROOT = Path(__file__).parents[3]
 
 COUNTER = """

@@ -9,6 +9,8 @@ import pytest
 
 from tlaverify.frontends.cli.start import run as verify
 
+pytestmark = pytest.mark.mostly_slow(3)
+
 MODULE = """\
 ---- MODULE Shop ----
 EXTENDS Naturals, TLAPS

@@ -19,6 +19,8 @@ from tlaverify.obligations.generate import obligations_of
 from tlaverify.solvers.schedule.options import REFUTER, Options
 from tlaverify.solvers.schedule.run import run
 
+pytestmark = pytest.mark.mostly_slow(4)
+
 TEXT = """---- MODULE Stock ----
 EXTENDS Integers
 CONSTANT Max
@@ -79,6 +81,7 @@ def test_nothing_helps_what_is_false(stock: dict[str, Obligation]) -> None:
     assert missing_citations(stock["False"], proved) is None
 
 
+@pytest.mark.slow
 def test_the_workers_refute(stock: dict[str, Obligation]) -> None:
     todo = [stock["False"], stock["Absurd"], stock["Lacks"], stock["Unsure"]]
     verdicts = [r.verdict for r in run(todo, Options(budget=0.2, refuter=REFUTER)).results]

@@ -22,6 +22,8 @@ from tlaverify.models.evaluate.evaluate import Interpretation, truth
 from tlaverify.models.evaluate.show import show_value
 from tlaverify.obligations.generate import obligations_of
 
+pytestmark = pytest.mark.mostly_slow(5)
+
 FALSE = r"""
 ---- MODULE Large ----
 EXTENDS Integers, Sequences
@@ -138,6 +140,7 @@ def test_what_no_small_scope_refutes_a_model_does(large: Mapping[str, Obligation
     assert all(len(line) <= 80 for line in reading_lines(read_counterexample(about, found)))
 
 
+@pytest.mark.slow
 def test_the_workers_quick_search_finds_them_too(large: Mapping[str, Obligation]) -> None:
     for about in large.values():
         found = refute(about)

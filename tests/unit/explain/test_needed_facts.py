@@ -18,6 +18,8 @@ from tlaverify.search.proof_search.shorten import shorten_proofs
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.run import run
 
+pytestmark = pytest.mark.mostly_slow(2)
+
 BEFORE = r"""---- MODULE Stock ----
 EXTENDS Integers, TLAPS
 CONSTANT Max

@@ -14,6 +14,8 @@ from tlaverify.api.documents.check import check_document
 from tlaverify.frontends.cli.start import run
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
+pytestmark = pytest.mark.mostly_slow(7)
+
 DATA = Path(__file__).parents[2] / "data" / "commands"
 ONE = api.Options(jobs=1)
 GUARD = "Lock.tla", "Leave(p) == ", 'Leave(p) == pc[p] = "cs" /\\ '

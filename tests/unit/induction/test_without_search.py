@@ -10,6 +10,10 @@ import sys
 import sysconfig
 from pathlib import Path
 
+import pytest
+
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[3]
 TYPES = r'Types == pc \in [Proc -> {"idle", "cs"}] /\ free \in BOOLEAN'
 TAKEN = r'Taken == \A p \in Proc : pc[p] = "cs" => ~free'

@@ -30,6 +30,8 @@ from tlaverify.kernel.term import (
     ref,
 )
 
+pytestmark = pytest.mark.mostly_slow(5)
+
 C = Symbol("c", Kind.CONSTANT)
 F = Symbol("F", Kind.CONSTANT, 1)
 RIGID = [Symbol(n, Kind.BOUND) for n in ("x", "y", "x$1")]

@@ -17,6 +17,8 @@ from tlaverify.models.systems.read import read_system
 from tlaverify.models.traces.trace import search_instance
 from tlaverify.report.html.behaviour import behaviour_picture
 
+pytestmark = pytest.mark.mostly_slow(5)
+
 VOTES = r"""---- MODULE Votes ----
 CONSTANT Node
 VARIABLES net, state, box, seen

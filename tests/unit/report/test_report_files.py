@@ -11,6 +11,8 @@ from xml.etree import ElementTree as ET
 
 import pytest
 
+pytestmark = pytest.mark.mostly_slow(5)
+
 Verify = Callable[..., "subprocess.CompletedProcess[str]"]
 
 MODULE = """\

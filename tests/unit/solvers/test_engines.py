@@ -15,6 +15,8 @@ from tlaverify.solvers.driver import Driver, DriverError, driver_names, load_dri
 from tlaverify.solvers.engine import Engine, make_engine
 from tlaverify.solvers.request import Request, request_key, why_invalid
 
+pytestmark = pytest.mark.mostly_slow(5)
+
 FAKE = Path(__file__).with_name("fake_solver.py")
 
 DIVERGES = """
@@ -309,6 +311,7 @@ def _declared(sort: str) -> list[str]:
     ]
 
 
+@pytest.mark.slow
 @given(st.lists(st.sampled_from(["(assert false)", *_declared("Int"), *_declared("Bool")]), max_size=25))
 @settings(max_examples=30, deadline=None)
 def test_a_shared_context_keeps_nothing_of_earlier_queries(texts: list[str]) -> None:

@@ -2,9 +2,13 @@
 
 import re
 
+import pytest
 import trusted
 
+pytestmark = pytest.mark.mostly_slow(2)
 
+
+@pytest.mark.slow
 def test_the_list_of_trusted_files_is_true() -> None:
     listed = trusted.BLOCK.findall(trusted.DOCUMENT.read_text(encoding="utf-8"))
     assert listed == trusted.listings(), "run python tools/trusted.py, and read the difference"
@@ -15,6 +19,7 @@ def test_each_search_has_a_trusted_checker() -> None:
     assert listed >= trusted.CHECKED.keys()
 
 
+@pytest.mark.slow
 def test_wording_modules_return_only_errors_and_text() -> None:
     text = {"str", "tuple[str, ...]"}
     assert trusted.returned_by_wording() == {"Diagnostic", "DiagnosticError", "None", *text}

@@ -6,6 +6,8 @@ import json
 
 import pytest
 
+pytestmark = pytest.mark.mostly_slow(8)
+
 BASE = """\
 ---- MODULE Base ----
 EXTENDS Integers

@@ -10,6 +10,8 @@ import pytest
 
 from tlaverify.frontends.cli.start import run
 
+pytestmark = pytest.mark.mostly_slow(13)
+
 Capture = pytest.CaptureFixture[str]
 TANK = r"""---- MODULE Tank ----
 EXTENDS Integers, TLAPS
@@ -128,6 +130,7 @@ def test_a_false_lemma_is_no_stale_proof(capsys: Capture, lemma: str, old: str, 
     assert "stale" not in printed and "says nothing about Mine" in printed, printed
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("step", "words"),
     [
@@ -149,6 +152,7 @@ THEOREM Counts == Spec => [][Up]_clock
     assert words in printed and ("stale" in printed) == ("stale" in words), printed
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("case", "old", "new", "absent"),
     [
@@ -166,6 +170,7 @@ def test_the_table_says_only_what_it_has_decided(
     assert absent not in capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_a_cited_invariant_is_not_taken_for_granted(capsys: Capture) -> None:
     Path("Tank.tla").write_text(TANK.replace("Spec => []Safe", "Spec => []Inv"), encoding="utf-8")
     steps = r"""---- MODULE Steps ----
@@ -181,6 +186,7 @@ THEOREM Bounded == Spec => [][level <= Size]_level
     assert "says nothing about Safety" in capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_a_new_action_is_the_only_column(capsys: Capture) -> None:
     Path("Tank.tla").write_text(TANK[: TANK.index("THEOREM")] + "====", encoding="utf-8")
     assert run(["inductive", "Tank.tla", "-p", "Inv", "--write", "--jobs", "1"]) == 0
@@ -193,6 +199,7 @@ def test_a_new_action_is_the_only_column(capsys: Capture) -> None:
     assert "the table has proved Inv again" in capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_a_premise_outside_the_table_is_not_taken_for_granted(capsys: Capture) -> None:
     step = r"<1>4. Inv /\ [Next]_<<level, clock>> => (Early => Early') BY DEF Inv, Next, Fill, Tick, Early"
     text = TANK.replace("Tick == ", "Tick == clock < 5000 /\\ ").replace("<1>3, PTL", "<1>3, <1>4, PTL")
@@ -207,6 +214,7 @@ def test_a_premise_outside_the_table_is_not_taken_for_granted(capsys: Capture) -
     assert "stale" not in capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_a_generated_proof_is_only_stale(capsys: Capture) -> None:
     Path("Tank.tla").write_text(TANK[: TANK.index("THEOREM")] + "====", encoding="utf-8")
     assert run(["inductive", "Tank.tla", "-p", "Inv", "--write", "--jobs", "1"]) == 0

@@ -9,6 +9,8 @@ import pytest
 
 from tlaverify.solvers.schedule.hints import parse_hints
 
+pytestmark = pytest.mark.mostly_slow(3)
+
 HINTS = "record/Lock.hints"
 
 
@@ -43,6 +45,7 @@ def test_a_step_that_becomes_false_is_not_proved_by_its_old_hint(workspace):
     assert (code, verdicts) == outcomes(workspace, "ledger", "check", "--no-proof-hints")[:2]
 
 
+@pytest.mark.slow
 def test_files_of_hints_are_written_anew_or_removed(workspace):
     before = workspace.file(HINTS).read_text()
     assert len(parse_hints(before)) >= 5

@@ -7,9 +7,12 @@ import sqlite3
 from importlib import resources
 
 import jsonschema
+import pytest
 
 from tlaverify.check.ledger.files import parse_ledger, render_ledger
 from tlaverify.check.ledger.record import natural
+
+pytestmark = pytest.mark.mostly_slow(6)
 
 
 def test_the_ledger_fits_its_schema_and_reads_back(workspace):
@@ -46,6 +49,7 @@ def test_a_theorem_that_rests_on_a_refuted_one_is_conditional(workspace):
     assert render_ledger(parse_ledger(text)) == text
 
 
+@pytest.mark.slow
 def test_update_is_stable_and_removes_what_is_gone(workspace):
     before = workspace.state()
     done = workspace.verify("ledger", "update")
@@ -121,6 +125,7 @@ def test_a_damaged_cache_is_begun_afresh(workspace):
     assert "starting afresh" in done.stderr
 
 
+@pytest.mark.slow
 def test_a_lying_cache_is_not_believed(workspace):
     """Answers turned to unsat, with digests to match: neither a fresh check nor a re-check believes them."""
     import hashlib

@@ -4,12 +4,16 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from tlaverify.check.session.consistency import ask_quickly, check_consistency
 from tlaverify.frontends.cli.start import run
 from tlaverify.kernel.verdict import Answer, Unknown
 from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.solvers.schedule.options import Options
+
+pytestmark = pytest.mark.mostly_slow(2)
 
 MODULE = r"""---- MODULE Endless ----
 CONSTANTS S, R(_, _)
@@ -62,6 +66,7 @@ BY FS_Subset, FS_CardinalityType, FS_Union, FS_AddElement, FS_EmptySet, FS_Diffe
 """
 
 
+@pytest.mark.slow
 def test_a_contradiction_that_needs_most_of_the_last_pass_is_found(tmp_path: Path) -> None:
     (tmp_path / "Three.tla").write_text(THREE_ELEMENTS, encoding="utf-8")
     assert run(["check", str(tmp_path / "Three.tla"), "--jobs", "1", "--no-cache"]) == 10

@@ -10,6 +10,8 @@ import pytest
 from tlaverify.frontends.cli.start import run
 from tlaverify.language.semantics.load import load_module
 
+pytestmark = pytest.mark.mostly_slow(15)
+
 # The lemma makes Z3 create successors without end, so no search for a contradiction is ever complete.
 HEAD = r"""---- MODULE Orders ----
 EXTENDS Integers, Sequences
@@ -144,6 +146,7 @@ def test_a_proof_in_another_module_may_read_an_assumption_otherwise(
     assert "[contradictory]" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_the_library_declares_no_constants() -> None:
     """The audit does not list the library's ASSUMEs, so an example could miss one under a linked proof."""
     folder = Path(__file__).parents[4] / "verifier/tlaverify/language/library"

@@ -8,6 +8,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.mostly_slow(4)
+
 FACTS = """\
 ---- MODULE Advice ----
 EXTENDS Integers, FiniteSetTheorems
@@ -84,6 +86,7 @@ def test_facts_that_do_not_hold_are_not_suggested(missing) -> None:  # type: ign
     assert "but" not in output.rpartition("hint:")[2]
 
 
+@pytest.mark.slow
 def test_a_proof_is_not_found_by_what_does_not_hold(loaded: str, tmp_path: Path) -> None:
     (tmp_path / "Root.tla").write_text(ROOT, encoding="utf-8")
     done = subprocess.run(
@@ -103,6 +106,7 @@ def test_facts_that_contradict_are_not_suggested(missing) -> None:  # type: igno
     assert (found["facts"], found["unproved"]) == (["Wrong"], {}), "the true twin"
 
 
+@pytest.mark.slow
 def test_each_of_many_steps_gets_its_hint(loaded: str, tmp_path: Path) -> None:
     steps = "".join(f"D{n} == {n}\nTHEOREM T{n} == D{n} = {n} OBVIOUS\n" for n in range(4))
     (tmp_path / "Many.tla").write_text(f"---- MODULE Many ----\n{steps}====\n", encoding="utf-8")
@@ -115,6 +119,7 @@ def test_each_of_many_steps_gets_its_hint(loaded: str, tmp_path: Path) -> None:
         assert f"hint: Many!T{n} is proved with this cited too, add: DEF D{n}" in done.stdout
 
 
+@pytest.mark.slow
 def test_a_lemma_is_suggested_although_many_steps_come_before(loaded: str, tmp_path: Path) -> None:
     steps = "".join(f"<1>{n}. {n} = {n} OBVIOUS\n" for n in range(1, 16))
     text = f"B == 1\nA == B\nLEMMA One == A = 1 BY DEF A, B\nTHEOREM T == A = 1\n{steps}<1> QED OBVIOUS"
@@ -154,16 +159,19 @@ def test_a_step_that_nothing_cites_is_tried_first(loaded: str, tmp_path: Path) -
     assert "cited too, add: <1>1\n" in check_text(loaded, tmp_path, text).stdout
 
 
+@pytest.mark.slow
 def test_a_definition_is_found_behind_a_folded_and_an_expanded_one(loaded: str, tmp_path: Path) -> None:
     text = "One == 1\nFolded == One\nOpen == One\nTHEOREM T == <<Folded, Open>> = <<Folded, 1>> BY DEF Open"
     assert "cited too, add: DEF One\n" in check_text(loaded, tmp_path, text).stdout
 
 
+@pytest.mark.slow
 def test_expanding_enabled_is_suggested(loaded: str, tmp_path: Path) -> None:
     text = "VARIABLE x\nTHEOREM T == ENABLED (x' = x + 1) OBVIOUS"
     assert "cited too, add: ExpandENABLED\n" in check_text(loaded, tmp_path, text).stdout
 
 
+@pytest.mark.slow
 def test_a_false_fact_outside_the_selection_is_not_suggested(loaded: str, tmp_path: Path) -> None:
     text = "B == 1\nA == B\nLEMMA Two == A = 2 BY DEF A, B\nTHEOREM T == A > 0 OBVIOUS"
     done = check_text(loaded, tmp_path, text, "M!T")

@@ -112,6 +112,7 @@ def test_a_module_of_50_000_lines(capsys, tmp_path):
     assert "1 obligation" in capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_deep_nesting_is_read_or_refused_but_no_crash(capsys, tmp_path):
     depth = 5_000
     (tmp_path / "Deep.tla").write_text(

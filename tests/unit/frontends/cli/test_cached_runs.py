@@ -22,6 +22,8 @@ from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.run import run
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
+pytestmark = pytest.mark.mostly_slow(3)
+
 ROOT = Path(__file__).parents[4]
 
 BASE = """\
@@ -262,6 +264,7 @@ def test_a_lying_record_is_found_by_all_that_promise_to(
     assert verify(project, "ledger", "check", "--strict").returncode == 11
 
 
+@pytest.mark.slow
 def test_packages_without_a_list_of_their_files(project: Path) -> None:
     """As Debian installs them: then no whole module is kept, and all else is as ever."""
     import tree_sitter_tlaplus

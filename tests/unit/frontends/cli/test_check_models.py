@@ -11,6 +11,8 @@ import pytest
 from tlaverify.frontends.cli.start import run
 from tlaverify.report.schemas import read_schema
 
+pytestmark = pytest.mark.mostly_slow(4)
+
 CLOCK = r"""---- MODULE Clock ----
 EXTENDS Integers
 VARIABLE n

@@ -9,6 +9,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.mostly_slow(2)
+
 MODULE = r"""---- MODULE Twice ----
 EXTENDS Integers, TLAPS
 VARIABLES x
@@ -34,6 +36,7 @@ def verify(loaded: str, folder: Path, *words: str) -> subprocess.CompletedProces
     )  # fmt: skip
 
 
+@pytest.mark.slow
 def test_figures_and_what_is_missing(loaded: str, project: Path) -> None:
     said = verify(loaded, project, "all", "--confirm", "--no-cache", "--json")
     assert said.returncode == 0
@@ -45,6 +48,7 @@ def test_figures_and_what_is_missing(loaded: str, project: Path) -> None:
     assert not confirmed["unconfirmed"]
 
 
+@pytest.mark.slow
 def test_what_is_not_confirmed_is_reported_and_is_incomplete_with_strict(loaded: str, project: Path) -> None:
     said = verify(
         loaded, project, "all", "--solver", "z3", "--confirm", "--require-confirmed", "-q", "--no-cache"

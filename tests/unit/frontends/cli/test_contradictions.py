@@ -10,6 +10,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.mostly_slow(5)
+
 Verify = Callable[..., "subprocess.CompletedProcess[str]"]
 
 MODULE = """\

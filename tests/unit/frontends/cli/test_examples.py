@@ -14,6 +14,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.mostly_slow(9)
+
 ROOT = Path(__file__).parents[4]
 FENCED = re.compile(r"^```(\w*)\n(.*?)^```", re.DOTALL | re.MULTILINE)
 COMMAND = re.compile(r"^\$ (.*)\n((?:(?!\$ ).*\n)*)", re.MULTILINE)
@@ -34,7 +36,7 @@ IN_EMPTY_FOLDER = [
 """The page, the start of a section's heading ("" for the whole page), and the exit codes of its commands."""
 
 WITH_A_MODEL = [
-    pytest.param("docs/ci.md", "", [0, 0, 0, 0, 0, 0]),
+    pytest.param("docs/ci.md", "", [0, 0, 0, 0, 0, 0], marks=pytest.mark.slow),
     pytest.param("docs/models.md", "", [0, 0, 0, 0]),
 ]
 """These pages need a model, and get that of ``docs/from-tlc.md``."""
@@ -131,12 +133,12 @@ def test_examples_with_a_model(
 
 @pytest.mark.parametrize(("page", "heading", "codes"), IN_REPOSITORY)
 def test_examples_in_the_repository(
-    installed: str, tmp_path: Path, write_golden: bool, page: str, heading: str, codes: list[int]
+    loaded: str, tmp_path: Path, write_golden: bool, page: str, heading: str, codes: list[int]
 ) -> None:
     for folder in ("specs", "obligations/ledgers"):  # an example may edit a module
         shutil.copytree(ROOT / folder, tmp_path / folder)
     shutil.copy(ROOT / "pyproject.toml", tmp_path)
-    assert follow(installed, tmp_path, page, heading, write_golden) == codes
+    assert follow(loaded, tmp_path, page, heading, write_golden) == codes
 
 
 def test_every_example_is_run_or_marked() -> None:

@@ -14,6 +14,8 @@ from pathlib import Path
 import preloaded
 import pytest
 
+pytestmark = pytest.mark.mostly_slow(13)
+
 ROOT = Path(__file__).parents[4]
 HERE = Path()
 VERIFY = [str(shutil.which("verify", path=sysconfig.get_path("scripts")))]
@@ -204,6 +206,7 @@ def test_10_failed_wins_over_11_incomplete():
     }  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("choice", [("--solver", "cvc5"), ("--encoding", "typed-split")])
 def test_11_under_a_choice_of_solver_or_encoding_that_the_hints_do_not_know(tmp_path, choice):
     text = "---- MODULE Any ----\nCONSTANT a, b\nASSUME A == a = b\nTHEOREM T == a = b OBVIOUS\n====\n"

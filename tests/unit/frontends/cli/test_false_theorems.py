@@ -9,6 +9,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.mostly_slow(5)
+
 COUNT = r"""---- MODULE Count ----
 EXTENDS Integers, TLAPS
 VARIABLE x

@@ -8,6 +8,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.mostly_slow(2)
+
 INNER = """---- MODULE Inner ----
 EXTENDS Integers
 VARIABLES p, q

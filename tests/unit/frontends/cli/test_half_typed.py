@@ -8,6 +8,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.mostly_slow(5)
+
 MODULE = """---- MODULE Typing ----
 EXTENDS Integers, TLAPS
 CONSTANT a

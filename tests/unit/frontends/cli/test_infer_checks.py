@@ -16,6 +16,8 @@ import pytest
 from tlaverify.frontends.cli.start import run
 from tlaverify.report.schemas import read_schema
 
+pytestmark = pytest.mark.mostly_slow(20)
+
 CHECKS = Path(__file__).parents[3] / "data" / "checks"
 QUICK = ("--jobs", "1", "--max-states", "2000")
 

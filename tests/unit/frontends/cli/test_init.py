@@ -58,6 +58,7 @@ def run_steps(loaded: str, folder: Path) -> tuple[list[int], str, str]:
     return [r.returncode for r in ran], "".join(r.stdout for r in ran), summary.read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_a_repository_is_set_up_and_its_workflow_finds_a_regression(loaded: str, tmp_path: Path) -> None:
     folder = tmp_path / "repository"
     folder.mkdir()

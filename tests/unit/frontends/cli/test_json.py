@@ -128,6 +128,7 @@ def test_an_unknown_flag_is_a_usage_error(ask, command) -> None:
     assert document.get("outcome") != "passed"
 
 
+@pytest.mark.mostly_slow(7)
 @pytest.mark.parametrize("command", PROVING)
 @pytest.mark.parametrize("wrong", ["--solver no", "--encoding no", "-j 0", "-k (", "--output-format junit"])
 def test_a_wrong_value_is_a_usage_error(ask, command, wrong) -> None:

@@ -16,6 +16,8 @@ from tlaverify.check.session.find_model import find_model
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.frontends.cli.start import run
 
+pytestmark = pytest.mark.mostly_slow(7)
+
 DATA = Path(__file__).parents[3] / "data" / "model_records"
 
 

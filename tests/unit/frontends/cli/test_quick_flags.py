@@ -17,6 +17,8 @@ from tlaverify.frontends.cli.flags import RunFlags
 from tlaverify.frontends.cli.main import app
 from tlaverify.frontends.cli.quick import read_flags
 
+pytestmark = pytest.mark.mostly_slow(6)
+
 VALUES = st.sampled_from(["4", "0.5", "5%", "a and b", "DIR", "z3,cvc5", "json", "x.html", "-3", "", "a=b"])
 PLAIN = st.sampled_from([
     "A.tla", "M!T!<1>2", "--json", "-q", "--quiet", "--no-color", "-x", "--fail-fast", "--no-cache",

@@ -8,6 +8,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.mostly_slow(2)
+
 MODULE = r"""---- MODULE Meter ----
 EXTENDS Integers
 VARIABLE n
@@ -36,6 +38,7 @@ def verify(loaded: str, folder: Path, *words: str) -> subprocess.CompletedProces
     )
 
 
+@pytest.mark.slow
 def test_a_step_that_only_a_model_refutes_is_refuted(loaded: str, meter: Path) -> None:
     said = verify(loaded, meter, "check", "Meter", "--output-format", "json", *QUICK)
     assert said.returncode == 10

@@ -14,6 +14,8 @@ from tlaverify.frontends.cli.guard import run_guarded
 from tlaverify.frontends.cli.signals import check_stop, listen
 from tlaverify.frontends.cli.start import run
 
+pytestmark = pytest.mark.mostly_slow(3)
+
 ENDLESS = r"""---- MODULE Endless ----
 EXTENDS Integers
 VARIABLE n
@@ -41,6 +43,7 @@ def test_the_time_limit_is_no_success(command, capsys):
     assert "stopped by --time-limit" in output.err
 
 
+@pytest.mark.slow
 def test_the_time_limit_keeps_a_violation_and_the_table(capsys):
     Path("EndlessA.cfg").write_text("SPECIFICATION Spec INVARIANT Tiny", encoding="utf-8")
     Path("EndlessB.cfg").write_text("SPECIFICATION Spec INVARIANT Tiny", encoding="utf-8")

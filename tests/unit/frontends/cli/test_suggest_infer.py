@@ -8,6 +8,8 @@ import pytest
 
 from tlaverify.frontends.cli.start import run
 
+pytestmark = pytest.mark.mostly_slow(4)
+
 MODULE = r"""---- MODULE Lock ----
 CONSTANT Proc
 VARIABLES busy, free

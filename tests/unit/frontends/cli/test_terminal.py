@@ -10,6 +10,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.mostly_slow(5)
+
 pty = pytest.importorskip("pty", reason="there are no pseudo-terminals here")
 termios = pytest.importorskip("termios", reason="there are no pseudo-terminals here")
 
@@ -72,6 +74,7 @@ def test_a_narrow_terminal(columns):
     assert all(len(line) <= columns for line in tree)
 
 
+@pytest.mark.slow
 def test_no_color_means_no_colour():
     _, text = on_a_terminal(80, "all", "Counter.tla", NO_COLOR="1")
     assert re.search(r"\x1b\[[0-9;]*m", text) is None

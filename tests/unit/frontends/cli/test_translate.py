@@ -8,6 +8,8 @@ import pytest
 
 from tlaverify.frontends.cli.start import run
 
+pytestmark = pytest.mark.mostly_slow(5)
+
 FILE = Path("M.tla")
 COUNT = "variable x = 0; {\na: while (x < 2) x := x + 1 }"
 MARKERS = "\\* BEGIN TRANSLATION\n\\* END TRANSLATION\n"

@@ -14,6 +14,8 @@ from tlaverify.check.session.project import open_project
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.search.proof_search.insert import insert_proof
 
+pytestmark = pytest.mark.mostly_slow(3)
+
 TWICE = """\
 ---- MODULE Twice ----
 EXTENDS Integers, TLAPS

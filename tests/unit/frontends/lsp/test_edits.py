@@ -10,6 +10,8 @@ from typing import Any
 import pytest
 from wire import Editor
 
+pytestmark = pytest.mark.mostly_slow(4)
+
 Edit = Callable[[], Editor]
 
 MODULE = """---- MODULE Offers ----
@@ -57,6 +59,7 @@ def actions(editor: Editor, uri: str, line: int) -> dict[str, Any]:
     return {action["title"]: action for action in editor.request("textDocument/codeAction", params)}
 
 
+@pytest.mark.slow
 def test_a_citation_that_was_forgotten_is_added_and_the_step_is_proved(edit: Edit, tmp_path: Path) -> None:
     editor = edit()
     uri = editor.open(tmp_path / "Offers.tla", MODULE)
@@ -74,6 +77,7 @@ def test_a_citation_that_was_forgotten_is_added_and_the_step_is_proved(edit: Edi
     editor.marks(uri, lambda m: m[9] == "proved")
 
 
+@pytest.mark.slow
 def test_a_step_whose_own_assumptions_are_not_cited_is_cited(edit: Edit, tmp_path: Path) -> None:
     text = """---- MODULE Own ----
 EXTENDS Integers, TLAPS

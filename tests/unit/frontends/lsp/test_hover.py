@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from pathlib import Path
 
+import pytest
 from test_edits import MODULE, actions, edited
 from wire import Editor
 
@@ -32,6 +33,7 @@ def hovered(editor: Editor, uri: str, line: int, column: int = 1) -> str:
     return "" if found is None else str(found["contents"]["value"])
 
 
+@pytest.mark.slow
 def test_a_hover_says_what_became_of_a_step(edit: Edit, tmp_path: Path) -> None:
     editor = edit()
     uri = editor.open(tmp_path / "Hints.tla", HINTS)
@@ -62,6 +64,7 @@ def test_an_editor_that_shows_marks_is_not_told_twice(start: Edit, tmp_path: Pat
     assert hovered(editor, uri, 4) == ""
 
 
+@pytest.mark.slow
 def test_the_proofs_of_an_edit_are_known_when_the_module_is_opened_again(edit: Edit, tmp_path: Path) -> None:
     editor = edit()
     path = tmp_path / "Offers.tla"

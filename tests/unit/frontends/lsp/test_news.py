@@ -16,6 +16,8 @@ from tlaverify.frontends.lsp.state import Known, States
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.solvers.schedule.result import result_for
 
+pytestmark = pytest.mark.mostly_slow(2)
+
 Edit = Callable[[], Editor]
 
 SHOWS = {"window": {"workDoneProgress": True}, "workspace": {"codeLens": {"refreshSupport": True}}}
@@ -44,6 +46,7 @@ def test_code_lenses_follow_what_is_proved(start: Edit, tmp_path: Path) -> None:
         ask()
 
 
+@pytest.mark.slow
 def test_progress_counts_obligations_and_ends_when_it_is_stopped(start: Edit, tmp_path: Path) -> None:
     hard = "\\A x, y, z \\in Int : x * x * x + y * y * y + z * z * z # 33"
     text = f"---- MODULE Hard ----\nEXTENDS Integers\nLEMMA {hard} OBVIOUS\nLEMMA 1 + 1 = 2 OBVIOUS\n====\n"

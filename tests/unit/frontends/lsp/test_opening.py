@@ -9,6 +9,8 @@ from pathlib import Path
 import pytest
 from wire import WITH_CACHE, Editor
 
+pytestmark = pytest.mark.mostly_slow(5)
+
 BASE = "---- MODULE Base ----\nN == 1\nLEMMA Open == N = N\n  OMITTED\nLEMMA Sure == N = N\n  OBVIOUS\n====\n"
 MAIN = """---- MODULE Main ----
 EXTENDS Base

@@ -6,7 +6,10 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+import pytest
 from wire import Editor
+
+pytestmark = pytest.mark.mostly_slow(3)
 
 BASE = "---- MODULE Base ----\nLEMMA Bad == 1 = 2\n  OBVIOUS\n====\n"
 MAIN = """---- MODULE Main ----
@@ -65,6 +68,7 @@ THEOREM T == K = 5
 """
 
 
+@pytest.mark.slow
 def test_what_follows_from_a_contradiction_is_no_green_mark(
     edit: Callable[[], Editor], tmp_path: Path
 ) -> None:
@@ -108,6 +112,7 @@ def await_marks(editor: Editor, uri: str, statuses: list[str]) -> None:
     )
 
 
+@pytest.mark.slow
 def test_a_theorem_has_the_mark_of_its_proof_in_another_module(
     edit: Callable[[], Editor], tmp_path: Path
 ) -> None:
@@ -124,6 +129,7 @@ def test_a_theorem_has_the_mark_of_its_proof_in_another_module(
     await_marks(editor, stated, ["omitted", "missing"])
 
 
+@pytest.mark.slow
 def test_a_theorem_loses_its_mark_when_the_proof_of_its_lemma_goes(
     edit: Callable[[], Editor], tmp_path: Path
 ) -> None:

@@ -19,6 +19,8 @@ from wire import Editor
 from tlaverify.frontends.lsp.merge import merge_changes
 from tlaverify.frontends.lsp.text import TextLines
 
+pytestmark = pytest.mark.mostly_slow(3)
+
 MODULE = r"""---- MODULE Typed ----
 EXTENDS Integers, TLAPS
 CONSTANT a

@@ -162,6 +162,7 @@ async def test_nothing_outside_the_folders_is_read(installed, project) -> None:
         assert (await call(client, "check", "../library/Shared.tla"))["exit"] == 0
 
 
+@pytest.mark.slow
 async def test_settings_give_roots_and_start_no_program(installed, project) -> None:
     (project / "lib").mkdir()
     (project / "Lock.tla").rename(project / "lib" / "Lock.tla")

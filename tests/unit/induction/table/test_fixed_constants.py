@@ -11,6 +11,8 @@ from dask_cluster import running_scheduler
 
 from tlaverify.frontends.cli.start import run
 
+pytestmark = pytest.mark.mostly_slow(20)
+
 Ask = Callable[[str], Any]
 
 
@@ -49,6 +51,7 @@ def test_an_inductive_invariant_and_its_false_twin(
     assert twin["exit"] == 10 and twin["false"]
 
 
+@pytest.mark.slow
 def test_the_verdict_names_what_is_fixed(ask: Ask) -> None:
     assert "Days = 0..2" in ask("StagesOfThree.tla -p IndInv --fixed-constants")["summary"]
     assert {"name": "Turnstile.cfg", "formula": "SkipPayment = FALSE"} in ask("Turnstile.tla -p IndInv")[
@@ -129,6 +132,7 @@ def test_a_replacement_counts_for_the_model(ask: Ask, replaced: str) -> None:
     assert ask(f"{write(text, replaced)} --fixed-constants")["exit"] == 10
 
 
+@pytest.mark.slow
 def test_an_annotation_is_only_a_guess(ask: Ask) -> None:
     edit("Spool.tla", "@type: Int;\n  issued", "@type: Bool;\n  issued")
     found = ask("Spool.tla -p IndInv")

@@ -29,6 +29,8 @@ from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.run import check_candidate
 from tlaverify.report.schemas import read_schema
 
+pytestmark = pytest.mark.mostly_slow(17)
+
 ROOT = Path(__file__).parents[4]
 PAGE = ROOT / "docs" / "inductive.md"
 FENCED = re.compile(r"```(\w*)\n(.*?)```", re.DOTALL)
@@ -159,6 +161,7 @@ def test_a_conjunct_that_rests_on_a_false_one_is_marked_too(capsys: Capture) -> 
     assert traces["Lemma1_2"]["itf"]["states"][-1]["y"] == {"#bigint": "1"}
 
 
+@pytest.mark.slow
 def test_only_the_columns_that_depend_on_a_change_are_asked_again(capsys: Capture) -> None:
     words = ("Counters.tla", *NATURAL, "--invariant", "Inv")
     first = asked(capsys, *words)
@@ -171,6 +174,7 @@ def test_only_the_columns_that_depend_on_a_change_are_asked_again(capsys: Captur
     assert open_cells(asked(capsys, *words)) == {("Bottom", "Next#3"): "counterexample"}
 
 
+@pytest.mark.slow
 def test_the_configuration_gives_the_invariants_and_the_assumptions(capsys: Capture) -> None:
     Path("Counters.cfg").write_text("SPECIFICATION Spec\nCONSTANT N = 2\nINVARIANTS TypeOK Top\n")
     found = asked(capsys, "Counters.tla", "--write")
@@ -211,6 +215,7 @@ def test_a_model_with_replacements_is_explored(capsys: Capture, replacement: str
     assert [one["id"] for one in found["not_checked"]] == ["the model"] * (code == 11)
 
 
+@pytest.mark.slow
 def test_suggestions_keep_the_steps_of_the_configuration(capsys: Capture) -> None:
     file = even("INIT Init NEXT Odd INVARIANT TypeOK")
     assert asked(capsys, file)["next"][0]["command"] == "verify inductive Even.tla --write"
@@ -232,6 +237,7 @@ def test_other_properties_and_theorems_are_listed(capsys: Capture) -> None:
     assert asked(capsys, file, "--invariant", other["id"])["result"] == "false"
 
 
+@pytest.mark.slow
 def test_a_written_lemma_is_not_lost(capsys: Capture) -> None:
     words = (even("SPECIFICATION Spec INVARIANT TypeOK"), "--write", "--lemma")
     assert asked(capsys, *words, "Low == x < 8")["exit"] == 0
@@ -374,6 +380,7 @@ def test_the_page_has_the_same_table(capsys: Capture) -> None:
     assert '"<b>" = "<b>"' in page.text_content()
 
 
+@pytest.mark.slow
 def test_a_wide_table_fits_the_terminal(capsys: Capture) -> None:
     names = [f"AnActionWithALongName{n}" for n in range(30)]
     actions = "".join(f"{name} == x = {n} /\\ x' = {n + 1}\n" for n, name in enumerate(names))

@@ -35,6 +35,7 @@ def test_an_easy_table_needs_about_one_query_for_each_column(ask: Ask) -> None:
     assert not found["constants"], "no cell needed small constants"
 
 
+@pytest.mark.slow
 def test_one_false_cell_does_not_keep_the_others_open(ask: Ask) -> None:
     write_checklist(8, broken=5)
     found = ask("Steps.tla -p Inv")
@@ -42,6 +43,7 @@ def test_one_false_cell_does_not_keep_the_others_open(ask: Ask) -> None:
     assert sum(cell["status"] == "proved" for cell in found["cells"].values()) == len(found["cells"]) - 1
 
 
+@pytest.mark.slow
 def test_a_proof_file_keeps_its_added_types_although_no_cell_needs_them(ask: Ask) -> None:
     module = ["---- MODULE Up ----", "EXTENDS Integers", "VARIABLES x, y", "Init == x = 0 /\\ y = 0"]
     module += ["Next == x' = x + 1 /\\ y' = y", "Inv == y = 0", "CONSTANT Unused", "===="]

@@ -11,9 +11,12 @@ import pytest
 
 from tlaverify.frontends.cli.start import run
 
+pytestmark = pytest.mark.mostly_slow(2)
+
 Ask = Callable[[str], Any]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("module", ["Lineage", "Shuffle", "Junction", "Gossip"])
 def test_a_set_or_function_that_no_term_names_is_built(ask: Ask, module: str) -> None:
     found = ask(f"{module}.tla -p Inv --write")
@@ -21,6 +24,7 @@ def test_a_set_or_function_that_no_term_names_is_built(ask: Ask, module: str) ->
     assert run(["check", found["written"], "--only", "proofs", "--jobs", "1", "--no-cache"]) == 0
 
 
+@pytest.mark.slow
 def test_a_model_with_sorts_gives_the_size_of_a_counterexample(ask: Ask) -> None:
     """It needs five nodes, which no fixed scope has."""
     found = ask("Relay.tla -p Inv")
@@ -53,6 +57,7 @@ def test_a_boolean_variable_gets_an_instance(ask: Ask) -> None:
     assert run(["check", "Flag.tla", "--encoding", "instantiated", "--jobs", "1", "--no-cache"]) == 0
 
 
+@pytest.mark.slow
 def test_a_model_that_was_only_found_nearby_is_explored_briefly(ask: Ask) -> None:
     lines = ["EXTENDS Naturals", "VARIABLE x", "Bad == 0", "Init == x = 1", "Next == x' = x + 1"]
     lines += ["Spec == Init /\\ [][Next]_x", r"Inv == x \in Nat /\ x # Bad"]

@@ -13,6 +13,8 @@ from hypothesis import strategies as st
 
 from tlaverify.frontends.cli.start import run
 
+pytestmark = pytest.mark.mostly_slow(10)
+
 Verify = Callable[..., str]
 COUNT = r"""---- MODULE Count ----
 EXTENDS Integers
@@ -51,6 +53,7 @@ def keep_only(*names: str) -> None:
             file.unlink()
 
 
+@pytest.mark.slow
 def test_a_literal_range_limits_no_constant(verify: Verify) -> None:
     assert "inductive for every Node and the indices 1..2" in verify(0, "inductive Marks.tla")
 
@@ -81,6 +84,7 @@ def test_an_unnamed_theorem_is_not_recorded_by_its_line(verify: Verify) -> None:
     assert 'invariants = ["TypeOK"]\n  spec = "Spec"' in verify(0, "inductive Marks.tla --record")
 
 
+@pytest.mark.slow
 def test_no_command_replaces_the_claims_of_another(verify: Verify) -> None:
     Path("Count.tla").write_text(COUNT, "utf-8")
     table, infer = "inductive Count.tla --write P.tla", "infer Count.tla --write P.tla"
@@ -93,6 +97,7 @@ def test_no_command_replaces_the_claims_of_another(verify: Verify) -> None:
     assert "it proves Inv" in verify(2, f"{table} -p Signed --lemma x\\in(Int)")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", ["infer", "inductive"])
 def test_each_command_keeps_the_text_of_the_user(verify: Verify, command: str) -> None:
     Path("Count.tla").write_text(COUNT, "utf-8")
@@ -112,6 +117,7 @@ def test_each_command_keeps_the_text_of_the_user(verify: Verify, command: str) -
     assert command == "infer" or text == repaired
 
 
+@pytest.mark.slow
 def test_infer_answers_a_new_property_as_it_was_asked(verify: Verify) -> None:
     Path("Count.tla").write_text(COUNT.replace("====", "Small == x < 2\n===="), "utf-8")
     Path("Count.cfg").write_text("SPECIFICATION Spec INVARIANT Signed", "utf-8")
@@ -148,6 +154,7 @@ def test_an_action_without_letters_gets_a_label(verify: Verify) -> None:
     verify(0, "check P.tla")
 
 
+@pytest.mark.slow
 def test_a_table_is_written_again_after_a_repair_with_a_search(verify: Verify) -> None:
     Path("Count.tla").write_text(COUNT, "utf-8")
     edit("Count.tla", "x + 1", "x + 2")
@@ -163,6 +170,7 @@ def test_a_theorem_that_only_a_line_names_is_not_recorded(verify: Verify) -> Non
     assert "that has a name" in verify(2, "inductive Count.tla --record")
 
 
+@pytest.mark.slow
 def test_the_greatest_of_some_indices_needs_no_finite_constant(verify: Verify) -> None:
     assert "for constants of every size" in verify(0, "inductive Mailbox.tla --write")
     assert "ASSUME" not in Path("MailboxInductive.tla").read_text("utf-8")
@@ -174,6 +182,7 @@ def test_a_name_for_the_null_value_is_no_condition_of_a_violation(verify: Verify
     assert verify(10, "check Rounds.cfg").startswith("Agreement is false")
 
 
+@pytest.mark.slow
 def test_the_gate_repeats_a_recorded_table(verify: Verify) -> None:
     keep_only("Marks")
     Path("tlaverify.toml").write_text("# mine\njobs = 1", "utf-8")

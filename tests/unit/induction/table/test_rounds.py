@@ -11,6 +11,8 @@ import pytest
 from tlaverify import api
 from tlaverify.frontends.cli.start import run
 
+pytestmark = pytest.mark.mostly_slow(7)
+
 Ask = Callable[[str], Any]
 
 
@@ -20,6 +22,7 @@ def edit(name: str, old: str, new: str) -> None:
     Path(name).write_text(text.replace(old, new, 1), encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_types_hold_in_the_model_and_cover_all_variables(ask: Ask) -> None:
     for module in ("Kiln.tla", "Laundry.tla"):
         found = ask(module)
@@ -38,6 +41,7 @@ def test_a_counterexample_has_the_names_of_the_model(ask: Ask) -> None:
     assert "filed' = {Nothing}" in ask("Desk.tla")["cells"]["TypeOK/File"]["counterexample"]["text"]
 
 
+@pytest.mark.slow
 def test_columns_have_their_outer_names_and_can_be_selected(ask: Ask) -> None:
     found = ask("Order.tla -p Inv --only TypeOK/Answer --only NotEmpty/Ask")
     assert [column["name"] for column in found["columns"]][1:3] == ["Ask", 'Answer("ask", "offer")']
@@ -68,6 +72,7 @@ def test_a_counterexample_waits_for_no_proof_of_a_later_column(ask: Ask) -> None
     assert list_events()[0] == list_events()[0] == "TypeOK/File"
 
 
+@pytest.mark.slow
 def test_a_round_says_what_it_has_fixed(ask: Ask) -> None:
     assert not ask("Desk.tla")["round"]
     assert ask("Desk.tla")["round"].endswith("still failing: TypeOK/File")
@@ -78,6 +83,7 @@ def test_a_round_says_what_it_has_fixed(ask: Ask) -> None:
 TARIFF = "Tariff.tla -p TypeOK -p Fair -p Billed"
 
 
+@pytest.mark.slow
 def test_the_modules_own_lemmas_are_used(ask: Ask) -> None:
     found = ask(f"{TARIFF} --write")
     assert found["exit"] == 0 and run(["check", found["written"], "--jobs", "1"]) == 0

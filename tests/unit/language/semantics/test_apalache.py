@@ -5,6 +5,8 @@ from __future__ import annotations
 import subprocess
 from pathlib import Path
 
+import pytest
+
 MODULE = r"""---- MODULE Votes ----
 EXTENDS Integers, FiniteSets, Apalache, Option
 CONSTANT
@@ -36,6 +38,7 @@ def infer(loaded: str, folder: Path, text: str, predicate: str) -> str:
     ).stdout  # fmt: skip
 
 
+@pytest.mark.slow
 def test_a_module_for_apalache_is_proved_and_refuted(loaded: str, tmp_path: Path) -> None:
     assert "Positive is proved for constants of every size" in infer(loaded, tmp_path, MODULE, "Positive")
     said = infer(loaded, tmp_path, MODULE, "Counted")

@@ -13,6 +13,8 @@ from tlaverify.kernel.term import Apply, Level
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import load_module
 
+pytestmark = pytest.mark.mostly_slow(2)
+
 
 @pytest.mark.parametrize(
     ("body", "depth"),

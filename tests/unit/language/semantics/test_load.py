@@ -17,6 +17,8 @@ from tlaverify.language.semantics.program import Program, TheoremUnit
 from tlaverify.language.semantics.scope import Defined, Interpreted
 from tlaverify.obligations.generate import generate
 
+pytestmark = pytest.mark.mostly_slow(3)
+
 Load = Callable[..., Program]
 
 

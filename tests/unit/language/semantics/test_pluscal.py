@@ -14,6 +14,8 @@ import pytest
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.translations import translation_warnings
 
+pytestmark = pytest.mark.mostly_slow(8)
+
 LOCK = """---- MODULE Lock ----
 EXTENDS Naturals, Sequences, TLC
 (* A lock, with all that the translator adds something to.

@@ -61,6 +61,7 @@ def half_typed(draw: st.DrawFn) -> str:
     return TYPED[:begin] + " " + draw(st.sampled_from(pieces)) + " " + TYPED[end:]
 
 
+@pytest.mark.slow
 @settings(max_examples=150, deadline=None)
 @given(half_typed())
 def test_what_is_typed_in_a_theorem_changes_no_other_unit(typed: str) -> None:

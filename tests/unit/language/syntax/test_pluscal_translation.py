@@ -21,6 +21,8 @@ from tlaverify.language.syntax.pluscal.locate import locate
 from tlaverify.language.syntax.pluscal.translate import Translation, translate
 from tlaverify.language.syntax.source import Source
 
+pytestmark = pytest.mark.mostly_slow(4)
+
 
 def module(algorithm: str, options: str = "-label", rest: str = "") -> Source:
     return Source(

@@ -9,6 +9,8 @@ import pytest
 
 from tlaverify import api
 
+pytestmark = pytest.mark.mostly_slow(3)
+
 Folder = Any
 COUNTER = r"""CONSTANT N
 VARIABLE x

@@ -4,6 +4,8 @@ import subprocess
 
 import pytest
 
+pytestmark = pytest.mark.mostly_slow(5)
+
 
 @pytest.mark.parametrize(
     ("name", "code", "words"),
@@ -20,6 +22,7 @@ def test_the_answer_is_that_of_plain_evaluation(folder, name: str, code: int, wo
     assert folder.verify(f"check {name}.tla --max-states 2000") == code and words in folder.output
 
 
+@pytest.mark.slow
 def test_the_memory_limit_counts_nested_values(folder, installed: str) -> None:
     folder.copy("caches")
     command = [installed, "check", "NestedValues.tla", "--memory", "64"]

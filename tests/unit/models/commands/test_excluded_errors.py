@@ -16,6 +16,8 @@ from tlaverify.kernel.term import ref
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
+pytestmark = pytest.mark.mostly_slow(6)
+
 # Every state of the types is initial, so the exploration meets each error that they allow.
 MODULE = r"""---- MODULE M ----
 EXTENDS Integers, Sequences, FiniteSets, TLC

@@ -10,12 +10,15 @@ import pytest
 
 from tlaverify.language.semantics.load import library_modules
 
+pytestmark = pytest.mark.mostly_slow(7)
+
 Folder = Any
 PLAIN = "INIT Init NEXT Next INVARIANT Inv"
 STILL = "VARIABLE x\nInit == x = 0\nNext == x' = x\nInv == x = {}"
 ALGORITHM = "(* --algorithm A { variable x = 0; { a: x := 1; } } *)"
 
 
+@pytest.mark.slow
 def test_a_linked_configuration_is_a_model_of_its_own(folder: Folder) -> None:
     folder.module("a/M", STILL.format(0), PLAIN)
     for name, value in (("b", 1), ("c", 0)):

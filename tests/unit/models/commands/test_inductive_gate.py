@@ -7,6 +7,8 @@ from typing import Any
 
 import pytest
 
+pytestmark = pytest.mark.mostly_slow(13)
+
 Folder = Any
 MODULE = r"""EXTENDS Integers, Sequences, Apalache
 CONSTANT N

@@ -8,6 +8,8 @@ import pytest
 
 from tlaverify.frontends.cli.start import run
 
+pytestmark = pytest.mark.mostly_slow(4)
+
 MUTUAL = r"""
 VARIABLES x, y
 RECURSIVE A(_), B(_)
@@ -70,6 +72,7 @@ def test_the_level_is_read_through_mutual_recursion(tmp_path: Path, monkeypatch:
     assert check(MUTUAL, tmp_path, monkeypatch) == 10
 
 
+@pytest.mark.slow
 def test_a_long_random_walk_does_not_raise_the_level(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     assert check(WIDE, tmp_path, monkeypatch) == 0
 

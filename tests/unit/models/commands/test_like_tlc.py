@@ -6,6 +6,8 @@ from typing import Any
 
 import pytest
 
+pytestmark = pytest.mark.mostly_slow(11)
+
 Folder = Any
 
 HEAD = r"""EXTENDS Integers, Sequences, FiniteSets, TLC, Randomization

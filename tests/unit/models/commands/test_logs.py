@@ -7,6 +7,8 @@ from typing import Any
 
 import pytest
 
+pytestmark = pytest.mark.mostly_slow(2)
+
 Folder = Any
 REJECTED = (
     'no step matches line 2 of bad.ndjson; the closest one needs `holder = "nobody"`, but holder is "a"'

@@ -18,6 +18,8 @@ from tlaverify.frontends.cli import console
 from tlaverify.models.modelcheck import checker, checkpoints, disk, exploration
 from tlaverify.models.modelcheck.resources import MemoryWatch
 
+pytestmark = pytest.mark.mostly_slow(15)
+
 Folder = Any
 GRID = r"""CONSTANT P
 VARIABLES at, seen

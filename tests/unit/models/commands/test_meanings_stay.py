@@ -8,6 +8,8 @@ from typing import Any
 
 import pytest
 
+pytestmark = pytest.mark.mostly_slow(6)
+
 Folder = Any
 
 
@@ -64,6 +66,7 @@ def test_a_false_theorem_stays(folder: Folder) -> None:
     assert "1. Jump: step' = 9" in folder.output and text_of("StairProof.tla") == before
 
 
+@pytest.mark.slow
 def test_a_theorem_about_another_specification_is_tested_with_the_models_constants(folder: Folder) -> None:
     body = r"""CONSTANT N
 ASSUME N \in Nat
@@ -82,6 +85,7 @@ Low == x \in 0..40"""
     assert text_of("MProof.tla") == before
 
 
+@pytest.mark.slow
 def test_a_comment_above_an_assertion_changes_no_meaning(folder: Folder) -> None:
     folder.copy("everyday/pool")
     folder.module("Used", "EXTENDS ConnPool, TLAPS\nTHEOREM Spec => Init BY DEF Spec")

@@ -4,6 +4,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.mostly_slow(5)
+
 
 @pytest.mark.parametrize(
     ("case", "command", "code", "words"),

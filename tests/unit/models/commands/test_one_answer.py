@@ -10,6 +10,8 @@ import pytest
 from tlaverify.models.modelcheck.decision import Proof, decide
 from tlaverify.models.modelcheck.results import Finding, Status
 
+pytestmark = pytest.mark.mostly_slow(12)
+
 Folder = Any
 
 PROOF = r"""EXTENDS M, TLAPS
@@ -75,6 +77,7 @@ def test_other_commands(folder: Folder, kind: str, command: str, code: int, text
     assert text in folder.output
 
 
+@pytest.mark.slow
 def test_a_proof_in_a_toolbox_folder_is_about_the_original(folder: Folder) -> None:
     folder.copy("disagreements/10-*")
     folder.edit("Dial.toolbox/Model_1/MC.cfg", "INVARIANT", "CHECK_DEADLOCK FALSE INVARIANT")
@@ -108,6 +111,7 @@ def test_a_proof_does_not_excuse_an_error_of_the_configuration(folder: Folder, l
     assert codes | {folder.gate()} in ({10}, {11})
 
 
+@pytest.mark.slow
 def test_an_error_is_found_long_after_the_proof(folder: Folder) -> None:
     body = r"""VARIABLES x, y
 Next == x < 9 /\ x' = x + 1 /\ y' = y /\ (x = 8 /\ y = 15000 => <<TRUE>>[x])
@@ -202,6 +206,7 @@ def test_the_gate_says_so_too(folder: Folder, module: str, code: int, text: str)
     assert text in folder.output
 
 
+@pytest.mark.slow
 def test_unsatisfiable_fairness_is_found_without_a_liveness_property_or_a_model(folder: Folder) -> None:
     folder.copy("misleading")
     folder.edit("Parcel.cfg", "PROPERTY Arrives", "")
@@ -299,6 +304,7 @@ def test_the_check_of_fairness_reports_no_overflow_beyond_a_constraint(folder: F
     assert "two-readings" not in folder.output
 
 
+@pytest.mark.slow
 def test_a_placeholder_for_the_naturals_does_not_make_a_model_pass(folder: Folder) -> None:
     """TLC 2.15 uses its own arithmetic whatever this file says (findings/tlc-own-naturals.sh)."""
     Path("Naturals.tla").write_text("---- MODULE Naturals ----\nm + n == m\n====", encoding="utf-8")

@@ -8,6 +8,8 @@ from tlaverify import api
 from tlaverify.models.modelcheck.results import Status
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
+pytestmark = pytest.mark.mostly_slow(5)
+
 COUNTERS = r"""
 VARIABLES low, high
 Init == low = 0 /\ high = 0
@@ -53,6 +55,7 @@ def test_an_invariant_that_follows_from_a_proved_one_needs_no_induction(folder) 
     assert answers["Less"].status is Status.VIOLATED, "its twin holds only for the model's Top"
 
 
+@pytest.mark.slow
 def test_a_larger_budget_reuses_the_proofs_but_a_changed_action_does_not(folder, tmp_path) -> None:
     def attempts(budget: float) -> list[bool]:
         job = api.Job(api.Options(jobs=1, budget=budget), cache=SqliteCache(tmp_path / "kept"))

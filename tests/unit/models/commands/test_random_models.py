@@ -16,6 +16,8 @@ from tlaverify.models.modelcheck.results import Status
 from tlaverify.search.answers.run import InferOptions, answer_question
 from tlaverify.solvers.schedule.options import Options
 
+pytestmark = pytest.mark.mostly_slow(3)
+
 Folder = Any
 
 SEEDS = [

@@ -12,6 +12,8 @@ import pytest
 
 from tlaverify import api
 
+pytestmark = pytest.mark.mostly_slow(15)
+
 Folder = Any
 COUNTER = r"""VARIABLE x
 Init == x = 0
@@ -23,6 +25,7 @@ Live == <>(x = 9)"""
 CHECK = "check M.tla --symbolic"
 
 
+@pytest.mark.slow
 def test_the_depth_decides(folder: Folder) -> None:
     folder.module("M", COUNTER)
     assert folder.verify(f"{CHECK} --inv Inv --depth 2") == 0, folder.output

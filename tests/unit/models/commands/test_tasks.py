@@ -11,6 +11,8 @@ import pytest
 
 from tlaverify.api.exploring import ModelExplorer
 
+pytestmark = pytest.mark.mostly_slow(6)
+
 Folder = Any
 JUGS = r"""CONSTANT Top
 VARIABLES a, b

@@ -10,6 +10,8 @@ from typing import Any
 import pytest
 from random_circuits import CAPTURE, planted
 
+pytestmark = pytest.mark.mostly_slow(19)
+
 Folder = Any
 CASES = Path(__file__).parents[3] / "data" / "asked"
 FIXED = "--fixed-constants"
@@ -330,6 +332,7 @@ def test_write_names_each_change_of_the_question(folder: Folder, command: str, i
         assert Path("Proof.tla").read_text(encoding="utf-8") != before
 
 
+@pytest.mark.slow
 def test_write_follows_added_properties_and_fairness(folder: Folder) -> None:
     copy("lost-assumption")
     folder.edit("Stock.tla", "\\in Int", "\\in Nat \\ {0}")

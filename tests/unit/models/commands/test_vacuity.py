@@ -10,6 +10,8 @@ import pytest
 
 from tlaverify import api
 
+pytestmark = pytest.mark.mostly_slow(19)
+
 Folder = Any
 DATA = Path(__file__).parents[3] / "data" / "vacuity"
 DOUBT = "vacuity is not ruled out"
@@ -195,6 +197,7 @@ def test_a_lemma_may_assume_something_impossible_about_a_specification(folder: F
     assert folder.verify("check M.tla") == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "command", ["check M.tla", "ledger update", "infer M.tla -p Inv", "inductive M.tla --inv Inv"]
 )

@@ -20,6 +20,8 @@ from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.states.compile import operators
 from tlaverify.models.states.overrides.table import OVERRIDES, override_of
 
+pytestmark = pytest.mark.mostly_slow(7)
+
 Folder = Any
 PLAIN = "INIT Init\nNEXT Next\nINVARIANT Inv\nCHECK_DEADLOCK FALSE"
 
@@ -165,6 +167,7 @@ def test_no_placeholder_of_the_library_can_be_evaluated(name: str) -> None:
                 assert not {*subterms(domain)} & {*map(builtin, ("STRING", "Int", "Nat", "BOOLEAN"))}
 
 
+@pytest.mark.slow
 def test_random_expressions_have_the_values_that_tlc_gave(tmp_path: Path) -> None:
     recorded = Path(__file__).parents[3] / "data" / "expressions.jsonl"
     results = list(compare(tmp_path, [*map(json.loads, recorded.read_text(encoding="utf-8").splitlines())]))

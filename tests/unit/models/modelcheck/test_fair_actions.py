@@ -8,6 +8,8 @@ import pytest
 
 from tlaverify.frontends.cli.start import run
 
+pytestmark = pytest.mark.mostly_slow(4)
+
 
 def check(folder: Path, body: str, settings: str = "") -> int:
     (folder / "M.tla").write_text(f"---- MODULE M ----\nEXTENDS Integers, TLC\n{body}\n====\n")

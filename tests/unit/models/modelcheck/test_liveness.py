@@ -76,6 +76,7 @@ def lassos(steps: Steps) -> Iterator[tuple[tuple[int, ...], int]]:
         paths += [(*path, b) for a, b in steps if a == path[-1] and len(path) < 6]
 
 
+@pytest.mark.slow
 @settings(max_examples=40, deadline=None, derandomize=True, phases=[Phase.generate])
 @given(STEPS, STEPS, st.lists(FAIRNESS, max_size=2), st.lists(FORMULAS, max_size=1), FORMULAS)
 def test_against_all_short_lassos(

@@ -10,6 +10,8 @@ from tlaverify.models.modelcheck.results import Status
 from tlaverify.report.answers.table import summary
 from tlaverify.search.answers.answer import CheckAnswer
 
+pytestmark = pytest.mark.mostly_slow(2)
+
 Explore = Callable[..., dict[str, CheckAnswer]]
 UP = "VARIABLE x\nInit == x = 0\nNext == x < 3 /\\ x' = x + 1\nSpec == Init /\\ [][Next]_x\n"
 ENDLESS = UP.replace("x < 3 /\\ ", "")

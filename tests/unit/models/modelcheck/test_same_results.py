@@ -24,6 +24,8 @@ from tlaverify.models.modelcheck.model import TlcModel
 from tlaverify.models.modelcheck.resources import Resources
 from tlaverify.models.modelcheck.results import ASSERTIONS, EVALUATION, ExplorationProgress, Status
 
+pytestmark = pytest.mark.mostly_slow(16)
+
 PLAIN = Resources(cells_from=inf, waves_from=inf)
 CACHED = Resources(cells_from=1, waves_from=0, workers_from=0)
 PARALLEL = replace(CACHED, jobs=2)
@@ -283,6 +285,7 @@ Other == <>(x > 0)"""
     assert [finding.status for finding in findings] == [Status.NOT_CHECKED, Status.TRUE_IN_ALL]
 
 
+@pytest.mark.slow
 def test_a_slow_component_does_not_hide_an_earlier_lasso(tmp_path: Path) -> None:
     body = r"""VARIABLE x
 Next == x = 0 /\ x' \in 1..20
@@ -372,6 +375,7 @@ def test_a_worker_that_dies_loses_no_states(counters: TlcModel) -> None:
     assert results(counters, checker) == results(counters, explored(counters, PLAIN, 5_000))
 
 
+@pytest.mark.slow
 @forks
 def test_workers_need_no_file_in_memory(counters: TlcModel, monkeypatch: pytest.MonkeyPatch) -> None:
     """Python 3.14.8 of conda-forge is built without this function."""

@@ -14,6 +14,8 @@ from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.load import library_modules, load_module
 from tlaverify.models.states.tlc.configuration import read_configuration
 
+pytestmark = pytest.mark.slow
+
 SPECS = Path(__file__).parents[4] / "specs"
 ITS_OWN = {"Naturals", "Integers", "Reals", "Sequences", "FiniteSets", "Bags", "TLC", "Randomization"}
 """The modules that TLC has itself: of these it must not read ours."""

@@ -39,6 +39,7 @@ INIT Init NEXT Next CONSTANT Odd = 1a
 """
 
 
+@pytest.mark.slow
 def test_values_are_those_of_tlc(tmp_path: Path, tlc: Callable[..., str]) -> None:
     for name, text in {"M.tla": MODULE, "Levels.tla": LEVELS, "M.cfg": CFG}.items():
         (tmp_path / name).write_text(text, encoding="utf-8")

@@ -31,6 +31,7 @@ def test_a_long_loop_is_charged_without_a_limit() -> None:
     assert METER.spent - before == 100_000 * Operation.COMPILED_NODE
 
 
+@pytest.mark.slow
 def test_an_endless_call_fails_and_the_next_one_does_not() -> None:
     work = WorkCounter(is_bounded=True)
     step = work.make_step(None)

@@ -200,6 +200,7 @@ def test_constraints_cut_what_is_explored(listed: Listed) -> None:
     assert {len(s[0]) for s in found.instance.explore(100, keep).states} == {0, 1}
 
 
+@pytest.mark.slow
 def test_the_order_of_states_does_not_depend_on_hashing(tmp_path: Path) -> None:
     (tmp_path / "Q.tla").write_text(f"---- MODULE Q ----\n{QUEUE}\n====\n", encoding="utf-8")
     program = """

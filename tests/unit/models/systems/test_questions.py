@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+import pytest
+
 from tlaverify.kernel.term import Term, ref
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.models.systems.read import read_system
@@ -39,6 +41,7 @@ def _verdicts(module: ModuleInfo, name: str, *given: str) -> dict[str, bool]:
     return {o.step.rpartition("!")[2]: r.proved for o, r in zip(obligations, results, strict=True)}
 
 
+@pytest.mark.slow
 def test_each_question_is_answered_by_itself(load: Callable[..., ModuleInfo]) -> None:
     module = load(LIFT.replace("STATE", "<<at, seen>>"))
     yes = {"Init": True, "Move": True, "Forget": True, "stuttering": True}

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import itertools
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -94,6 +95,7 @@ def formulas() -> st.SearchStrategy[Term]:
     return st.recursive(atoms, extend, max_leaves=7)
 
 
+@pytest.mark.slow
 @settings(max_examples=400, deadline=None)
 @given(formulas())
 def test_elimination_is_an_equivalence(body: Term) -> None:

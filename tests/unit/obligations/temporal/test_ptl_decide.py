@@ -30,6 +30,8 @@ from tlaverify.obligations.ptl.formula import (
 )
 from tlaverify.obligations.ptl.lasso import Lasso, holds, nodes
 
+pytestmark = pytest.mark.mostly_slow(3)
+
 P, Q, R, S = atom("p"), atom("q"), atom("r"), atom("s")
 
 
@@ -198,6 +200,7 @@ def check(f: Formula, names: tuple[str, ...], rigid: tuple[str, ...], bound: int
         assert not any(holds(f, lasso) for lasso in lassos(names, rigid, bound))
 
 
+@pytest.mark.slow
 @settings(max_examples=400, deadline=None)
 @given(formulas(("p", "q"), 9))
 def test_random_formulas_of_two_atoms(f: Formula) -> None:
@@ -216,6 +219,7 @@ def test_random_formulas_with_a_rigid_atom(f: Formula) -> None:
     check(f, ("p", "q", "r"), ("r",), 2)
 
 
+@pytest.mark.slow
 @settings(max_examples=200, deadline=None)
 @given(formulas(("p", "q", "r"), 14), formulas(("p", "q", "r"), 14))
 def test_excluded_middle_and_conjunctions(f: Formula, g: Formula) -> None:

@@ -19,6 +19,8 @@ from tlaverify.obligations.ptl.lasso import holds
 from tlaverify.obligations.temporal.abstraction import abstract_obligation
 from tlaverify.obligations.temporal.leaf import decide_temporal
 
+pytestmark = pytest.mark.mostly_slow(3)
+
 Fact = Term | Sequent
 PLACE = Place("m.tla", 1, 1, 1, 2)
 x, y = (ref(Symbol(n, Kind.VARIABLE, 0, Level.STATE, "M")) for n in "xy")

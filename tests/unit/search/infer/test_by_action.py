@@ -20,6 +20,8 @@ from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.invariance.proof import GraphView
 from tlaverify.solvers.schedule.options import Options
 
+pytestmark = pytest.mark.mostly_slow(2)
+
 MODULE = r"""---- MODULE Counters ----
 EXTENDS Naturals
 CONSTANT Desk

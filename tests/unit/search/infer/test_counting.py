@@ -12,6 +12,8 @@ from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import show
 from tlaverify.language.semantics.scope import Defined
 
+pytestmark = pytest.mark.mostly_slow(3)
+
 TOKEN = r"""---- MODULE Token ----
 EXTENDS FiniteSets, Naturals
 CONSTANT Proc

@@ -24,6 +24,8 @@ from tlaverify.search.infer.grammar.from_types import propose_from_types
 from tlaverify.search.infer.grammar.units import AbstractTypes
 from tlaverify.search.infer.samples.sample import Sample
 
+pytestmark = pytest.mark.mostly_slow(7)
+
 TEXT = r"""---- MODULE Logs ----
 EXTENDS Naturals, Sequences
 CONSTANTS Node, Root

@@ -10,6 +10,8 @@ from tlaverify import api
 from tlaverify.models.modelcheck.results import Status
 from tlaverify.search.answers.answer import CheckAnswer
 
+pytestmark = pytest.mark.mostly_slow(2)
+
 # The lemmas compare numbers inside sequences of records and inside sets.
 STAMPS = r"""
 EXTENDS Naturals, Sequences
@@ -127,6 +129,7 @@ def test_a_twin_that_is_false_for_other_constants_is_never_proved_for_them(name:
     assert found.attempt is not None and not found.attempt.proved
 
 
+@pytest.mark.slow
 def test_a_violation_with_larger_constants_is_reported_with_them(tmp_path: Path) -> None:
     found = answer(tmp_path, EPOCHS, "Resets = 2")
     assert found.finding.status is Status.TRUE_IN_ALL
@@ -176,11 +179,13 @@ def test_a_table_with_a_dummy_for_other_keys_bounds_its_keys_only_by_an_assume(t
     assert found.attempt is not None and bound in (found.attempt.proof or "")
 
 
+@pytest.mark.slow
 def test_a_table_with_a_real_value_for_other_keys_does_not_bound_them(tmp_path: Path) -> None:
     text = SHELVES.replace('"nowhere"', '"low"')
     assert answer(tmp_path, text, 'Item = {"a", "b"} Shelf = {"top", "low"}').status is Status.VIOLATED
 
 
+@pytest.mark.slow
 def test_a_smaller_set_of_values_does_not_make_the_other_value_a_dummy(tmp_path: Path) -> None:
     text = SHELVES.replace("Item, Shelf", "Item, Shelf, Near").replace(
         "Inv == ", r"Inv == Near \subseteq Shelf /\ "

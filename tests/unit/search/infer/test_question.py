@@ -18,6 +18,8 @@ from tlaverify.kernel.term import Term
 from tlaverify.solvers.schedule.job import Goal
 from tlaverify.solvers.schedule.options import Options
 
+pytestmark = pytest.mark.mostly_slow(5)
+
 DATA = Path(__file__).parents[3] / "data"
 Ask = Callable[..., dict[str, Any]]
 
@@ -117,6 +119,7 @@ def test_a_proof_does_not_rest_on_the_users_copy_of_a_library(ask: Ask, fact: st
     assert found["exit"] == 11 and why in found["text"]
 
 
+@pytest.mark.slow
 def test_prove_does_not_rest_on_the_users_copy_of_a_library(
     ask: Ask, capsys: pytest.CaptureFixture[str]
 ) -> None:

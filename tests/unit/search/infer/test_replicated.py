@@ -19,6 +19,8 @@ from tlaverify.search.infer.cti.steps import list_parts_of_step
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.samples.instances import Instances
 
+pytestmark = pytest.mark.mostly_slow(2)
+
 MODULE = r"""---- MODULE Minutes ----
 EXTENDS Naturals, Sequences, FiniteSets
 CONSTANTS Server, MaxLength
@@ -54,6 +56,7 @@ def file(tmp_path: Path) -> Path:
     return tmp_path / "Minutes.tla"
 
 
+@pytest.mark.slow
 def test_all_states_with_short_sequences_are_listed(file: Path) -> None:
     problem = read_problem(load_module(file).main, "OneLine")
     assert STRATEGIES["quorum-sequences"].applies(problem)
@@ -68,6 +71,7 @@ def test_all_states_with_short_sequences_are_listed(file: Path) -> None:
     assert r"\A Q, R \in Quorums(Server) : Q \cap R # {}" in facts
 
 
+@pytest.mark.slow
 def test_a_step_is_one_disjunct_with_the_values_of_its_quantifiers(file: Path) -> None:
     problem = read_problem(load_module(file).main, "OneLine")
     (sample,) = Instances(problem, 12_000, sequences=True).sample_largest_complete()

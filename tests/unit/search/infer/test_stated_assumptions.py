@@ -14,6 +14,8 @@ from tlaverify.induction.question.subject import Question, read_subject
 from tlaverify.kernel.term import builtin
 from tlaverify.language.semantics.printing import show
 
+pytestmark = pytest.mark.mostly_slow(6)
+
 SUM = r"""VARIABLE x
 Init == x = 0
 Next == \E s \in S, t \in T, q \in Q : x \in 0..4 /\ x' = x + s + W[t] * Cardinality(q)
@@ -86,6 +88,7 @@ def test_an_assume_that_states_no_type_leaves_it_to_the_model(assumption: str) -
     assert {OF_S, OF_W, OF_Q} <= {*list_proposed(assumption)}
 
 
+@pytest.mark.slow
 def test_a_property_that_needs_a_narrower_type_is_not_proved() -> None:
     write_sum(r"ASSUME \A s \in S : s \in -3..3")
     assert run(["infer", "M.tla", "--jobs", "1", "--budget", "0.1"]) in (10, 11)
@@ -111,6 +114,7 @@ def test_an_assume_of_an_instance_excludes_other_constants(instance: str, assump
     assert "ASSUME" in Path("Proof.tla").read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_the_advice_names_each_assumption_once(capsys: pytest.CaptureFixture[str]) -> None:
     """A system with so many actions assumes the model's switches from the start."""
     idle = [rf"P{i} == pc = {i} /\ pc' = {i + 1} /\ UNCHANGED x" for i in range(40)]

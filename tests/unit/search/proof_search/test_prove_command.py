@@ -69,6 +69,7 @@ def test_the_proofs_written_pass_and_all_else_stays(loaded: str, turns: Path) ->
     assert summary["proved"] == summary["obligations"] - 1
 
 
+@pytest.mark.slow
 def test_a_false_invariant_gets_a_skeleton_and_a_counterexample(loaded: str, turns: Path) -> None:
     said = verify(loaded, turns, "prove", "Turns!Few", "--json")
     (few,) = json.loads(said.stdout)["proofs"]

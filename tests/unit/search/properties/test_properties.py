@@ -20,7 +20,7 @@ from tlaverify.induction.question.context import QuestionContext
 from tlaverify.search.properties import certify
 from tlaverify.solvers.schedule.options import Options
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.mostly_slow(19)
 
 ROOT = Path(__file__).parents[4]
 Ask = Callable[..., dict[str, Any]]

@@ -9,6 +9,8 @@ from lock_example import CANCEL, JOB, PROOF, SPEC, changed, write_lock
 
 from tlaverify import api
 
+pytestmark = pytest.mark.mostly_slow(5)
+
 MUTEX = SPEC.splitlines()[-2]
 
 
@@ -26,6 +28,7 @@ def test_a_renamed_property_is_followed_only_if_the_user_says_so(tmp_path: Path)
     assert api.repair(file, job=JOB).after == PROOF  # Safe might be another property, and Mutex gone
 
 
+@pytest.mark.slow
 def test_a_typing_error_in_a_proof_costs_no_text(tmp_path: Path) -> None:
     proof = changed(
         PROOF,

@@ -153,6 +153,7 @@ Alone == n >= 0 /\ \A p, q \in P : pc[p] = "busy" /\ pc[q] = "busy" => p = q
 """
 
 
+@pytest.mark.slow
 def test_the_report_describes_the_written_proof(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -13,6 +13,8 @@ from tlaverify.solvers.schedule.options import REFUTER, Options
 from tlaverify.solvers.schedule.result import Parts
 from tlaverify.solvers.schedule.run import run
 
+pytestmark = pytest.mark.slow
+
 MODULE = """---- MODULE Door ----
 EXTENDS Integers
 CONSTANT P

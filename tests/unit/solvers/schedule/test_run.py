@@ -19,6 +19,8 @@ from tlaverify.solvers.schedule.record import is_reproducible
 from tlaverify.solvers.schedule.result import Result
 from tlaverify.solvers.schedule.run import run
 
+pytestmark = pytest.mark.mostly_slow(11)
+
 Make = Callable[..., Obligation]
 Settings = Callable[..., Options]
 
@@ -56,6 +58,7 @@ def test_verdicts_in_the_order_given(obligation: Make, options: Settings, diverg
     assert (proved.solver, proved.encoding, proved.version[0]) == ("z3", "beta/1", "5")
 
 
+@pytest.mark.slow
 def test_no_verdict_depends_on_the_words_of_a_reason(
     obligation: Make, options: Settings, diverges: str
 ) -> None:
@@ -415,6 +418,7 @@ def test_an_exception_in_the_callback_escapes(obligation: Make, options: Setting
 # -- what travels --------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_definitions_arrive_whole(obligation: Make, options: Settings) -> None:
     """Shared, separate, equal and empty scopes, more of them than a worker keeps."""
     symbols = [Symbol(f"D{n}", Kind.DEFINED, scope="M") for n in range(120)]

@@ -21,6 +21,8 @@ from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.run import run
 from tlaverify.solvers.schedule.sqlite_cache import FORMAT, SqliteCache
 
+pytestmark = pytest.mark.mostly_slow(5)
+
 UNSAT = Outcome(Answer.UNSAT, "z3", "5.4.0", "", 123, 0.5, "", ("h1", "h 2"))
 
 
