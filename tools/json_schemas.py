@@ -126,7 +126,7 @@ def _list_keys(record: Any) -> Iterator[tuple[str, Any, bool]]:
             inner = get_args(kind)[1] if get_origin(kind) is Annotated else kind
             yield from ((key, value, always and is_required) for key, value, always in _list_keys(inner))
         else:
-            default = {"default": mark["default"]} if "default" in mark else None
+            default: Any = {"default": mark["default"]} if "default" in mark else None
             about = Field(description=meanings.get(name), json_schema_extra=default)
             yield name.removesuffix("_"), Annotated[restate(kind), about], is_required
 
