@@ -154,7 +154,7 @@ def examine(file: Path, arguments: argparse.Namespace) -> dict[str, Any]:
 
 def solve(row: dict[str, Any], obligations: list[Any], arguments: argparse.Namespace) -> None:
     """Run the obligations and count the verdicts."""
-    from tlaverify.check.session.results import count_verdicts, failing, reason
+    from tlaverify.check.session.outcome.results import count_verdicts, failing, reason
     from tlaverify.solvers.schedule.options import Options
     from tlaverify.solvers.schedule.run import run
 

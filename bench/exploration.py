@@ -23,8 +23,8 @@ from dataclasses import dataclass
 from importlib import resources
 from pathlib import Path
 
-from tlaverify.check.session.find_model import find_model
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.modules.find_model import find_model
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.models.evaluate.values import to_text
 
 PROTOCOLS = Path(__file__).resolve().parent.parent / "specs" / "protocols"

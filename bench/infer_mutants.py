@@ -20,7 +20,7 @@ from typing import Any
 
 from named_problems import read_problem
 
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.induction.problem.additions import open_module
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import symbols_in

@@ -31,8 +31,8 @@ from against_tlc import limited
 
 MEASURE = """
 import gc, os, pathlib, sys
-from tlaverify.check.session.find_model import find_model
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.modules.find_model import find_model
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.models.modelcheck.exploration import Exploration
 from tlaverify.models.modelcheck.resources import Resources
 gc.set_threshold(100_000)  # as on the command line

@@ -23,7 +23,7 @@ from pathlib import Path
 
 from infer_models import VERIFY
 
-from tlaverify.check.session.tlapm import find_tlapm, read_report
+from tlaverify.check.session.second_opinion.tlapm import find_tlapm, read_report
 
 ROOT = Path(__file__).parents[1]
 MODELS = {

@@ -177,7 +177,7 @@ def measured(paths: list[str], jobs: int) -> dict[str, Any]:
 
 def inner(paths: list[str], jobs: int) -> dict[str, Any]:
     """Read, generate and run; times as perf_counter and process_time see them."""
-    from tlaverify.check.session.project import open_project
+    from tlaverify.check.session.selection.project import open_project
     from tlaverify.frontends.cli.config import read_settings
     from tlaverify.kernel.verdict import Proved
     from tlaverify.solvers.schedule.options import Options

@@ -30,8 +30,8 @@ import psutil
 from public_models import ask_tlc, ask_verify, judge
 
 from tlaverify.check.ledger.coverage import ConfiguredModel
-from tlaverify.check.session.find_model import resources_of
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.modules.find_model import resources_of
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.kernel.deep import more_recursion
 from tlaverify.kernel.garbage import rarely_collected
 from tlaverify.models.modelcheck.exploration import Exploration

@@ -14,8 +14,8 @@ from random_proofs.contexts import Context, parts_of
 from random_proofs.semantics import evaluate
 from random_proofs.trees import By, Module, Node, Path, Printer, Sequent, Step
 from tlaverify.api import Job, ModuleText
+from tlaverify.check.session.outcome.results import reason
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.results import reason
 from tlaverify.kernel.verdict import word
 from tlaverify.solvers.schedule.job import Goal
 

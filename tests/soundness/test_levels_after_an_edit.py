@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.workspace import Workspace
 from tlaverify.solvers.schedule.job import Goal
 from tlaverify.solvers.schedule.options import Options
 

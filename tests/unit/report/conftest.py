@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tlaverify.check.session.results import VERDICTS, Summary
-from tlaverify.check.session.transcript import (
+from tlaverify.check.session.outcome.results import VERDICTS, Summary
+from tlaverify.check.session.outcome.transcript import (
     CheckedModule,
     CheckedObligation,
     CheckedStep,

@@ -8,9 +8,9 @@ from xml.etree import ElementTree as ET
 import pytest
 
 from tlaverify.check.audit.dependencies import Dependencies
-from tlaverify.check.session.results import ModuleRun, Run, TheoremRun
-from tlaverify.check.session.transcribe import transcribe
-from tlaverify.check.session.transcript import Circumstances
+from tlaverify.check.session.outcome.results import ModuleRun, Run, TheoremRun
+from tlaverify.check.session.outcome.transcribe import transcribe
+from tlaverify.check.session.outcome.transcript import Circumstances
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.sequent import Obligation, Place

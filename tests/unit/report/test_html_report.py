@@ -14,7 +14,7 @@ from selenium.webdriver.common.by import By
 from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.select import Select
 
-from tlaverify.check.session.transcript import Transcript
+from tlaverify.check.session.outcome.transcript import Transcript
 from tlaverify.report.html.markup import tag, text
 from tlaverify.report.html.page import to_html
 from tlaverify.report.proof_graph import GraphNode, LemmaDiagram, Need

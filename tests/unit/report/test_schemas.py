@@ -13,9 +13,9 @@ import pytest
 from lxml import etree
 
 from tlaverify.check.audit.dependencies import OpenFact
-from tlaverify.check.session.results import ModuleRun, Run
-from tlaverify.check.session.transcribe import transcribe
-from tlaverify.check.session.transcript import Transcript
+from tlaverify.check.session.outcome.results import ModuleRun, Run
+from tlaverify.check.session.outcome.transcribe import transcribe
+from tlaverify.check.session.outcome.transcript import Transcript
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.sequent import Place
 from tlaverify.report.formats import document

@@ -7,8 +7,8 @@ from dataclasses import asdict
 
 import pytest
 
-from tlaverify.check.session.results import Summary
-from tlaverify.check.session.transcript import (
+from tlaverify.check.session.outcome.results import Summary
+from tlaverify.check.session.outcome.transcript import (
     CheckedModule,
     CheckedObligation,
     CheckedStep,

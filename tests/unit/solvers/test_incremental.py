@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.induction.graph.trials import list_obligations
 from tlaverify.kernel.verdict import Answer
 from tlaverify.solvers.incremental import IncrementalSolver, LocalContext, Open, Refused

@@ -9,9 +9,9 @@ from typing import Final
 
 from tlaverify.api.configurations import configurations, expand_pattern, named_modules
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.folders import Folders
-from tlaverify.check.session.project import Project
-from tlaverify.check.session.selectors import PathSelector, parse_selector
+from tlaverify.check.session.selection.folders import Folders
+from tlaverify.check.session.selection.project import Project
+from tlaverify.check.session.selection.selectors import PathSelector, parse_selector
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.files import named_path

@@ -7,10 +7,10 @@ from pathlib import Path
 from typing import Final
 
 from tlaverify.api.suggest_infer import infer_hints, not_inductive
+from tlaverify.check.session.advice.hints import CitationSearch, trace_hints
 from tlaverify.check.session.caching import Caches
-from tlaverify.check.session.hints import CitationSearch, trace_hints
-from tlaverify.check.session.project import Find, Project
-from tlaverify.check.session.results import Run
+from tlaverify.check.session.outcome.results import Run
+from tlaverify.check.session.selection.project import Find, Project
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.solvers.schedule.record import ModuleRecord
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from contextlib import AbstractContextManager, nullcontext
 from typing import TYPE_CHECKING
 
-from tlaverify.check.session.project import Project
 from tlaverify.check.session.run import Observer
+from tlaverify.check.session.selection.project import Project
 
 if TYPE_CHECKING:
     from tlaverify.api.exploring import ExploredModel

@@ -18,14 +18,14 @@ from tlaverify.api.model_task import ModelTask
 from tlaverify.api.selection import CheckSelection, select_module
 from tlaverify.api.suggest_infer import without_theorems
 from tlaverify.api.tables import answer_table, name_table, report_table
+from tlaverify.check.session.advice.hints import CitationSearch
 from tlaverify.check.session.caching import Caches, open_caches
-from tlaverify.check.session.cited import add_cited
-from tlaverify.check.session.confirm import confirmed_run, disagreeing
 from tlaverify.check.session.exits import Exit, exit_code, exit_for, first_of
-from tlaverify.check.session.hints import CitationSearch
-from tlaverify.check.session.project import Find, Project, SelectedModule, open_project
-from tlaverify.check.session.results import Run
+from tlaverify.check.session.outcome.results import Run
 from tlaverify.check.session.run import Observer, run_project
+from tlaverify.check.session.second_opinion.confirm import confirmed_run, disagreeing
+from tlaverify.check.session.selection.cited import add_cited
+from tlaverify.check.session.selection.project import Find, Project, SelectedModule, open_project
 from tlaverify.check.session.usage import UsageProblem, usage_problems
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
@@ -232,7 +232,7 @@ def _check_proofs(
         project, options, pool, observer, caches, confirm=request.confirm, started=started
     ).run
     if request.confirm_tlapm and not run.interrupted:
-        from tlaverify.check.session.tlapm import confirmed_by_tlapm
+        from tlaverify.check.session.second_opinion.tlapm import confirmed_by_tlapm
 
         run = confirmed_by_tlapm(run, project, options)
     project = replace(project, diagnostics=run.diagnostics)
@@ -327,7 +327,7 @@ def check_project(
             observer.warn(alarms)
         run = replace(confirmed, diagnostics=(*run.diagnostics, *alarms))
     if (test or confirm) and not run.interrupted:
-        from tlaverify.check.session.testing import CONFIRM_STEPS, GATE_STEPS, falsify_proved
+        from tlaverify.check.session.second_opinion.testing import CONFIRM_STEPS, GATE_STEPS, falsify_proved
 
         reported = len(run.diagnostics)
         run = falsify_proved(run, project, CONFIRM_STEPS if confirm else GATE_STEPS)

@@ -7,9 +7,9 @@ from dataclasses import replace
 from glob import glob
 from pathlib import Path
 
-from tlaverify.check.session.find_modules import find_modules
-from tlaverify.check.session.folders import Folders, is_inside
-from tlaverify.check.session.selectors import IdSelector, PathSelector, parse_selector
+from tlaverify.check.session.selection.find_modules import find_modules
+from tlaverify.check.session.selection.folders import Folders, is_inside
+from tlaverify.check.session.selection.selectors import IdSelector, PathSelector, parse_selector
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.language.semantics.files import named_path
 from tlaverify.models.states.tlc.find import (

@@ -21,8 +21,8 @@ from tlaverify.check.ledger.files import LedgerProblem, ledger_file, read_ledger
 from tlaverify.check.ledger.record import relative_path
 from tlaverify.check.ledger.violations import first_line, mark_change, violation_diagnostic
 from tlaverify.check.proofs.recipe import auxiliary_theorems
-from tlaverify.check.session.results import Run, covers
-from tlaverify.check.session.snapshot import Snapshot
+from tlaverify.check.session.modules.snapshot import Snapshot
+from tlaverify.check.session.outcome.results import Run, covers
 from tlaverify.explain.layout import enumerated
 from tlaverify.induction.engine.turns import get_seconds_spent
 from tlaverify.induction.problem.fresh_names import pick_unused_name

@@ -7,10 +7,10 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
-from tlaverify.check.session.find_model import find_model
-from tlaverify.check.session.formulas import read_expressions
+from tlaverify.check.session.modules.find_model import find_model
+from tlaverify.check.session.modules.formulas import read_expressions
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.usage import UsageProblem
-from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import Kind, Term, builtin

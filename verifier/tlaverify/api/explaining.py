@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING
 
 from tlaverify.api.job import Job, Module
 from tlaverify.check.proofs.recipe import is_from_table
-from tlaverify.check.session.cited import add_cited
-from tlaverify.check.session.explanation import Explainer, Explanation
-from tlaverify.check.session.project import Project
+from tlaverify.check.session.advice.explanation import Explainer, Explanation
+from tlaverify.check.session.selection.cited import add_cited
+from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Error, Omitted, Proved, Unknown

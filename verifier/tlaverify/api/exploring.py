@@ -22,9 +22,9 @@ from tlaverify.check.ledger.outcomes import unfinished_diagnostic
 from tlaverify.check.ledger.violations import violation_diagnostic
 from tlaverify.check.session.exits import Exit, refusal_exit
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.find_model import resources_of
-from tlaverify.check.session.project import Project
-from tlaverify.check.session.results import Run
+from tlaverify.check.session.modules.find_model import resources_of
+from tlaverify.check.session.outcome.results import Run
+from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.language.semantics.files import state_of
 from tlaverify.models.evaluate.show import show_value

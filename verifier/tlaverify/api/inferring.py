@@ -8,9 +8,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tlaverify.api.job import Job, Module
-from tlaverify.check.session.find_model import resources_of
+from tlaverify.check.session.modules.find_model import resources_of
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import CancellableProver, Prover
-from tlaverify.check.session.workspace import Workspace
 from tlaverify.induction.question.subject import Question
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.models.modelcheck.results import Status

@@ -10,9 +10,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING, TypeAlias
 
 from tlaverify.check.session.caching import Caches
-from tlaverify.check.session.find_modules import ModuleFile, ModuleFiles
-from tlaverify.check.session.project import Project, open_files
-from tlaverify.check.session.selectors import IdSelector
+from tlaverify.check.session.selection.find_modules import ModuleFile, ModuleFiles
+from tlaverify.check.session.selection.project import Project, open_files
+from tlaverify.check.session.selection.selectors import IdSelector
 from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.options import Options
@@ -20,7 +20,7 @@ from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 if TYPE_CHECKING:
-    from tlaverify.check.session.workspace import Workspace
+    from tlaverify.check.session.modules.workspace import Workspace
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,7 +66,7 @@ class Job:
 
     def workspace(self, module: Module) -> tuple[Path, Workspace]:
         """Return the module's path, and a workspace with all texts."""
-        from tlaverify.check.session.workspace import Workspace
+        from tlaverify.check.session.modules.workspace import Workspace
 
         workspace = Workspace()
         for given in (*self.texts, module):

@@ -9,7 +9,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
-from tlaverify.check.session.transcript import CheckTable
+from tlaverify.check.session.outcome.transcript import CheckTable
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.language.semantics.files import project_folder, state_of
 from tlaverify.models.states.tlc.find import is_guessed, module_for, module_of

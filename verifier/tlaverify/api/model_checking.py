@@ -14,8 +14,8 @@ from tlaverify.api.model_cache import CachedModel, ModelReport
 from tlaverify.api.model_task import roots_beside
 from tlaverify.api.selection import CheckSelection
 from tlaverify.check.session.caching import Caches
-from tlaverify.check.session.project import Project
-from tlaverify.check.session.results import Run
+from tlaverify.check.session.outcome.results import Run
+from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.language.semantics.files import state_of
 from tlaverify.models.states.tlc.record import ModelRecord

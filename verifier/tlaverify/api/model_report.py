@@ -8,9 +8,9 @@ from collections.abc import Iterator
 from tlaverify.api.exploring import ExploredModel
 from tlaverify.api.model_cache import ModelReport
 from tlaverify.api.model_task import ModelTask
-from tlaverify.check.session.snapshot import warnings_of_all
-from tlaverify.check.session.transcript import CheckTable
-from tlaverify.check.session.translations import judge_staleness
+from tlaverify.check.session.modules.snapshot import warnings_of_all
+from tlaverify.check.session.modules.translations import judge_staleness
+from tlaverify.check.session.outcome.transcript import CheckTable
 from tlaverify.language.semantics.readings import ONE_FIXED_VALUE
 from tlaverify.report.answers.explored import explored_table
 from tlaverify.report.answers.rows import model_rows

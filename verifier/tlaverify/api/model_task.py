@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from tlaverify.check.session.project import Project
+from tlaverify.check.session.selection.project import Project
 from tlaverify.models.modelcheck.resources import Simulation
 
 

@@ -12,13 +12,13 @@ from typing import TYPE_CHECKING, Final
 from tlaverify.api.job import Job, Module
 from tlaverify.check.proofs.draft import Draft, OpenLeaf, level_below, lines
 from tlaverify.check.proofs.elaborate import obligations_of_draft
+from tlaverify.check.session.advice.fact_checker import FactChecker
 from tlaverify.check.session.certificate import Conjecture, certify
-from tlaverify.check.session.contexts import consistency_of_proof
-from tlaverify.check.session.fact_checker import FactChecker
-from tlaverify.check.session.project import Project, SelectedModule, SelectedTheorem
+from tlaverify.check.session.outcome.results import covers
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.results import covers
+from tlaverify.check.session.selection.project import Project, SelectedModule, SelectedTheorem
 from tlaverify.check.session.usage import UsageProblem
+from tlaverify.check.session.vacuity.contexts import consistency_of_proof
 from tlaverify.explain.render.trace_text import trace_lines
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.sequent import Obligation, Place, Sequent

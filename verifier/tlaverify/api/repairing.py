@@ -9,8 +9,8 @@ from pathlib import Path
 
 from tlaverify.api.job import Job, Module, ModuleText
 from tlaverify.check.ledger.files import definition_digests
+from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.prove import CancellableProver
-from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.language.syntax.source import read_source, source_of
 from tlaverify.models.modelcheck.exploration import MAX_STATES

@@ -9,11 +9,11 @@ from pathlib import Path
 from tlaverify.api.configurations import configurations, is_configuration, named_modules, selected_records
 from tlaverify.api.job import Job, Module, ModuleText
 from tlaverify.api.tables import find_tables
-from tlaverify.check.session.cited import add_cited
-from tlaverify.check.session.find_modules import unmatched_diagnostics
-from tlaverify.check.session.folders import Folders
-from tlaverify.check.session.project import Project
-from tlaverify.check.session.selectors import IdSelector, parse_selector
+from tlaverify.check.session.selection.cited import add_cited
+from tlaverify.check.session.selection.find_modules import unmatched_diagnostics
+from tlaverify.check.session.selection.folders import Folders
+from tlaverify.check.session.selection.project import Project
+from tlaverify.check.session.selection.selectors import IdSelector, parse_selector
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.language.semantics.files import named_path

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.project import SelectedModule
+from tlaverify.check.session.selection.project import SelectedModule
 from tlaverify.check.session.suggestions import infer_lemmas, infer_property, new_module
 from tlaverify.kernel.verdict import Refuted
 from tlaverify.solvers.schedule.result import Result
@@ -34,8 +34,8 @@ def without_theorems(modules: Sequence[SelectedModule]) -> list[str]:
 
 def _property_hint(module: SelectedModule, info: ModuleInfo) -> str:
     """The command that examines the module's properties; empty if it specifies no behaviours."""
-    from tlaverify.check.session.find_model import find_model
-    from tlaverify.check.session.workspace import Workspace
+    from tlaverify.check.session.modules.find_model import find_model
+    from tlaverify.check.session.modules.workspace import Workspace
     from tlaverify.induction.question.subject import list_state_predicates
     from tlaverify.kernel.diagnostic import DiagnosticError
     from tlaverify.kernel.mentions import symbols_in

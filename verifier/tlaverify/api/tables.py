@@ -11,8 +11,8 @@ from tlaverify.api.job import Job
 from tlaverify.api.model_cache import ModelReport
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.folders import is_inside
-from tlaverify.check.session.transcript import CheckRow, CheckTable
+from tlaverify.check.session.outcome.transcript import CheckRow, CheckTable
+from tlaverify.check.session.selection.folders import is_inside
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Place

@@ -12,8 +12,8 @@ from typing import Literal
 
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.files import write_atomically, write_new
-from tlaverify.check.session.find_modules import find_modules
-from tlaverify.check.session.folders import Folders
+from tlaverify.check.session.selection.find_modules import find_modules
+from tlaverify.check.session.selection.folders import Folders
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.language.semantics.translations import STALE, check_translation
 from tlaverify.language.syntax import ast

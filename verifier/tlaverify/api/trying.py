@@ -16,11 +16,11 @@ from tlaverify.api.checking import CheckResult, check_project
 from tlaverify.api.job import Job, Module, ModuleText
 from tlaverify.check.proofs.edit import ModuleEditor
 from tlaverify.check.proofs.write import node_of
-from tlaverify.check.session.cited import add_cited
-from tlaverify.check.session.project import Project
-from tlaverify.check.session.results import covers, rank, reason
+from tlaverify.check.session.outcome.results import covers, rank, reason
 from tlaverify.check.session.run import Observer
-from tlaverify.check.session.selectors import IdSelector, matching
+from tlaverify.check.session.selection.cited import add_cited
+from tlaverify.check.session.selection.project import Project
+from tlaverify.check.session.selection.selectors import IdSelector, matching
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.verdict import word

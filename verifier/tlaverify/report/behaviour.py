@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from tlaverify.check.session.results import ModuleRun, Run
-from tlaverify.check.session.transcribe import transcribe
-from tlaverify.check.session.transcript import Circumstances, Transcript
+from tlaverify.check.session.outcome.results import ModuleRun, Run
+from tlaverify.check.session.outcome.transcribe import transcribe
+from tlaverify.check.session.outcome.transcript import Circumstances, Transcript
 from tlaverify.explain.render.picture import Picture
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.models.traces.trace import Trace

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator, Sequence
 
-from tlaverify.check.session.transcript import CheckTable
+from tlaverify.check.session.outcome.transcript import CheckTable
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.report.diagnostics import render_diagnostic
 from tlaverify.report.serialise import serialise

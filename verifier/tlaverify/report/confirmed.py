@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
-from tlaverify.check.session.transcript import CheckedObligation, Transcript
+from tlaverify.check.session.outcome.transcript import CheckedObligation, Transcript
 from tlaverify.kernel.words import plural
 from tlaverify.solvers.schedule.result import Confirmation
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from tlaverify.check.audit.citations import LINK
-from tlaverify.check.session.explanation import Explanation
+from tlaverify.check.session.advice.explanation import Explanation
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.results import Run
+from tlaverify.check.session.outcome.results import Run
+from tlaverify.check.session.outcome.transcribe import checked_theorem
 from tlaverify.check.session.suggestions import find_smaller_steps
-from tlaverify.check.session.transcribe import checked_theorem
 from tlaverify.explain.claim import theorem_id
 from tlaverify.explain.render.text import reading_lines
 from tlaverify.kernel.diagnostic import Diagnostic

@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from typing import Final
 
 from tlaverify.check.audit.dependencies import OpenFact
+from tlaverify.check.session.outcome.transcript import CheckedObligation, CheckedTheorem, Transcript
 from tlaverify.check.session.suggestions import check_fact, explain_failure, explain_in_full
-from tlaverify.check.session.transcript import CheckedObligation, CheckedTheorem, Transcript
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from tlaverify.check.session.transcript import Sequents, Transcript
+from tlaverify.check.session.outcome.transcript import Sequents, Transcript
 from tlaverify.report.failures import failures
 from tlaverify.report.proof_graph import LemmaDiagram
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator
 
-from tlaverify.check.session.transcript import CheckedObligation, Transcript
+from tlaverify.check.session.outcome.transcript import CheckedObligation, Transcript
 from tlaverify.report.json_report import describe_obligation, describe_open_facts, run_document
 from tlaverify.report.serialise import serialise
 

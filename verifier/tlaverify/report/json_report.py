@@ -9,9 +9,7 @@ from typing import Annotated, Literal, TypeAlias, TypedDict
 
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.run import STOPPED
-from tlaverify.check.session.suggestions import find_proof
-from tlaverify.check.session.transcript import (
+from tlaverify.check.session.outcome.transcript import (
     ActionRow,
     CheckedModule,
     CheckedObligation,
@@ -19,6 +17,8 @@ from tlaverify.check.session.transcript import (
     Sequents,
     Transcript,
 )
+from tlaverify.check.session.run import STOPPED
+from tlaverify.check.session.suggestions import find_proof
 from tlaverify.explain.render.json_types import CounterexampleObject
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.report.confirmed import ConfirmedProofs, TestedTheorems, count_confirmed, count_tested

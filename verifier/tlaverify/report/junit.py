@@ -10,8 +10,8 @@ from collections.abc import Collection, Iterable, Sequence
 from xml.etree import ElementTree as ET
 
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.results import rank
-from tlaverify.check.session.transcript import (
+from tlaverify.check.session.outcome.results import rank
+from tlaverify.check.session.outcome.transcript import (
     CheckedModule,
     CheckedObligation,
     CheckedTheorem,

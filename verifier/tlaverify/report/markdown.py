@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from textwrap import indent
 
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.transcript import CheckedModule, CheckedTheorem, Transcript
+from tlaverify.check.session.outcome.transcript import CheckedModule, CheckedTheorem, Transcript
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.words import plural
 from tlaverify.report.checks import checks_markdown

@@ -7,9 +7,14 @@ from dataclasses import replace
 from typing import Final
 
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.results import rank
+from tlaverify.check.session.outcome.results import rank
+from tlaverify.check.session.outcome.transcript import (
+    CheckedModule,
+    CheckedObligation,
+    CheckedTheorem,
+    Transcript,
+)
 from tlaverify.check.session.suggestions import find_proof
-from tlaverify.check.session.transcript import CheckedModule, CheckedObligation, CheckedTheorem, Transcript
 from tlaverify.report.failures import conditional_diagnostic
 from tlaverify.report.tree import Line
 

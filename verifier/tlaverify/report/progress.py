@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from types import TracebackType
 from typing import TYPE_CHECKING, Protocol, Self
 
-from tlaverify.check.session.results import VERDICTS, ModuleRun, TheoremRun
+from tlaverify.check.session.outcome.results import VERDICTS, ModuleRun, TheoremRun
 from tlaverify.kernel.verdict import word
 from tlaverify.kernel.words import plural
 from tlaverify.report.tree import COLOURS, Line, module_line, theorem_lines

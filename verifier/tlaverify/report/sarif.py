@@ -11,7 +11,7 @@ from typing import Any
 from urllib.parse import quote
 
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.transcript import Transcript
+from tlaverify.check.session.outcome.transcript import Transcript
 from tlaverify.kernel.codes import CODES
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.report.document import to_json

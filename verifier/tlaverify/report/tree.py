@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.audit.dependencies import OpenFact
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.results import (
+from tlaverify.check.session.outcome.results import (
     MAY_BE_VACUOUS,
     ModuleRun,
     Run,
@@ -18,13 +18,13 @@ from tlaverify.check.session.results import (
     TheoremRun,
     doubts_vacuity,
 )
-from tlaverify.check.session.transcribe import step_title
-from tlaverify.check.session.transcript import CheckedModule, CheckTable, Transcript
+from tlaverify.check.session.outcome.transcribe import step_title
+from tlaverify.check.session.outcome.transcript import CheckedModule, CheckTable, Transcript
 from tlaverify.kernel.words import plural
 from tlaverify.obligations.step_outline import StepOutline
 
 if TYPE_CHECKING:
-    from tlaverify.check.session.project import SelectedModule
+    from tlaverify.check.session.selection.project import SelectedModule
 
 COLOURS = {
     "proved": "32",

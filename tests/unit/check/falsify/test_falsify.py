@@ -8,7 +8,7 @@ import pytest
 
 from tlaverify.check.falsify.claim import split_theorem, theorems_in
 from tlaverify.check.falsify.search import SearchOutcome, falsify_claim
-from tlaverify.check.session.testing import GATE_STEPS
+from tlaverify.check.session.second_opinion.testing import GATE_STEPS
 from tlaverify.language.semantics.load import load_module
 
 MODULE = r"""---- MODULE M ----

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.check.session.consistency import ask_quickly, check_consistency
+from tlaverify.check.session.vacuity.consistency import ask_quickly, check_consistency
 from tlaverify.frontends.cli.start import run
 from tlaverify.kernel.verdict import Answer, Unknown
 from tlaverify.language.semantics.load import load_module

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.modules.workspace import Workspace
 
 MODULE = """---- MODULE Light ----
 EXTENDS Naturals, TLAPS

@@ -13,7 +13,7 @@ from pathlib import Path
 import preloaded
 import pytest
 
-from tlaverify.check.session.project import open_project
+from tlaverify.check.session.selection.project import open_project
 from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.kernel.exact import exact_queries

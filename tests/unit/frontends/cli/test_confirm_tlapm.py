@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.check.session.tlapm import read_report
+from tlaverify.check.session.second_opinion.tlapm import read_report
 from tlaverify.frontends.cli.start import run
 from tlaverify.language.syntax.ast import Span
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from tlaverify.frontends.cli.check_run import run_checks
+from tlaverify.frontends.cli.check.run import run_checks
 from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.flags import Flags
 from tlaverify.solvers.pool import WorkerJob

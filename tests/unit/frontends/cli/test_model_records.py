@@ -12,8 +12,8 @@ from pathlib import Path
 import pytest
 
 from tlaverify import api
-from tlaverify.check.session.find_model import find_model
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.modules.find_model import find_model
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.frontends.cli.start import run
 
 pytestmark = pytest.mark.mostly_slow(7)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tlaverify.check.session.selectors import (
+from tlaverify.check.session.selection.selectors import (
     IdSelector,
     LineSelector,
     PathSelector,

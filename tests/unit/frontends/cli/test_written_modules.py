@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 
 from tlaverify.check.proofs.draft import ByProof
-from tlaverify.check.session.folders import Folders
 from tlaverify.check.session.module_files import edited, replace_file, require_generated, write_generated
-from tlaverify.check.session.project import open_project
+from tlaverify.check.session.selection.folders import Folders
+from tlaverify.check.session.selection.project import open_project
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.search.proof_search.insert import insert_proof
 

@@ -10,7 +10,7 @@ import pytest
 from test_edits import MODULE, actions, edited
 from wire import Editor
 
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.frontends.lsp.messages import Messages
 from tlaverify.frontends.lsp.state import Known, States
 from tlaverify.kernel.verdict import Unknown

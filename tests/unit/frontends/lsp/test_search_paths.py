@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.frontends.lsp.search_paths import OWN_MODULES, SearchPaths, own_modules
 
 

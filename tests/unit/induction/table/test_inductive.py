@@ -18,8 +18,8 @@ from lxml import html
 from tlaverify import api
 from tlaverify.api.documents.inductive import inductive_document
 from tlaverify.check.proofs.draft import ByProof
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.workspace import Workspace
 from tlaverify.frontends.cli.start import run
 from tlaverify.induction.graph.cells import CellKey, CellPlan
 from tlaverify.induction.question.subject import Question

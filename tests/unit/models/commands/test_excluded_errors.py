@@ -10,7 +10,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from tlaverify.check.ledger.coverage import ConfiguredModel
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.induction.finite.errors import excludes_errors
 from tlaverify.kernel.term import ref
 from tlaverify.solvers.schedule.options import Options

@@ -14,7 +14,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tlaverify.frontends.cli import console
+from tlaverify.frontends.cli.output import console
 from tlaverify.models.modelcheck import checker, checkpoints, disk, exploration
 from tlaverify.models.modelcheck.resources import MemoryWatch
 

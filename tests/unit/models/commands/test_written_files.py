@@ -7,7 +7,7 @@ import pytest
 
 from tlaverify.api.model_files import save_output
 from tlaverify.check.ledger.coverage import ConfiguredModel
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.models.modelcheck.resources import ONE_PROCESS
 from tlaverify.models.states.tlc.record import ModelRecord
 

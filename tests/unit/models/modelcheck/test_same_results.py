@@ -15,8 +15,8 @@ from random import Random
 import pytest
 from sampling import sample
 
-from tlaverify.check.session.find_model import find_model
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.modules.find_model import find_model
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.kernel.meter import METER, SECOND
 from tlaverify.models.modelcheck.channel import MessageChannel
 from tlaverify.models.modelcheck.checker import ModelChecker

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 from named_problems import read_problem
 
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.workspace import Workspace
 from tlaverify.frontends.cli.start import run
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.graph.attempts import Depth

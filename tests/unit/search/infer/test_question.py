@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 
 from tlaverify.check.session.certificate import Conjecture, certify_module
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.workspace import Workspace
 from tlaverify.frontends.cli.start import run
 from tlaverify.kernel.term import Term
 from tlaverify.solvers.schedule.job import Goal

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.frontends.cli.start import run
 from tlaverify.induction.premises.model_assumptions import generalise_constants
 from tlaverify.induction.premises.stated import StatedConstants

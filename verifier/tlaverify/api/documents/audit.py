@@ -10,7 +10,7 @@ from tlaverify.api.documents.check import check_document, open_steps
 from tlaverify.check.audit.dependencies import Dependency
 from tlaverify.check.session.exits import Exit, first_of
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.results import Run, TheoremRun
+from tlaverify.check.session.outcome.results import Run, TheoremRun
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.report.document import Document, Suggestion
 from tlaverify.report.json_report import OpenStepJson, TheoremVerdictWord

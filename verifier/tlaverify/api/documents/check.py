@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from tlaverify.api.checking import CheckResult
 from tlaverify.api.documents.project import transcribe_check
 from tlaverify.check.session.internal import version
-from tlaverify.check.session.transcript import Circumstances
+from tlaverify.check.session.outcome.transcript import Circumstances
 from tlaverify.report.document import Document
 from tlaverify.report.json_report import OpenStepJson, RunJson, run_document
 

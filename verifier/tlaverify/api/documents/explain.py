@@ -9,10 +9,10 @@ from typing import Literal
 from tlaverify.api.documents.project import goals, list_unanswered
 from tlaverify.api.explaining import ExplainResult
 from tlaverify.check.audit.citations import LINK
+from tlaverify.check.session.advice.explanation import Explanation
 from tlaverify.check.session.exits import Exit, exit_for
-from tlaverify.check.session.explanation import Explanation
+from tlaverify.check.session.outcome.transcribe import checked
 from tlaverify.check.session.suggestions import find_proof
-from tlaverify.check.session.transcribe import checked
 from tlaverify.explain.claim import ClaimSearch
 from tlaverify.explain.render.json_object import counterexample_object
 from tlaverify.explain.render.json_types import CounterexampleObject

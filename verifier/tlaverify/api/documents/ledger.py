@@ -13,7 +13,7 @@ from tlaverify.api.gate.update import LedgerFile
 from tlaverify.check.ledger.model import CheckLine
 from tlaverify.check.ledger.outcomes import diagnostic_of
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.transcript import Transcript
+from tlaverify.check.session.outcome.transcript import Transcript
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.report.document import INTERRUPTED, Document, next_steps
 from tlaverify.report.json_report import RunJson, run_document

@@ -10,7 +10,7 @@ from typing import Literal
 from tlaverify.api.documents.project import list_unread
 from tlaverify.check.session.exits import exit_for
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.project import Project, SelectedModule, SelectedTheorem
+from tlaverify.check.session.selection.project import Project, SelectedModule, SelectedTheorem
 from tlaverify.report.document import Document
 from tlaverify.report.serialise import if_unanswered
 

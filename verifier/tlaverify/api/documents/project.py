@@ -8,9 +8,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.project import Project, SelectedModule
-from tlaverify.check.session.transcribe import Goal, transcribe
-from tlaverify.check.session.transcript import Circumstances, Transcript
+from tlaverify.check.session.outcome.transcribe import Goal, transcribe
+from tlaverify.check.session.outcome.transcript import Circumstances, Transcript
+from tlaverify.check.session.selection.project import Project, SelectedModule
 from tlaverify.report.document import INTERRUPTED
 
 if TYPE_CHECKING:

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from tlaverify.api.documents.project import diff_lines
 from tlaverify.check.session.exits import Exit, first_of
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.transcribe import checked
+from tlaverify.check.session.outcome.transcribe import checked
 from tlaverify.explain.render.trace_text import PrintedTrace, print_trace
 from tlaverify.language.semantics.printing import show
 from tlaverify.report.document import INTERRUPTED, Document, Suggestion

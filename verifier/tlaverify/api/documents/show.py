@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from tlaverify.api.documents.project import list_unread
 from tlaverify.check.session.exits import exit_for
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.project import Project
+from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.report.document import Document
 from tlaverify.report.sequent import sequent_formula, sequent_lines

@@ -10,7 +10,7 @@ from tlaverify.api.documents.check import check_document, open_steps
 from tlaverify.api.documents.project import diff_lines, list_unread
 from tlaverify.api.trying import NOT_CHECKED, TriedProof, TryResult
 from tlaverify.check.session.exits import exit_for
-from tlaverify.check.session.project import Project
+from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.report.document import Document, Suggestion
 from tlaverify.report.json_report import OpenStepJson, Verdicts

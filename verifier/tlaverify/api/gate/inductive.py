@@ -18,8 +18,8 @@ from tlaverify.check.ledger.model import InductiveLedger, InductiveLine
 from tlaverify.check.ledger.record import relative_path
 from tlaverify.check.session.exits import Exit, first_of
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.folders import is_inside
-from tlaverify.check.session.project import Project
+from tlaverify.check.session.selection.folders import is_inside
+from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.files import named_path

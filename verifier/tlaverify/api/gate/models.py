@@ -21,10 +21,10 @@ from tlaverify.check.ledger.models import RecordedModel, compare_models, record_
 from tlaverify.check.ledger.outcomes import unfinished_diagnostic
 from tlaverify.check.session.exits import Exit, first_of
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.find_model import resources_of
-from tlaverify.check.session.folders import is_inside
-from tlaverify.check.session.project import Project
-from tlaverify.check.session.results import Run
+from tlaverify.check.session.modules.find_model import resources_of
+from tlaverify.check.session.outcome.results import Run
+from tlaverify.check.session.selection.folders import is_inside
+from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.words import plural

@@ -17,13 +17,13 @@ from tlaverify.api.job import Job
 from tlaverify.check.ledger.files import LedgerProblem, ledger_files, read_ledger
 from tlaverify.check.ledger.model import Ledger, Recorded
 from tlaverify.check.ledger.record import record
-from tlaverify.check.session.cited import add_cited, with_cited
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.find_modules import find_modules
-from tlaverify.check.session.folders import Folders
-from tlaverify.check.session.project import Project, open_project
-from tlaverify.check.session.results import Run
-from tlaverify.check.session.selectors import PathSelector, parse_selector
+from tlaverify.check.session.outcome.results import Run
+from tlaverify.check.session.selection.cited import add_cited, with_cited
+from tlaverify.check.session.selection.find_modules import find_modules
+from tlaverify.check.session.selection.folders import Folders
+from tlaverify.check.session.selection.project import Project, open_project
+from tlaverify.check.session.selection.selectors import PathSelector, parse_selector
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.models.states.tlc.find import module_for
 

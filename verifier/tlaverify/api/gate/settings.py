@@ -7,9 +7,9 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from tlaverify.check.session.folders import Folders
-from tlaverify.check.session.project import Project
 from tlaverify.check.session.run import Observer
+from tlaverify.check.session.selection.folders import Folders
+from tlaverify.check.session.selection.project import Project
 from tlaverify.solvers.schedule.options import Options
 
 

@@ -14,10 +14,10 @@ from tlaverify.api.job import Job
 from tlaverify.check.ledger.compare import theorem_of
 from tlaverify.check.ledger.model import Ledger
 from tlaverify.check.ledger.triage import HOPELESS, changed_obligations, triage, try_first_passes
-from tlaverify.check.session.cited import in_citation_order
-from tlaverify.check.session.project import Project
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.run import in_dependency_order
+from tlaverify.check.session.selection.cited import in_citation_order
+from tlaverify.check.session.selection.project import Project
 from tlaverify.check.session.usage import usage_problems
 from tlaverify.solvers.schedule.result import Result, result_for
 

@@ -1,6 +1,6 @@
 """Compute the dependencies of each theorem, each with the chain of citations that leads to it.
 
-Theorems are added after those that they cite (``session.cited.in_citation_order``).  A theorem that was not
+Theorems are added after those that they cite (``selection.cited.in_citation_order``).  A theorem that was not
 added yet counts as not checked.  So no theorem can depend on itself, whatever the order.
 """
 

@@ -13,11 +13,11 @@ from tlaverify.check.audit.citations import LINK
 from tlaverify.check.audit.dependencies import Dependency
 from tlaverify.check.session.certificate import Conjecture, mismatch
 from tlaverify.check.session.exits import Exit
-from tlaverify.check.session.find_model import find_model
-from tlaverify.check.session.formulas import read_expressions
-from tlaverify.check.session.project import Project
-from tlaverify.check.session.results import Run, TheoremRun
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.modules.find_model import find_model
+from tlaverify.check.session.modules.formulas import read_expressions
+from tlaverify.check.session.modules.workspace import Workspace
+from tlaverify.check.session.outcome.results import Run, TheoremRun
+from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import expand_call, map_children

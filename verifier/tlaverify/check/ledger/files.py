@@ -16,7 +16,7 @@ from typing import Final, TypeVar
 
 from tlaverify.check.ledger.model import FORMAT, STRENGTHS, InductiveLedger, Ledger, ModelLedger, QuestionPart
 from tlaverify.check.session.files import write_atomically
-from tlaverify.check.session.results import VERDICTS
+from tlaverify.check.session.outcome.results import VERDICTS
 from tlaverify.solvers.schedule.hints import render_hints
 from tlaverify.solvers.schedule.stored import structure
 

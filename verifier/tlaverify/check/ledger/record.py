@@ -19,8 +19,8 @@ from tlaverify.check.ledger.model import (
     TheoremLine,
 )
 from tlaverify.check.proofs.recipe import THEOREMS, auxiliary_theorems, listed_after
-from tlaverify.check.session.results import ModuleRun, rank, reason
-from tlaverify.check.session.transcribe import checked, provenance
+from tlaverify.check.session.outcome.results import ModuleRun, rank, reason
+from tlaverify.check.session.outcome.transcribe import checked, provenance
 from tlaverify.kernel.sequent import Definition, Obligation, Place
 from tlaverify.kernel.term import Symbol, free_name
 from tlaverify.kernel.verdict import word

@@ -12,8 +12,8 @@ from typing import Final
 from tlaverify.check.ledger.causes import Causes
 from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel
 from tlaverify.check.proofs.recipe import auxiliary_theorems, is_from_table
-from tlaverify.check.session.folders import is_inside
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.modules.workspace import Workspace
+from tlaverify.check.session.selection.folders import is_inside
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.text import action_text, changes
 from tlaverify.explain.render.trace_text import ValueNames, fields_of, loop_phrase

@@ -7,4 +7,7 @@ a ``Goal``.  A session knows no flags and prints nothing.  It guarantees the fol
 - An edit inside a proof leaves the obligations of all other theorems identical.
 - A half-typed theorem is an error and does not affect the others (``syntax/recover.py``).
 - Lower layers read module files only through the ``Files`` that they receive.
+
+``run`` proves a project.  Before it come ``modules`` and ``selection``, and ``vacuity`` is a part of it.  Its
+results are in ``outcome``; ``advice`` and ``second_opinion`` work on them.
 """

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from tlaverify.check.audit.citations import LINK
-from tlaverify.check.session.project import SelectedModule
+from tlaverify.check.session.selection.project import SelectedModule
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.verdict import Cause, Omitted, Unknown, word
 from tlaverify.solvers.schedule.cache import DISAGREES
@@ -72,7 +72,7 @@ class Caches:
         """Store the record of a module that was selected as a whole, or only read for others."""
         if module.program is None or (module.theorems and not module.whole):
             return
-        from tlaverify.check.session.unchanged import theorem_keys
+        from tlaverify.check.session.modules.unchanged import theorem_keys
 
         record = replace(_record(module, results), keys=theorem_keys(module.program))
         if module.whole:

@@ -16,7 +16,7 @@ from collections.abc import Container, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, TypeAlias
 
-from tlaverify.check.session.project import Project, SelectedModule
+from tlaverify.check.session.selection.project import Project, SelectedModule
 from tlaverify.check.session.standing import Standing
 from tlaverify.kernel.rewrite import expand_call, map_children
 from tlaverify.kernel.sequent import Cited, Definition, Obligation, Sequent
@@ -30,8 +30,8 @@ from tlaverify.language.semantics.unfold import without_let
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 
 if TYPE_CHECKING:
+    from tlaverify.check.session.modules.snapshot import Snapshot
     from tlaverify.check.session.prove import Prover
-    from tlaverify.check.session.snapshot import Snapshot
     from tlaverify.solvers.schedule.result import Result
 
 _Definitions: TypeAlias = Mapping[Symbol, Definition]

@@ -8,8 +8,8 @@ from enum import IntEnum
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from tlaverify.check.session.project import Project
-    from tlaverify.check.session.results import Run
+    from tlaverify.check.session.outcome.results import Run
+    from tlaverify.check.session.selection.project import Project
     from tlaverify.kernel.diagnostic import Diagnostic
 
 

@@ -12,13 +12,13 @@ from typing import Final
 
 from tlaverify.check.audit.dependencies import MISREAD, DependencyGraph
 from tlaverify.check.session.caching import Caches, disagreements, recheck_modules
-from tlaverify.check.session.cited import Assumed, in_citation_order, list_assumed
-from tlaverify.check.session.contexts import CODES, with_consistency
-from tlaverify.check.session.idle import with_idle_actions
-from tlaverify.check.session.misreading import explain_misreading
-from tlaverify.check.session.project import Project, SelectedModule
-from tlaverify.check.session.results import ModuleRun, Run, TheoremRun
+from tlaverify.check.session.outcome.results import ModuleRun, Run, TheoremRun
+from tlaverify.check.session.selection.cited import Assumed, in_citation_order, list_assumed
+from tlaverify.check.session.selection.misreading import explain_misreading
+from tlaverify.check.session.selection.project import Project, SelectedModule
 from tlaverify.check.session.usage import usage_problems
+from tlaverify.check.session.vacuity.contexts import CODES, with_consistency
+from tlaverify.check.session.vacuity.idle import with_idle_actions
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Obligation, Place
 from tlaverify.kernel.verdict import Unknown

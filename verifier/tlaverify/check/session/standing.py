@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.audit.citations import CitationAudit
 from tlaverify.check.audit.dependencies import MISREAD
-from tlaverify.check.session.cited import add_cited, list_assumed, module_at
-from tlaverify.check.session.project import Project, SelectedModule, SelectedTheorem
+from tlaverify.check.session.selection.cited import add_cited, list_assumed, module_at
+from tlaverify.check.session.selection.project import Project, SelectedModule, SelectedTheorem
 from tlaverify.solvers.schedule.options import REFUTER
 
 if TYPE_CHECKING:

@@ -10,7 +10,7 @@ from dataclasses import dataclass, fields, replace
 from pathlib import Path
 from typing import Any
 
-from tlaverify.check.session.folders import Folders
+from tlaverify.check.session.selection.folders import Folders
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.models.states.tlc.project import KEYS, settings_above

@@ -6,9 +6,9 @@ from collections.abc import Container, Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
 
-from tlaverify.check.session.results import Run
+from tlaverify.check.session.outcome.results import Run
 from tlaverify.frontends.cli.config import Settings
-from tlaverify.frontends.cli.console import Console
+from tlaverify.frontends.cli.output.console import Console
 from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.kernel.diagnostic import Diagnostic
 
@@ -37,7 +37,7 @@ def diagnose_module(
     # A green run needs none of these.
     from tlaverify.api.diagnosis import diagnose_regression, list_proved, report_diagnosis
     from tlaverify.api.job import Job
-    from tlaverify.check.session.workspace import Workspace
+    from tlaverify.check.session.modules.workspace import Workspace
 
     snapshot, found = Workspace().snapshot(path, roots), None
     job = Job(options_of(settings), on_progress=console.activity)

@@ -9,7 +9,7 @@ from pathlib import Path
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.flags import Flags, ModelFlags
-from tlaverify.frontends.cli.reply import reply
+from tlaverify.frontends.cli.output.reply import reply
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,7 +26,7 @@ def verify_eval(words: Sequence[str], flags: EvalFlags) -> int:
     from tlaverify.api.documents.short import ValueJson
     from tlaverify.api.evaluating import evaluate_text
     from tlaverify.frontends.cli.config import read_settings
-    from tlaverify.frontends.cli.console import make_console
+    from tlaverify.frontends.cli.output.console import make_console
     from tlaverify.models.evaluate.values import to_text
     from tlaverify.report.document import Document
 

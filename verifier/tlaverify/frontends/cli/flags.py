@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Final
 
 from tlaverify.check.session.usage import UsageProblem
-from tlaverify.frontends.cli.reply import asked_for
+from tlaverify.frontends.cli.output.reply import asked_for
 from tlaverify.frontends.cli.signals import listen
 from tlaverify.models.states.tlc.record import ModelRecord
 

@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from tlaverify.check.session.exits import Exit
-from tlaverify.frontends.cli.reply import has_reply, take_reply
+from tlaverify.frontends.cli.output.reply import has_reply, take_reply
 from tlaverify.frontends.cli.signals import final_exit, one_command, reporting, timed_out
 
 if TYPE_CHECKING:
@@ -72,7 +72,7 @@ def print_reply(code: int) -> None:
 
 def report_problem(diagnostics: Sequence[Diagnostic], code: Exit) -> int:
     """Print a problem that ended the command, and return ``code``."""
-    from tlaverify.frontends.cli.console import make_console
+    from tlaverify.frontends.cli.output.console import make_console
 
     make_console(colour="--no-color" not in sys.argv).diagnostics(diagnostics)
     return code
@@ -93,7 +93,7 @@ def _report_failure(diagnostics: Sequence[Diagnostic], code: Exit, schema: str |
 
 
 def _print(document: Document) -> None:
-    from tlaverify.frontends.cli.console import make_console
+    from tlaverify.frontends.cli.output.console import make_console
     from tlaverify.report.document import to_json
 
     make_console(machine=True).document(

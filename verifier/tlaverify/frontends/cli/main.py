@@ -14,35 +14,27 @@ from typing import Any
 import typer
 
 from tlaverify.check.session.exits import Exit
-from tlaverify.frontends.cli import (
-    check_list,
-    check_stability,
-    check_watch,
-    explain,
-    explain_audit,
-    explain_show,
-    inductive,
-    inductive_flags,
-    infer,
-    infer_flags,
-    init,
-    init_new,
-    ledger,
-    lsp,
-    mcp,
-    prove,
-    prove_minimise,
-    repair,
-    repair_flags,
-    schema,
-    translate,
-)
+from tlaverify.frontends.cli import lsp, mcp, schema, translate
 from tlaverify.frontends.cli import version as versions
-from tlaverify.frontends.cli.check import verify_all, verify_check
+from tlaverify.frontends.cli.check import listing, stability, watch
+from tlaverify.frontends.cli.check.command import verify_all, verify_check
 from tlaverify.frontends.cli.eval import EvalFlags, verify_eval
+from tlaverify.frontends.cli.explain import audit, show
+from tlaverify.frontends.cli.explain import command as explain
 from tlaverify.frontends.cli.flags import RunFlags, with_flags
 from tlaverify.frontends.cli.help import GroupedCommands, GroupedOptions
+from tlaverify.frontends.cli.inductive.command import verify_inductive
+from tlaverify.frontends.cli.inductive.flags import InductiveFlags
+from tlaverify.frontends.cli.infer.command import verify_infer
+from tlaverify.frontends.cli.infer.flags import InferFlags
+from tlaverify.frontends.cli.init import command as init
+from tlaverify.frontends.cli.init import new
+from tlaverify.frontends.cli.ledger import command as ledger
 from tlaverify.frontends.cli.modes import current_spelling
+from tlaverify.frontends.cli.prove import minimise
+from tlaverify.frontends.cli.prove.command import FindFlags, verify_find
+from tlaverify.frontends.cli.repair.command import verify_repair
+from tlaverify.frontends.cli.repair.flags import RepairFlags
 
 app = typer.Typer(
     name="verify",
@@ -56,7 +48,7 @@ app = typer.Typer(
     "13 differs from the ledger; 2 usage error; 3 internal error; 4 unreadable input; 130 Ctrl-C.",
 )
 _command = partial(app.command, cls=GroupedOptions)
-_command("new", hidden=True)(init_new.command)
+_command("new", hidden=True)(new.command)
 _command("init")(init.command)
 _command("all")(
     with_flags(
@@ -78,42 +70,32 @@ _command("eval")(
     with_flags(EvalFlags, verify_eval, "EXPRESSION [MODULE.tla]", "A constant expression, in quotes.")
 )
 _command("translate")(translate.command)
-_command("list", hidden=True)(check_list.command)
-_command("show", hidden=True)(explain_show.command)
+_command("list", hidden=True)(listing.command)
+_command("show", hidden=True)(show.command)
 _command("explain")(explain.command)
 _command("prove")(
     with_flags(
-        prove.FindFlags,
-        prove.verify_find,
-        "THEOREM",
-        "MODULE!THEOREM, FILE:LINE, or a module for all its theorems.",
+        FindFlags, verify_find, "THEOREM", "MODULE!THEOREM, FILE:LINE, or a module for all its theorems."
     )
 )
-_command("infer")(
-    with_flags(infer_flags.InferFlags, infer.verify_infer, "PATH", "A module, a .cfg file or a folder.")
-)
+_command("infer")(with_flags(InferFlags, verify_infer, "PATH", "A module, a .cfg file or a folder."))
 _command("inductive")(
-    with_flags(
-        inductive_flags.InductiveFlags,
-        inductive.verify_inductive,
-        "MODULE.tla",
-        "The module with the specification.",
-    )
+    with_flags(InductiveFlags, verify_inductive, "MODULE.tla", "The module with the specification.")
 )
 _command("repair")(
     with_flags(
-        repair_flags.RepairFlags,
-        repair.verify_repair,
+        RepairFlags,
+        verify_repair,
         "PATH",
         "Modules and folders (default: the configured paths, or the working directory).",
     )
 )
-_command("minimise", hidden=True)(prove_minimise.command)
-_command("audit", hidden=True)(explain_audit.command)
-_command("stability", hidden=True)(check_stability.command)
+_command("minimise", hidden=True)(minimise.command)
+_command("audit", hidden=True)(audit.command)
+_command("stability", hidden=True)(stability.command)
 _command("lsp")(lsp.command)
 _command("mcp")(mcp.command)
-_command("watch", hidden=True)(check_watch.command)
+_command("watch", hidden=True)(watch.command)
 app.add_typer(ledger.app, name="ledger")
 _command("schema", hidden=True)(schema.command)
 _command("version", hidden=True)(versions.command)

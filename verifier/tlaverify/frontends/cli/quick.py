@@ -25,13 +25,13 @@ class _Declared:
 
 _TYPER: Final = SimpleNamespace(Option=_Declared)
 _COMMANDS: Final = {
-    ("all",): ("check", "verify_all"),
-    ("check",): ("check", "verify_check"),
-    ("inductive",): ("inductive", "verify_inductive"),
-    ("infer",): ("infer", "verify_infer"),
-    ("prove",): ("prove", "verify_find"),
-    ("repair",): ("repair", "verify_repair"),
-    ("ledger", "check"): ("ledger_check", "ledger_check"),
+    ("all",): ("check.command", "verify_all"),
+    ("check",): ("check.command", "verify_check"),
+    ("inductive",): ("inductive.command", "verify_inductive"),
+    ("infer",): ("infer.command", "verify_infer"),
+    ("prove",): ("prove.command", "verify_find"),
+    ("repair",): ("repair.command", "verify_repair"),
+    ("ledger", "check"): ("ledger.check", "ledger_check"),
 }
 """The module and the function of each command.  These modules must not import typer."""
 

@@ -15,7 +15,7 @@ def command(
 ) -> int:
     """Print the JSON Schema of what COMMAND --json prints; without a command, list the schemas' files."""
     from tlaverify.check.session.usage import UsageProblem
-    from tlaverify.frontends.cli.console import make_console
+    from tlaverify.frontends.cli.output.console import make_console
     from tlaverify.report.document import to_json
     from tlaverify.report.schemas import FOLDER, read_schema, schema_name, schema_names
 

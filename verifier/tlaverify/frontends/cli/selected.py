@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from tlaverify.api.documents.project import selected_ids
-from tlaverify.check.session.cited import add_cited
-from tlaverify.check.session.project import Project, open_project
+from tlaverify.check.session.selection.cited import add_cited
+from tlaverify.check.session.selection.project import Project, open_project
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.config import Settings, read_settings
-from tlaverify.frontends.cli.console import Console, make_console
 from tlaverify.frontends.cli.flags import Flags
-from tlaverify.frontends.cli.reply import asked_for
+from tlaverify.frontends.cli.output.console import Console, make_console
+from tlaverify.frontends.cli.output.reply import asked_for
 
 
 def open_selected(

@@ -20,8 +20,8 @@ def command(
     from tlaverify.api.documents.short import FileJson, FilesJson
     from tlaverify.api.translating import translate_path
     from tlaverify.check.session.exits import first_of
-    from tlaverify.frontends.cli.console import make_console
-    from tlaverify.frontends.cli.reply import reply
+    from tlaverify.frontends.cli.output.console import make_console
+    from tlaverify.frontends.cli.output.reply import reply
     from tlaverify.report.document import Document
 
     console, files = make_console(json), []

@@ -7,7 +7,7 @@ from typing import Annotated
 
 import typer
 
-from tlaverify.frontends.cli.reply import reply
+from tlaverify.frontends.cli.output.reply import reply
 
 
 def command(json: Annotated[bool, typer.Option("--json", help="Print a JSON document.")] = False) -> int:

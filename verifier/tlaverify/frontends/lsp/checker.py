@@ -14,8 +14,8 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final
 
+from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.prove import Cancellation, Prover
-from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.frontends.lsp.checks import ModuleTask, hints_for
 from tlaverify.frontends.lsp.glance import first_state
 from tlaverify.frontends.lsp.grounds import Contradictions, find_contradictions

@@ -7,9 +7,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Final
 
-from tlaverify.check.session.fact_checker import FactChecker
-from tlaverify.check.session.project import Project
+from tlaverify.check.session.advice.fact_checker import FactChecker
 from tlaverify.check.session.prove import Cancellation, Prover
+from tlaverify.check.session.selection.project import Project
 from tlaverify.explain.citations.missing import MissingCitations, first_hints
 from tlaverify.frontends.lsp.fixes import with_citations
 from tlaverify.frontends.lsp.reading import ReadText, whole_module

@@ -1,4 +1,4 @@
-"""Check whether the presuppositions of an open module's theorems are consistent (``session.consistency``)."""
+"""Check whether the presuppositions of an open module's theorems are consistent (``vacuity.consistency``)."""
 
 from __future__ import annotations
 
@@ -6,11 +6,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from tlaverify.check.session.caching import Caches
-from tlaverify.check.session.cited import list_assumed
-from tlaverify.check.session.contexts import known_contradictions, with_consistency
-from tlaverify.check.session.project import SelectedModule
+from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.snapshot import Snapshot
+from tlaverify.check.session.selection.cited import list_assumed
+from tlaverify.check.session.selection.project import SelectedModule
+from tlaverify.check.session.vacuity.contexts import known_contradictions, with_consistency
 from tlaverify.kernel.sequent import Cited
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.result import Result

@@ -13,7 +13,7 @@ from typing import Any, Final
 
 from lsprotocol import types
 
-from tlaverify.check.session.transcribe import checked
+from tlaverify.check.session.outcome.transcribe import checked
 from tlaverify.explain.refute import Refutation
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState, ObligationState, StepState
 from tlaverify.frontends.lsp.text import TextLines, range_of, text_of

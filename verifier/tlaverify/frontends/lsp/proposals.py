@@ -10,10 +10,10 @@ from tlaverify.api.proving import BUDGET_S, ProofRequest
 from tlaverify.check.proofs.draft import Draft, OpenLeaf, level_below, replaced
 from tlaverify.check.proofs.elaborate import obligations_of_draft
 from tlaverify.check.proofs.write import node_of, with_proof
-from tlaverify.check.session.contexts import consistency_of_proof
-from tlaverify.check.session.fact_checker import FactChecker
-from tlaverify.check.session.project import Project, SelectedModule
+from tlaverify.check.session.advice.fact_checker import FactChecker
 from tlaverify.check.session.prove import Cancellation, Prover
+from tlaverify.check.session.selection.project import Project, SelectedModule
+from tlaverify.check.session.vacuity.contexts import consistency_of_proof
 from tlaverify.frontends.lsp.reading import whole_module
 from tlaverify.frontends.lsp.state import ModuleState
 from tlaverify.kernel.diagnostic import DiagnosticError
@@ -158,7 +158,7 @@ def _prove_leaves(prover: Prover, theorem: ProofContext, step: str, draft: Draft
 def insert_draft(state: ModuleState, theorem: ProofContext, step: str, draft: Draft) -> str:
     """Insert the draft into the module's text.
 
-    The theorem's own source may be older than the module's text (``session.unchanged``).
+    The theorem's own source may be older than the module's text (``modules.unchanged``).
     """
     assert isinstance(theorem.unit, TheoremUnit) and state.snapshot is not None
     node = node_of(theorem.unit.node, step.removeprefix(theorem.id).split("!")[1:])

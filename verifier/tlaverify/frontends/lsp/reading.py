@@ -10,12 +10,12 @@ from pathlib import Path
 from typing import Final
 
 from tlaverify.check.audit.citations import LINK
-from tlaverify.check.session.cited import Verdicts, add_cited, list_assumed
-from tlaverify.check.session.contexts import known_contradictions
-from tlaverify.check.session.project import Project, SelectedModule, SelectedTheorem
+from tlaverify.check.session.modules.snapshot import Snapshot
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.run import in_dependency_order
-from tlaverify.check.session.snapshot import Snapshot
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.selection.cited import Verdicts, add_cited, list_assumed
+from tlaverify.check.session.selection.project import Project, SelectedModule, SelectedTheorem
+from tlaverify.check.session.vacuity.contexts import known_contradictions
 from tlaverify.frontends.lsp.grounds import Contradictions, recall_contradictions
 from tlaverify.frontends.lsp.renamed import Renamed, find_renamed_obligations
 from tlaverify.kernel.sequent import Obligation

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
-from tlaverify.check.session.snapshot import Snapshot
+from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
 

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Final
 from lsprotocol import types
 from pygls.exceptions import JsonRpcInvalidParams
 
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.frontends.lsp.apply import edit_of, edits_of
 from tlaverify.frontends.lsp.fixes import apply_text_edits, edits_of_names
 from tlaverify.frontends.lsp.names import Word, occurrences, step_list, word_at, words

@@ -9,8 +9,8 @@ from typing import Final
 
 from tlaverify.check.ledger.files import LedgerProblem, ledger_file, read_ledger
 from tlaverify.check.ledger.record import relative_path
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Cancellation, Prover
-from tlaverify.check.session.workspace import Workspace
 from tlaverify.frontends.lsp.invariants import Surroundings, shown_behaviour
 from tlaverify.frontends.lsp.proposals import EditProposal, NothingFound
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState

@@ -6,8 +6,8 @@ from collections import OrderedDict
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Final
 
+from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.explain.citations.missing import MissingCitations
 from tlaverify.frontends.lsp.grounds import Contradictions
 from tlaverify.kernel.sequent import Obligation

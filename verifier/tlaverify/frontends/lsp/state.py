@@ -8,9 +8,9 @@ from enum import StrEnum
 from pathlib import Path
 
 from tlaverify.check.audit.dependencies import DependencyGraph, OpenFact
-from tlaverify.check.session.cited import in_citation_order
-from tlaverify.check.session.project import SelectedModule, SelectedTheorem
-from tlaverify.check.session.snapshot import Snapshot, TheoremSnapshot
+from tlaverify.check.session.modules.snapshot import Snapshot, TheoremSnapshot
+from tlaverify.check.session.selection.cited import in_citation_order
+from tlaverify.check.session.selection.project import SelectedModule, SelectedTheorem
 from tlaverify.explain.citations.missing import MissingCitations
 from tlaverify.frontends.lsp.renamed import Renamed
 from tlaverify.kernel.diagnostic import Diagnostic

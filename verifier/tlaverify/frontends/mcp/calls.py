@@ -187,8 +187,8 @@ def _inductive(module: Module, job: api.Job, _: ServedFolder, **given: Any) -> D
 
 def _repair(module: Module, job: api.Job, folder: ServedFolder, **rest: Any) -> Document:
     from tlaverify.api.documents.repair import repair_document
-    from tlaverify.check.session.find_modules import find_modules
-    from tlaverify.check.session.folders import Folders
+    from tlaverify.check.session.selection.find_modules import find_modules
+    from tlaverify.check.session.selection.folders import Folders
     from tlaverify.models.modelcheck.exploration import MAX_STATES
 
     others = [file.path for file in find_modules([], Folders(folder.paths or (folder.path,), ())).files]

@@ -15,8 +15,8 @@ from typing import Final, TypeAlias
 
 from tlaverify.check.proofs.draft import Draft
 from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.induction.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
 from tlaverify.induction.engine.turns import note_progress
 from tlaverify.induction.graph.attempts import (

@@ -8,10 +8,10 @@ from pathlib import Path
 
 from tlaverify.check.proofs.draft import ByProof, leaves
 from tlaverify.check.proofs.module import ProofModule
+from tlaverify.check.session.modules.snapshot import Snapshot
+from tlaverify.check.session.modules.workspace import Workspace
+from tlaverify.check.session.outcome.results import covers
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.results import covers
-from tlaverify.check.session.snapshot import Snapshot
-from tlaverify.check.session.workspace import Workspace
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.engine.effort import ALL_PASSES, Effort
 from tlaverify.induction.graph.cells import CellKey, CellProof

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.vacuity import VacuityCheck
+from tlaverify.check.session.vacuity.check import VacuityCheck
 from tlaverify.explain.vacuity.contradiction import context_of_assumptions
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.diagnostic import DiagnosticError

@@ -7,8 +7,8 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final
 
-from tlaverify.check.session.formulas import extend_module
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.modules.formulas import extend_module
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.hypotheses import module_assumption

@@ -10,10 +10,10 @@ from pathlib import Path
 from typing import Final
 
 from tlaverify.check.session.certificate import Conjecture, certify_module
-from tlaverify.check.session.consistency import ask_quickly
+from tlaverify.check.session.modules.snapshot import Snapshot
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.snapshot import Snapshot
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.vacuity.consistency import ask_quickly
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.premises.constants import ModelConstants

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
 
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.induction.problem.additions import open_module
 from tlaverify.induction.question.subject import Question, Subject
 from tlaverify.kernel.diagnostic import Diagnostic

@@ -10,12 +10,12 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-from tlaverify.check.session.find_model import find_model, find_record
-from tlaverify.check.session.formulas import extend_module
-from tlaverify.check.session.snapshot import warnings_of_all
-from tlaverify.check.session.translations import judge_staleness, require_current_translations
+from tlaverify.check.session.modules.find_model import find_model, find_record
+from tlaverify.check.session.modules.formulas import extend_module
+from tlaverify.check.session.modules.snapshot import warnings_of_all
+from tlaverify.check.session.modules.translations import judge_staleness, require_current_translations
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.usage import UsageProblem
-from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.term import Kind, Level, Symbol, Term, ref

@@ -7,7 +7,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
-from tlaverify.check.session.find_model import resources_of
+from tlaverify.check.session.modules.find_model import resources_of
 from tlaverify.induction.finite.decider import CellDecider
 from tlaverify.induction.finite.last_check import UNTESTED, list_last_checks
 from tlaverify.induction.question.assertions import calls_assert, note_sample, sample_assertions

@@ -6,7 +6,7 @@ import re
 from collections.abc import Sequence
 from typing import Final
 
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.syntax.operators import RESERVED

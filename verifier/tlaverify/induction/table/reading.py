@@ -8,8 +8,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.workspace import Workspace
 from tlaverify.induction.premises.free_choices import HOISTING_HINT, hoist_free_choices
 from tlaverify.induction.premises.shapes import list_typed
 from tlaverify.induction.question.context import QuestionContext

@@ -12,10 +12,10 @@ from typing import Final, TypeVar
 
 from tlaverify.check.ledger.model import QuestionPart
 from tlaverify.check.proofs.recipe import Recipe
-from tlaverify.check.session.consistency import possibly_vacuous
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.vacuity import VacuityCheck
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.vacuity.check import VacuityCheck
+from tlaverify.check.session.vacuity.consistency import possibly_vacuous
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.engine.effort import ALL_PASSES
 from tlaverify.induction.finite.constants import FixedConstants

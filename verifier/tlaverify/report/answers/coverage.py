@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from tlaverify.check.session.transcript import ActionRow
+from tlaverify.check.session.outcome.transcript import ActionRow
 from tlaverify.models.modelcheck.results import Coverage, Finding
 
 

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Final, Literal
 
 from tlaverify.check.ledger.coverage import CheckOutcome
-from tlaverify.check.session.transcript import CheckRow, CheckTable
+from tlaverify.check.session.outcome.transcript import CheckRow, CheckTable
 from tlaverify.explain.render.trace_text import path_lines
 from tlaverify.kernel.words import plural
 from tlaverify.models.modelcheck.decision import ModelAnswer

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Annotated, Literal, TypeAlias
 
-from tlaverify.check.session.transcript import ActionRow
+from tlaverify.check.session.outcome.transcript import ActionRow
 from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.json_types import CounterexampleObject, Itf
 from tlaverify.explain.render.trace_text import PrintedAction, PrintedTrace, print_trace

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import Final
 
-from tlaverify.check.session.results import MAY_BE_VACUOUS, doubts_vacuity
+from tlaverify.check.session.outcome.results import MAY_BE_VACUOUS, doubts_vacuity
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.printing import ONE_LINE, show

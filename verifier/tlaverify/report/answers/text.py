@@ -6,7 +6,7 @@ import textwrap
 from collections.abc import Iterable, Iterator, MutableSet
 from typing import Final
 
-from tlaverify.check.session.consistency import fact_label
+from tlaverify.check.session.vacuity.consistency import fact_label
 from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.trace_text import path_lines
 from tlaverify.induction.premises.model_assumptions import list_instantiated_assumptions

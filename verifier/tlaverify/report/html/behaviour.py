@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
-from tlaverify.check.session.transcript import Transcript
+from tlaverify.check.session.outcome.transcript import Transcript
 from tlaverify.explain.render.picture import Message, Picture, Row
 from tlaverify.report.html.checks import checks_section
 from tlaverify.report.html.frame import footer, resource, whole_page

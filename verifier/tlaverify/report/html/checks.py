@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import Final
 
-from tlaverify.check.session.transcript import ActionRow, CheckRow, CheckTable
+from tlaverify.check.session.outcome.transcript import ActionRow, CheckRow, CheckTable
 from tlaverify.report.html.markup import Html, join, tag
 from tlaverify.report.html.words import badge
 

@@ -6,7 +6,7 @@ import base64
 import hashlib
 from importlib import resources
 
-from tlaverify.check.session.transcript import Transcript
+from tlaverify.check.session.outcome.transcript import Transcript
 from tlaverify.report.html.markup import Html, tag
 
 

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Final
 
-from tlaverify.check.session.transcript import CheckedModule, CheckedStep
+from tlaverify.check.session.outcome.transcript import CheckedModule, CheckedStep
 from tlaverify.language.syntax.operators import RESERVED
 from tlaverify.report.html.markup import Html, join, tag
 from tlaverify.report.html.words import sign

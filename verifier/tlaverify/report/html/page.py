@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.results import VERDICTS, rank
-from tlaverify.check.session.transcript import CheckedModule, CheckedObligation, Transcript
+from tlaverify.check.session.outcome.results import VERDICTS, rank
+from tlaverify.check.session.outcome.transcript import CheckedModule, CheckedObligation, Transcript
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.words import plural
 from tlaverify.report.diagnostics import Lines, render_diagnostic

@@ -5,7 +5,12 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 
-from tlaverify.check.session.transcript import CheckedModule, CheckedObligation, CheckedStep, CheckedTheorem
+from tlaverify.check.session.outcome.transcript import (
+    CheckedModule,
+    CheckedObligation,
+    CheckedStep,
+    CheckedTheorem,
+)
 from tlaverify.kernel.words import plural
 from tlaverify.report.html.markup import Html, tag
 from tlaverify.report.html.words import badge, duration

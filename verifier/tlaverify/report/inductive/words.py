@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
 
-from tlaverify.check.session.results import MAY_BE_VACUOUS, doubts_vacuity
+from tlaverify.check.session.outcome.results import MAY_BE_VACUOUS, doubts_vacuity
 from tlaverify.explain.layout import enumerated, wrap_text
 from tlaverify.explain.render.text import action_text, headline, reading_lines
 from tlaverify.induction.graph.prover import UNREADABLE

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Final
 
-from tlaverify.check.session.consistency import possibly_vacuous
+from tlaverify.check.session.vacuity.consistency import possibly_vacuous
 from tlaverify.explain.refute import Refutation
 from tlaverify.induction.engine.turns import BudgetSpent
 from tlaverify.induction.premises.constants import Strength

@@ -13,9 +13,9 @@ from functools import cached_property, partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.vacuity import VacuityCheck
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.vacuity.check import VacuityCheck
 from tlaverify.induction.engine.turns import (
     BudgetSpent,
     Cost,

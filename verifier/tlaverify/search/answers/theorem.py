@@ -11,8 +11,8 @@ from typing import Final
 from tlaverify.check.proofs.draft import Draft
 from tlaverify.check.proofs.inline import as_one_proof
 from tlaverify.check.proofs.rename import numbered
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.workspace import Workspace
 from tlaverify.induction.engine.turns import ScheduledJob, Scheduler
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.subject import Question, Subject, find_check

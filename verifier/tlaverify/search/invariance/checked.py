@@ -8,7 +8,7 @@ from typing import Final
 
 from tlaverify.check.proofs.draft import Draft, StepsProof
 from tlaverify.check.proofs.module import ProofModule
-from tlaverify.check.session.snapshot import Snapshot
+from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.induction.engine.effort import ALL_PASSES, Effort
 from tlaverify.induction.graph.prover import MAX_OPEN_STEPS, UNREADABLE
 from tlaverify.induction.graph.trials import CellTrials, list_obligations

@@ -9,10 +9,10 @@ from tlaverify.check.proofs.draft import Draft
 from tlaverify.check.proofs.edit import ModuleEditor, proof_text
 from tlaverify.check.proofs.write import has_proof, node_of
 from tlaverify.check.session.module_files import edited, replace_file
-from tlaverify.check.session.project import SelectedModule
-from tlaverify.check.session.results import covers
-from tlaverify.check.session.snapshot import Snapshot, TheoremSnapshot
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.modules.snapshot import Snapshot, TheoremSnapshot
+from tlaverify.check.session.modules.workspace import Workspace
+from tlaverify.check.session.outcome.results import covers
+from tlaverify.check.session.selection.project import SelectedModule
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.language.syntax import ast

@@ -7,7 +7,7 @@ from typing import Final
 
 from tlaverify.check.proofs.draft import Draft
 from tlaverify.check.session import prove
-from tlaverify.check.session.snapshot import Snapshot
+from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.obligations.generate import proof_contexts
 
 _STEP_LIMITS: Final = 8.0, 3

@@ -7,9 +7,9 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from tlaverify.check.proofs.edit import Edit, ModuleEditor
-from tlaverify.check.session.contexts import contradictory_steps
-from tlaverify.check.session.project import SelectedModule
 from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.selection.project import SelectedModule
+from tlaverify.check.session.vacuity.contexts import contradictory_steps
 from tlaverify.explain.citations.needed import NeededCitations, needed_citations
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.kernel.diagnostic import Diagnostic

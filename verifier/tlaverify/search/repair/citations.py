@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Final
 
 from tlaverify.check.proofs.edit import Edit
-from tlaverify.check.session.results import covers
+from tlaverify.check.session.outcome.results import covers
 from tlaverify.explain.citations.additions import (
     Addition,
     definitions_around,

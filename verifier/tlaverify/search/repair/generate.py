@@ -12,8 +12,8 @@ from tlaverify.check.proofs.edit import Edit
 from tlaverify.check.proofs.recipe import CONTINUED, GENERATED, THEOREMS, UNPROVED, Recipe, listed_after
 from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.check.session.certificate import Conjecture, certify_module, mismatch
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.workspace import Workspace
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.graph.attempts import MOST_PASSES
 from tlaverify.induction.graph.minimise import drop_unreached_definitions, minimise_steps

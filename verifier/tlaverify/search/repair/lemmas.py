@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Final, TypeAlias
 
 from tlaverify.check.proofs.edit import Edit
-from tlaverify.check.session.results import covers
+from tlaverify.check.session.outcome.results import covers
 from tlaverify.kernel.rewrite import conjuncts as conjuncts_of_term
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.language.semantics.scope import Defined

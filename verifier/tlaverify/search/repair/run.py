@@ -14,15 +14,15 @@ from tlaverify.check.ledger.violations import describe_false_lemmas, find_violat
 from tlaverify.check.proofs.edit import Edit, ModuleEditor
 from tlaverify.check.proofs.recipe import recipe_of
 from tlaverify.check.session.caching import Caches
-from tlaverify.check.session.cited import add_cited
-from tlaverify.check.session.find_model import resources_of
-from tlaverify.check.session.find_modules import ModuleFile, ModuleFiles
-from tlaverify.check.session.project import open_files
+from tlaverify.check.session.modules.find_model import resources_of
+from tlaverify.check.session.modules.snapshot import Snapshot
+from tlaverify.check.session.modules.workspace import Workspace
+from tlaverify.check.session.outcome.results import Run
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.results import Run
 from tlaverify.check.session.run import run_project
-from tlaverify.check.session.snapshot import Snapshot
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.selection.cited import add_cited
+from tlaverify.check.session.selection.find_modules import ModuleFile, ModuleFiles
+from tlaverify.check.session.selection.project import open_files
 from tlaverify.induction.table.table import CellStatus
 from tlaverify.induction.table.written.proof_file import is_proof_file, mark_generated
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError

@@ -5,7 +5,7 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import Final
 
-from tlaverify.check.session.results import covers
+from tlaverify.check.session.outcome.results import covers
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.language.syntax import ast
 from tlaverify.obligations.generate import proof_contexts

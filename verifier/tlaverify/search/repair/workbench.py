@@ -10,10 +10,10 @@ from typing import Final
 
 from tlaverify.check.proofs.edit import Edit, ModuleEditor
 from tlaverify.check.proofs.recipe import THEOREMS, auxiliary_theorems, is_generated, listed_after
+from tlaverify.check.session.modules.snapshot import Snapshot
+from tlaverify.check.session.modules.workspace import Workspace
+from tlaverify.check.session.outcome.results import covers
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.results import covers
-from tlaverify.check.session.snapshot import Snapshot
-from tlaverify.check.session.workspace import Workspace
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.engine.effort import FIRST_PASSES
 from tlaverify.induction.graph.trials import CellTrials

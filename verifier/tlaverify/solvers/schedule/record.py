@@ -69,7 +69,7 @@ class ModuleRecord:
     goals        the goals of the unproved obligations as text, by the obligation's id.
     files        the module files that were read, except the package library.
     whole        false if ``results`` has only the theorems that other modules have cited.
-    keys         by id, what each theorem's obligations depend on (``session.unchanged.theorem_keys``).
+    keys         by id, what each theorem's obligations depend on (``modules.unchanged.theorem_keys``).
     notes        by id, the notes about theorems whose assumptions could not be decided.
     searched     by id, the digests of the assumptions among which no contradiction was found.
     """

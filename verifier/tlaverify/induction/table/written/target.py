@@ -9,8 +9,8 @@ from pathlib import Path
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.recipe import auxiliary_theorems, describe_changed_question
 from tlaverify.check.session.module_files import create_file, edited, replace_file, require_generated
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.usage import UsageProblem
-from tlaverify.check.session.workspace import Workspace
 from tlaverify.induction.table.earlier_proof import (
     find_lost_assumption,
     find_lost_claim,

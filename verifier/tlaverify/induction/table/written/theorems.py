@@ -16,7 +16,7 @@ from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.session.certificate import Conjecture, audit_citations, certify_module
-from tlaverify.check.session.snapshot import Snapshot
+from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.induction.engine.effort import ALL_PASSES
 from tlaverify.induction.finite.decider import CellDecision
 from tlaverify.induction.graph.attempts import MOST_PASSES

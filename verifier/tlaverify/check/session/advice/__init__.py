@@ -1,0 +1,1 @@
+"""Say why a step fails, and what it could cite."""

@@ -1,0 +1,178 @@
+"""Explain why steps fail: counterexamples, missing citations, false theorems."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import TYPE_CHECKING, Final
+
+from tlaverify.check.session.advice.fact_checker import FactChecker
+from tlaverify.check.session.advice.trials import Trials
+from tlaverify.solvers.schedule.options import REFUTER
+from tlaverify.solvers.schedule.run import run_or_raise
+
+if TYPE_CHECKING:  # most of these imports are needed only after a failure
+    from tlaverify.check.session.outcome.results import Run
+    from tlaverify.check.session.selection.project import Project
+    from tlaverify.explain.citations.missing import MissingCitations
+    from tlaverify.explain.citations.premises import MissingPremises
+    from tlaverify.explain.citations.stuttering import Stuttering
+    from tlaverify.explain.claim import ClaimSearch
+    from tlaverify.explain.counterexample.finite_search import Counterexample
+    from tlaverify.explain.counterexample.reading import Reading
+    from tlaverify.kernel.sequent import Obligation
+    from tlaverify.language.semantics.program import TheoremUnit
+    from tlaverify.solvers.schedule.options import Options
+    from tlaverify.solvers.schedule.result import Result
+    from tlaverify.solvers.schedule.worker_pool import WorkerPool
+
+
+@dataclass(frozen=True, slots=True)
+class Explanation:
+    """The explanation of one unproved obligation.
+
+    reading    the interpretation of the counterexample.
+    missing    citations that make it provable.
+    premises   what a cited lemma needs, and the step does not give.
+    stuttering  cited facts that leave out stuttering steps.
+    claim      whether its theorem is false in a reachable state; only for the first failure of each theorem.
+    """
+
+    obligation: Obligation
+    result: Result
+    counterexample: Counterexample | None = None
+    reading: Reading | None = None
+    missing: MissingCitations | None = None
+    stuttering: Stuttering | None = None
+    claim: ClaimSearch | None = None
+    premises: MissingPremises | None = None
+
+
+class Explainer:
+    """Explains the unproved obligations of a project, one at a time.
+
+    project  with the theorems that it cites (``add_cited``).
+    options  for proving obligations.  They have no refuter, because a wider search for counterexamples
+             follows.
+    """
+
+    def __init__(self, project: Project, options: Options, pool: WorkerPool) -> None:
+        self._project: Final = project
+        self._options: Final = options
+        self._pool: Final = pool
+        self._claimed: Final[list[TheoremUnit]] = []
+
+    def results(self) -> tuple[Result, ...]:
+        """The results of the selected obligations, in order.  Raises KeyboardInterrupt."""
+        chosen = self._project.obligations
+        if not chosen:
+            return ()
+        return run_or_raise(chosen, replace(self._options, refuter=REFUTER, parts=True), pool=self._pool)
+
+    def quickly(self, obligation: Obligation, result: Result) -> MissingCitations | None:
+        """Find one of the most relevant citations that makes an unknown obligation provable, if any does."""
+        from tlaverify.explain.citations.missing import first_hints
+        from tlaverify.kernel.verdict import Unknown
+
+        if not isinstance(result.verdict, Unknown):
+            return None
+        return first_hints([obligation], self._trials(1), self._standing).get(obligation.id)
+
+    def premises(self, obligation: Obligation) -> MissingPremises | None:
+        """The premises that a cited lemma lacks, if the obligation is proved with them."""
+        from tlaverify.explain.citations.premises import missing_premises
+
+        return missing_premises(obligation, self._trials(0.5))
+
+    def refuted(self, obligation: Obligation, result: Result) -> Explanation:
+        """The explanation with a counterexample, if there is one."""
+        from tlaverify.explain.counterexample.finite_search import find_counterexample
+        from tlaverify.explain.counterexample.names import with_short_names
+        from tlaverify.explain.counterexample.reading import read_counterexample
+        from tlaverify.explain.refute import Refutation
+        from tlaverify.kernel.verdict import Refuted
+
+        if isinstance(result.verdict, Refuted) and isinstance(result.verdict.counterexample, Refutation):
+            known = result.verdict.counterexample
+            return Explanation(obligation, result, known.counterexample, known.reading)
+        counterexample = find_counterexample(obligation, where=self._pool.open_context)
+        if counterexample is None:
+            return Explanation(obligation, result)
+        counterexample = with_short_names(obligation, counterexample)
+        reading = read_counterexample(obligation, counterexample)
+        return Explanation(obligation, result, counterexample, reading)
+
+    def advised(self, one: Explanation) -> Explanation:
+        """Complete the explanation with the analyses that are slower than the counterexample search."""
+        one = self._with_citations(one)
+        claim = self.claim(one.obligation, one.counterexample)
+        if claim is not None:
+            self._claimed.append(claim.claim.theorem)
+        return replace(one, claim=claim)
+
+    def claim(
+        self, obligation: Obligation, counterexample: Counterexample | None = None
+    ) -> ClaimSearch | None:
+        """Whether the step's theorem is false in a reachable state; None if that was explained before."""
+        from tlaverify.explain.claim import search_claim, theorem_of
+
+        for module in self._project.modules:
+            theorem = None if module.info is None else theorem_of(module.info, obligation.step)
+            if module.info is None or theorem is None:
+                continue
+            if any(theorem is known for known in self._claimed):
+                return None
+            return search_claim(module.info, theorem, counterexample)
+        return None
+
+    def contradictory(self) -> list[str]:
+        """The ids of the obligations whose facts are contradictory."""
+        from tlaverify.check.session.vacuity.contexts import contradictory_steps
+
+        return [
+            name
+            for m in self._project.modules
+            for name in contradictory_steps(
+                m, [o for t in m.theorems for o in t.obligations], self._options, self._pool
+            )
+        ]
+
+    def run_dependencies(self, results: Sequence[Result]) -> Run:
+        """A run over the theorems on which the selected ones depend; ``results`` are known already."""
+        from tlaverify.check.session.run import run_project
+
+        by_id = {r.id: r for r in results}
+        modules = tuple(
+            replace(
+                m,
+                theorems=tuple(
+                    replace(t, obligations=(), results=tuple(by_id[name] for name in t.ids))
+                    for t in m.theorems
+                ),
+            )
+            for m in self._project.modules
+        )
+        project = replace(self._project, modules=modules)
+        return run_project(project, replace(self._options, refuter=REFUTER), self._pool)
+
+    def _trials(self, share: float) -> Trials:
+        return Trials(self._options, self._pool, share)
+
+    @cached_property
+    def _standing(self) -> FactChecker:
+        return FactChecker(self._project, self._options, self._pool)
+
+    def _with_citations(self, one: Explanation) -> Explanation:
+        """Add the missing citations; if there are none, the cited facts that leave out stuttering steps."""
+        from tlaverify.explain.citations.missing import may_be_missing, missing_citations
+        from tlaverify.explain.citations.stuttering import left_out_stuttering
+
+        obligation, counterexample, proved = one.obligation, one.counterexample, self._trials(4)
+        # A missing premise is the cause, and the nearest citations for it have been tried.
+        if one.missing is None and one.premises is None:
+            if may_be_missing(obligation, counterexample):
+                one = replace(one, missing=missing_citations(obligation, proved, self._standing))
+            if one.missing is None and counterexample is None:
+                one = replace(one, stuttering=left_out_stuttering(obligation, proved))
+        return one

@@ -1,0 +1,158 @@
+"""A snapshot of a module: its text, its theorems, and their obligations."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import cached_property
+from pathlib import Path
+
+from tlaverify.check.audit.meanings import meanings_of
+from tlaverify.check.session.modules.unchanged import unchanged_theorems
+from tlaverify.kernel.deep import deeply
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.garbage import uncollected
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.statement import obligation_digest
+from tlaverify.language.semantics.fields import odd_fields
+from tlaverify.language.semantics.files import Files
+from tlaverify.language.semantics.load import KnownModules, load_module
+from tlaverify.language.semantics.places import Places
+from tlaverify.language.semantics.program import Program
+from tlaverify.language.semantics.readings import guessed_values, two_readings
+from tlaverify.language.semantics.tolerated import tolerated_text
+from tlaverify.language.semantics.translations import translation_warnings
+from tlaverify.models.states.overrides.warnings import tlc_differences
+from tlaverify.obligations.generate import ProofContext, proof_contexts
+from tlaverify.obligations.outline import StepOutline, outline_of
+from tlaverify.solvers.schedule.record import Meanings
+
+
+@dataclass(eq=False)
+class TheoremSnapshot:
+    """A theorem, or a USE between theorems.  Its obligations are generated when they are first needed."""
+
+    context: ProofContext
+    outline: StepOutline
+    _made: tuple[tuple[Obligation, ...], tuple[Diagnostic, ...]] | None = None
+    _digests: tuple[str, ...] | None = None
+
+    @property
+    def id(self) -> str:
+        """``Module!Theorem``."""
+        return self.context.id
+
+    @property
+    def obligations(self) -> tuple[Obligation, ...]:
+        return self._generate_obligations()[0]
+
+    @property
+    def digests(self) -> tuple[str, ...]:
+        """Each obligation's ``kernel.statement.obligation_digest``; results depend on nothing else."""
+        if self._digests is None:
+            self._digests = tuple(obligation_digest(o) for o in self.obligations)
+        return self._digests
+
+    @property
+    def diagnostics(self) -> tuple[Diagnostic, ...]:
+        """The errors in its proof.  The affected steps have ``refused`` obligations."""
+        return self._generate_obligations()[1]
+
+    def _generate_obligations(self) -> tuple[tuple[Obligation, ...], tuple[Diagnostic, ...]]:
+        if self._made is None:
+            with uncollected():
+                made, wrong = deeply(self.context.obligations)
+            self._made = (() if made is None else made.obligations), wrong
+        return self._made
+
+
+@dataclass(frozen=True, eq=False)
+class Snapshot:
+    """An immutable snapshot of the module in ``path``.
+
+    program   the module with everything that it EXTENDS and INSTANCEs; None if it could not be read.
+    refused   the fatal errors if ``program`` is None; otherwise the errors of theorems that cannot be read.
+    theorems  the theorems by id, in the order of the text, with those of nested and appended modules.
+    roots     the folders that were searched for other modules.
+    """
+
+    path: Path
+    program: Program | None = None
+    refused: tuple[Diagnostic, ...] = ()
+    theorems: Mapping[str, TheoremSnapshot] = field(default_factory=dict)
+    roots: tuple[Path, ...] = ()
+    _warnings: list[tuple[Diagnostic, ...]] = field(default_factory=list)
+
+    @property
+    def diagnostics(self) -> tuple[Diagnostic, ...]:
+        """All errors in the text and in its proofs.  This generates all obligations."""
+        if any(theorem._made is None for theorem in self.theorems.values()):
+            with uncollected():  # a thread for each theorem would take as long as its obligations
+                deeply(lambda: [theorem.obligations for theorem in self.theorems.values()])
+        return (*self.refused, *(d for t in self.theorems.values() for d in t.diagnostics))
+
+    @property
+    def warnings(self) -> tuple[Diagnostic, ...]:
+        if not self._warnings:
+            self._warnings.append(() if self.program is None else warnings_of(self.program))
+        return self._warnings[0]
+
+    @cached_property
+    def places(self) -> Places | None:
+        """The places of the parts of the module's definitions; None if the module could not be read."""
+        return None if self.program is None else Places(self.program.main.scope)
+
+    @cached_property
+    def meanings(self) -> Meanings:
+        """How the module reads its theorems and those that it imports."""
+        return Meanings() if self.program is None else meanings_of(self.program)
+
+    @property
+    def outline(self) -> tuple[StepOutline, ...]:
+        return tuple(t.outline for t in self.theorems.values())
+
+    def obligations(self, theorem: str) -> tuple[Obligation, ...]:
+        """The obligations of the theorem with that id.  Raises KeyError."""
+        return self.theorems[theorem].obligations
+
+
+def warnings_of(program: Program) -> tuple[Diagnostic, ...]:
+    """The warnings about the text of the program's main module."""
+    checks = (two_readings, guessed_values, tlc_differences, odd_fields, tolerated_text, translation_warnings)
+    return deeply(lambda: (*program.unread, *(d for check in checks for d in check(program))))
+
+
+def warnings_of_all(program: Program) -> tuple[Diagnostic, ...]:
+    """The warnings about the texts of all the user's modules."""
+    alone = (Program({m.name: m}, m) for m in program.modules.values() if not m.library)
+    return tuple(dict.fromkeys((*program.unread, *(d for one in alone for d in warnings_of(one)))))
+
+
+def take_snapshot(
+    path: Path, roots: Sequence[Path], known: KnownModules, files: Files, before: Snapshot | None = None
+) -> Snapshot:
+    """The module in ``path``, read from ``files``.
+
+    known   the modules that have been read already; new ones are added to it.
+    before  an earlier snapshot of the module; theorems that are not affected by changes are taken from it.
+    """
+    try:
+        with uncollected():
+            program = deeply(lambda: load_module(path, roots, known, files, refused=True))
+            contexts = proof_contexts(program.main)
+    except DiagnosticError as error:
+        return Snapshot(path, refused=error.diagnostics)
+    if before is not None and before.program is not None:
+        if before.program.main is program.main:
+            return before
+        kept = unchanged_theorems(before.program, program)
+    else:
+        kept = frozenset()
+    outlines = {o.id: o for o in outline_of(program.main)}
+    theorems = {}
+    for context in contexts:
+        if context.id in kept and before is not None:
+            theorems[context.id] = before.theorems[context.id]
+        elif context.id in outlines:
+            theorems[context.id] = TheoremSnapshot(context, outlines[context.id])
+    return Snapshot(path, program, program.refused, theorems, tuple(roots))

@@ -1,0 +1,1 @@
+"""The results of a run, and the transcript from which every report is made."""

@@ -1,0 +1,212 @@
+"""Convert a run to its transcript."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Iterable, Mapping
+from pathlib import Path
+from typing import Any, Final, Protocol, runtime_checkable
+
+from tlaverify.check.session.outcome.results import ModuleRun, Run, StepFigures, TheoremRun, reason
+from tlaverify.check.session.outcome.transcript import (
+    CheckedModule,
+    CheckedObligation,
+    CheckedStep,
+    CheckedTheorem,
+    Circumstances,
+    SourceDigest,
+    Transcript,
+    Tried,
+)
+from tlaverify.kernel.verdict import Error, Omitted, Proved, Refuted, Unknown, Verdict, text_digest, word
+from tlaverify.obligations.step_outline import StepOutline
+from tlaverify.solvers.schedule.result import Attempt, Result
+
+Goal = Callable[[str], str]
+"""Returns the goal of the obligation with this id as TLA+ text; empty if it is not known."""
+
+_WIDTH: Final = 80
+_GUTTER: Final = 6
+
+
+@runtime_checkable
+class _Describable(Protocol):
+    """A counterexample that can describe itself."""
+
+    @property
+    def code(self) -> str: ...
+    @property
+    def breaks(self) -> str: ...
+
+    def lines(self, width: int) -> list[str]: ...
+    def as_object(self) -> dict[str, Any]: ...
+
+
+Provenance = tuple[str | None, str | None, str | None, str | None]
+
+
+def transcribe(
+    run: Run,
+    made: Circumstances | None = None,
+    goal: Goal = lambda _: "",
+    texts: Mapping[str, str] | None = None,
+) -> Transcript:
+    """The run as plain data.
+
+    goal   returns goals; it is called for unproved obligations only.
+    texts  the texts of the module files that were read, by path.
+    """
+    texts = texts or {}
+    return Transcript(
+        modules=tuple(_module(m, goal, texts) for m in run.modules),
+        summary=run.summary(),
+        diagnostics=run.diagnostics,
+        partial=run.partial,
+        interrupted=run.interrupted,
+        stopped=run.stopped,
+        made=made or Circumstances(),
+        sources=tuple(
+            SourceDigest(str(Path(p).absolute()), text_digest(text)) for p, text in sorted(texts.items())
+        ),
+        tested=run.tested,
+    )
+
+
+def _module(module: ModuleRun, goal: Goal, texts: Mapping[str, str]) -> CheckedModule:
+    theorems = tuple(checked_theorem(t, goal) for t in module.theorems)
+    path = str(Path(module.path).absolute())
+    return CheckedModule(module.name, path, module.readable, texts.get(module.path, ""), theorems)
+
+
+def checked_theorem(
+    theorem: TheoremRun, goal: Goal = lambda _: "", width: int | None = None
+) -> CheckedTheorem:
+    """A theorem as plain data.  width: as for ``checked``."""
+    outline = theorem.outline
+    return CheckedTheorem(
+        outline.name,
+        outline.keyword,
+        theorem.verdict,
+        root=_step(outline, theorem.steps, 0),
+        rests_on=theorem.dependencies.trusted,
+        total=theorem.total,
+        obligations=tuple(checked(outline, r, goal, width) for r in theorem.results),
+        open=theorem.open,
+    )
+
+
+def _step(outline: StepOutline, figures: Mapping[str, StepFigures], depth: int) -> CheckedStep:
+    own = figures.get(outline.id) or StepFigures("", 0, 0.0)
+    return CheckedStep(
+        outline.id,
+        title=step_title(outline, depth),
+        head=outline.head,
+        place=outline.place,
+        verdict=own.verdict,
+        obligations=own.obligations,
+        seconds=own.solver_s,
+        children=tuple(_step(child, figures, depth + 1) for child in outline.children),
+    )
+
+
+def checked(
+    theorem: StepOutline, result: Result, goal: Goal = lambda _: "", width: int | None = None
+) -> CheckedObligation:
+    """One result as plain data.
+
+    theorem  the theorem that it belongs to.
+    width    the terminal's number of columns, to which a counterexample's lines are fitted; None: no
+             terminal.
+    """
+    solver, version, encoding, budget = provenance(result)
+    counterexample = result.verdict.counterexample if isinstance(result.verdict, Refuted) else None
+    explained = (
+        counterexample if counterexample is not None and isinstance(counterexample, _Describable) else None
+    )
+    return CheckedObligation(
+        result.id,
+        result.step,
+        result.kind,
+        result.place,
+        where=_where(theorem, result),
+        verdict=word(result.verdict),
+        reason=reason(result.verdict),
+        solver=solver,
+        version=version,
+        encoding=encoding,
+        budget=budget,
+        seconds=result.solver_seconds,
+        goal="" if result.proved else goal(result.id),
+        code=explained.code if explained is not None else _code(result.verdict),
+        counterexample=tuple(explained.lines((width or _WIDTH) - _GUTTER)) if explained is not None else (),
+        tried=tuple(_transcribe_attempt(a) for a in result.attempts),
+        confirmation=result.confirmation,
+        breaks=explained.breaks if explained is not None else "",
+        parts=result.parts,
+        values=json.dumps(explained.as_object()) if explained is not None else "",
+    )
+
+
+def _code(verdict: Verdict) -> str:
+    match verdict:
+        case Proved() | Error(reported=True):
+            return ""
+        case Refuted():
+            return "refuted"
+        case Unknown():
+            return "unproved"
+        case Omitted():
+            return "omitted"
+        case Error():
+            return "obligation-error"
+
+
+def _where(theorem: StepOutline, result: Result) -> str:
+    title = f"{theorem.keyword} {theorem.name}".strip()
+    if result.step == theorem.id:
+        return title
+    return f"{result.step[len(theorem.id) + 1 :]} of {title}"
+
+
+def _transcribe_attempt(attempt: Attempt) -> Tried:
+    outcome = attempt.outcome
+    return Tried(
+        attempt.name,
+        attempt.encoding,
+        attempt.solver,
+        version=outcome.version if outcome is not None else "",
+        answer=outcome.answer.value if outcome is not None else "",
+        note=attempt.note or (outcome.reason if outcome is not None else ""),
+        resources=outcome.resources if outcome is not None else 0,
+        seconds=outcome.seconds if outcome is not None else 0.0,
+        cached=attempt.cached,
+    )
+
+
+def provenance(result: Result) -> Provenance:
+    """The solver, version, encoding and budget of the verdict. An unknown verdict lists all attempts."""
+    match result.verdict:
+        case Proved() as proof:
+            return proof.solver, proof.version, proof.encoding, proof.budget
+        case Unknown() as unknown:
+            ran = [a for a in result.attempts if a.outcome is not None]
+            outcomes = [a.outcome for a in ran if a.outcome is not None]
+            return (
+                _join_with_plus(o.solver for o in outcomes),
+                _join_with_plus(o.version for o in outcomes),
+                _join_with_plus(a.encoding for a in ran),
+                unknown.budget or None,
+            )
+        case Refuted() | Omitted() | Error():
+            return None, None, None, None
+
+
+def _join_with_plus(parts: Iterable[str]) -> str | None:
+    return "+".join(dict.fromkeys(p for p in parts if p)) or None
+
+
+def step_title(step: StepOutline, depth: int) -> str:
+    """``THEOREM Invariant`` at depth 0, ``<1>2 CASE`` below."""
+    if not depth:
+        return f"{step.keyword} {step.name}"
+    return step.name if step.keyword in ("", "QED") else f"{step.name} {step.keyword}"

@@ -1,0 +1,230 @@
+"""A run as plain data.  All documents are created from it, immediately or from a stored record.
+
+A transcript only repeats results.  It proves nothing, and no proving code reads it.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass
+from typing import Literal, TypeAlias
+
+from tlaverify.check.audit.dependencies import OpenFact
+from tlaverify.check.session.outcome.results import Summary
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.sequent import Obligation, Place
+from tlaverify.solvers.schedule.result import Confirmation, Parts
+
+Sequents: TypeAlias = Callable[[], Mapping[str, Obligation]]
+"""Returns the obligations of a run by id.  A transcript does not hold them, so this may read modules."""
+
+
+@dataclass(frozen=True, slots=True)
+class Tried:
+    """One query given to one solver; if a pass did not apply, ``answer`` is empty and ``note`` says why."""
+
+    name: str
+    encoding: str
+    solver: str
+    version: str
+    answer: str
+    note: str
+    resources: int
+    seconds: float
+    cached: bool
+
+
+@dataclass(frozen=True, slots=True)
+class CheckedObligation:
+    """An obligation and its verdict in words.
+
+    where           its step in words, ``<1>2 of THEOREM Correct``.
+    solver, version, encoding, budget
+                    what proved it; for an unknown one, all attempts; None otherwise.
+    seconds         time spent in solvers.
+    goal            its goal as TLA+ text if it is not proved.
+    code            the code of its diagnostic; empty if it is proved, or if another diagnostic explains it.
+    counterexample  the lines that explain the counterexample of a refuted one.
+    confirmation    the second proof; None if none was requested.
+    parts           for an unproved one, which actions and conjuncts hold and which are open.
+    breaks          for a refuted one, what is false: ``Note(w2) breaks Fenced``, ``Fenced is false``.
+    values          for a refuted one, the counterexample as JSON text.
+    """
+
+    id: str
+    step: str
+    kind: str
+    place: Place
+    where: str
+    verdict: str
+    reason: str
+    solver: str | None = None
+    version: str | None = None
+    encoding: str | None = None
+    budget: str | None = None
+    seconds: float = 0.0
+    goal: str = ""
+    code: str = ""
+    counterexample: tuple[str, ...] = ()
+    tried: tuple[Tried, ...] = ()
+    confirmation: Confirmation | None = None
+    breaks: str = ""
+    parts: tuple[Parts, ...] = ()
+    values: str = ""
+
+    @property
+    def failing(self) -> str:
+        """Name the failure briefly: the action and formula, or the open part. Empty if unknown."""
+        return self.breaks or next(map(str, self.parts), "")
+
+
+@dataclass(frozen=True, slots=True)
+class CheckedStep:
+    """A theorem or step with the result of everything below it; ``verdict`` is empty if unchecked."""
+
+    id: str
+    title: str
+    head: Place
+    place: Place
+    verdict: str
+    obligations: int
+    seconds: float
+    children: tuple[CheckedStep, ...] = ()
+
+    def walk(self) -> Iterator[CheckedStep]:
+        """This step, then everything below it, in the order of the text."""
+        yield self
+        for child in self.children:
+            yield from child.walk()
+
+
+@dataclass(frozen=True, slots=True)
+class CheckedTheorem:
+    """A theorem with its tree of steps and its selected obligations, out of ``total``.
+
+    rests_on  the assumptions and library facts that it depends on, directly or through cited theorems.
+    open      the unproved theorems that it depends on.
+    """
+
+    name: str
+    keyword: str
+    verdict: str
+    root: CheckedStep
+    rests_on: tuple[str, ...]
+    total: int
+    obligations: tuple[CheckedObligation, ...]
+    open: tuple[OpenFact, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class CheckedModule:
+    """A selected module, with the text that was read (empty if it could not be read)."""
+
+    name: str
+    path: str
+    readable: bool
+    text: str
+    theorems: tuple[CheckedTheorem, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class CheckRow:
+    """A row of the table of checks.
+
+    status   as in JSON; ``summary`` is the text of the row.
+    effect   its effect on the exit code; "holds" and "skipped" have none.
+    trace    the violating behaviour as text; empty if there is none.
+    """
+
+    name: str
+    status: str
+    summary: str
+    effect: Literal["holds", "violated", "open", "skipped"]
+    place: Place
+    trace: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class ActionRow:
+    """How many steps an action took in the exploration of a model, and how many led to a new state."""
+
+    action: str
+    line: int
+    taken: int
+    new_states: int
+
+
+@dataclass(frozen=True, slots=True)
+class CheckTable:
+    """The checks of one model, and the errors and warnings about it."""
+
+    title: str
+    rows: tuple[CheckRow, ...] = ()
+    diagnostics: tuple[Diagnostic, ...] = ()
+    coverage: tuple[ActionRow, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class SourceDigest:
+    """A module file that was read, with the SHA-256 of its text."""
+
+    path: str
+    digest: str
+
+
+@dataclass(frozen=True, slots=True)
+class Circumstances:
+    """The metadata of a run.
+
+    version  the version of this program.
+    command  the command line.
+    began    date and time in UTC, ISO 8601.
+    exit     the exit code.
+    """
+
+    version: str = "unknown"
+    command: str = "verify"
+    began: str = ""
+    seed: int = 0
+    budget: float = 1.0
+    solvers: tuple[str, ...] = ()
+    exit: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class Transcript:
+    """All data of a run that reports can show.
+
+    sources  all module files that were read, without the package library.
+    advice   the hints that were computed after the proofs.
+    unread   the selected things that have no obligations, each with the reason.
+    tested   the ids of the proved theorems that could be tested; None if no test was requested.
+    models   the checks of each selected TLC model.
+    """
+
+    modules: tuple[CheckedModule, ...]
+    summary: Summary
+    diagnostics: tuple[Diagnostic, ...] = ()
+    partial: bool = False
+    interrupted: bool = False
+    stopped: bool = False
+    made: Circumstances = Circumstances()
+    sources: tuple[SourceDigest, ...] = ()
+    advice: tuple[str, ...] = ()
+    unread: tuple[tuple[str, str], ...] = ()
+    tested: tuple[str, ...] | None = None
+    models: tuple[CheckTable, ...] = ()
+
+    @property
+    def theorems(self) -> tuple[CheckedTheorem, ...]:
+        return tuple(t for m in self.modules for t in m.theorems)
+
+    @property
+    def obligations(self) -> tuple[CheckedObligation, ...]:
+        return tuple(o for t in self.theorems for o in t.obligations)
+
+    @property
+    def digest(self) -> str:
+        """One digest of all module texts: of their sorted digests, independent of the folders."""
+        return hashlib.sha256("\n".join(sorted(s.digest for s in self.sources)).encode()).hexdigest()

@@ -1,0 +1,1 @@
+"""Look for faults in proofs: prove them again in another way, or evaluate their theorems."""

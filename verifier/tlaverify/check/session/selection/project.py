@@ -1,0 +1,394 @@
+"""Read the selected modules and generate their obligations; an unreadable module does not stop others."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cache
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from tlaverify.check.session.internal import internal_error
+from tlaverify.check.session.modules.translations import judge_staleness
+from tlaverify.check.session.selection.find_modules import (
+    ModuleFile,
+    ModuleFiles,
+    find_modules,
+    unmatched_diagnostics,
+)
+from tlaverify.check.session.selection.folders import Folders
+from tlaverify.check.session.selection.keywords import parse_keywords
+from tlaverify.check.session.selection.selectors import (
+    IdSelector,
+    LineSelector,
+    PathSelector,
+    innermost,
+    matching,
+    parse_selector,
+    select,
+)
+from tlaverify.check.session.usage import UsageProblem
+from tlaverify.kernel.deep import deeply
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.sequent import Cited, Obligation
+from tlaverify.kernel.verdict import Omitted
+from tlaverify.solvers.schedule.record import Meanings, ModuleRecord
+
+if TYPE_CHECKING:
+    from tlaverify.check.session.modules.snapshot import Snapshot
+    from tlaverify.check.session.modules.workspace import Workspace
+    from tlaverify.language.semantics.program import ModuleInfo, Program
+    from tlaverify.obligations.step_outline import StepOutline
+    from tlaverify.solvers.schedule.result import Result
+
+
+@dataclass(frozen=True)
+class SelectedTheorem:
+    """A theorem with its selected obligations.
+
+    obligations  the selected ones; empty if the module's results came from the cache,
+    results      which then contains them.
+    left_out     the steps of the obligations that were not selected.
+    """
+
+    outline: StepOutline
+    obligations: tuple[Obligation, ...]
+    left_out: tuple[str, ...]
+    results: tuple[Result, ...] = ()
+
+    @property
+    def ids(self) -> tuple[str, ...]:
+        return tuple(o.id for o in self.obligations or self.results)
+
+    @property
+    def rests_on(self) -> tuple[Cited, ...]:
+        """The theorems and assumptions that its proof uses."""
+        return tuple(dict.fromkeys(cited for o in self.obligations or self.results for cited in o.rests_on))
+
+    @property
+    def omitted(self) -> tuple[str, ...]:
+        """The ids of its steps without a proof; its own id if it has no proof at all."""
+        steps = [r.step for r in self.results if isinstance(r.verdict, Omitted)]
+        return (*steps, *(o.step for o in self.obligations if o.omitted))
+
+
+@dataclass(frozen=True)
+class SelectedModule:
+    """A module file that was selected.
+
+    info, program  None if it could not be read (``name`` is then the file's), or was not read because
+    record         the cache had its results.
+    roots          the folders that are searched for the modules it EXTENDS or INSTANCEs, after its own
+                   folder.
+    outlines       all its theorems, selected or not.
+    warnings       warnings about its text.
+    whole          all its obligations were selected.
+    cited          theorems that were not selected, but on which selected ones depend (``selection.cited``).
+    contradictions  by a theorem's id, the premises that make it vacuous (``vacuity.contexts``).
+    notes          by a theorem's id, the diagnostic about its assumptions.
+    unchanged      the proved theorems that an edit has not affected.  They keep their results and notes.
+    searched       by a theorem's id, the digests of the assumptions that were searched for a contradiction.
+    """
+
+    path: Path
+    name: str
+    theorems: tuple[SelectedTheorem, ...] = ()
+    info: ModuleInfo | None = None
+    program: Program | None = None
+    record: ModuleRecord | None = None
+    roots: tuple[Path, ...] = ()
+    outlines: tuple[StepOutline, ...] = ()
+    warnings: tuple[Diagnostic, ...] = ()
+    whole: bool = False
+    cited: tuple[SelectedTheorem, ...] = ()
+    snapshot: Snapshot | None = None
+    contradictions: Mapping[str, tuple[Cited, ...]] = field(default_factory=dict)
+    notes: Mapping[str, Diagnostic] = field(default_factory=dict)
+    unchanged: frozenset[str] = frozenset()
+    searched: Mapping[str, frozenset[str]] = field(default_factory=dict)
+
+    @property
+    def meanings(self) -> Meanings:
+        """How the module reads its theorems and those that it cites."""
+        source = self.snapshot or self.record
+        return Meanings() if source is None else source.meanings
+
+    @property
+    def readable(self) -> bool:
+        """Whether it could be read, now or when the record was created."""
+        return self.info is not None or self.record is not None
+
+    @property
+    def known(self) -> tuple[SelectedTheorem, ...]:
+        """The selected and the cited theorems, in the order of the text."""
+        if not self.cited:
+            return self.theorems
+        place = {outline.id: n for n, outline in enumerate(self.outlines)}
+        last = len(place)  # for a single step that is checked as a fact to suggest
+        return tuple(sorted((*self.theorems, *self.cited), key=lambda t: place.get(t.outline.id, last)))
+
+    @property
+    def files(self) -> tuple[str, ...]:
+        """The module files that were read for it, without the package library."""
+        if self.program is not None:
+            return tuple(i.source.path for i in self.program.modules.values() if not i.library)
+        return self.record.files if self.record is not None else (str(self.path),)
+
+
+_OTHER_ERRORS: Final = ("nothing-selected", "contradictory", "vacuous")
+"""Codes of errors in what was read."""
+_DEFECTS: Final = ("internal", "cache", "solvers-disagree")
+"""Codes of errors that are defects of this program, of a cache or of a solver."""
+
+
+def _lazy_workspace() -> Callable[[], Workspace]:
+    """Return a function that creates a workspace on its first call and reuses it afterwards."""
+
+    def create() -> Workspace:
+        from tlaverify.check.session.modules.workspace import Workspace
+
+        return Workspace()
+
+    return cache(create)
+
+
+@dataclass(frozen=True)
+class Project:
+    """The modules and theorems that a command works on.
+
+    partial      the selection left something out.
+    diagnostics  errors and warnings about the modules.
+    unmatched    selectors that select nothing.
+    cited        other modules with theorems on which the selected ones depend; they are not reported.
+    workspace    returns the workspace that reads the modules.
+    """
+
+    modules: tuple[SelectedModule, ...]
+    partial: bool = False
+    diagnostics: tuple[Diagnostic, ...] = ()
+    unmatched: tuple[str, ...] = ()
+    cited: tuple[SelectedModule, ...] = ()
+    workspace: Callable[[], Workspace] = field(default_factory=_lazy_workspace)
+
+    @property
+    def internal(self) -> bool:
+        """Whether a defect was found."""
+        return any(d.severity == "error" and d.code in _DEFECTS for d in self.diagnostics)
+
+    @property
+    def obligations(self) -> list[Obligation]:
+        return [o for m in self.modules for t in m.theorems for o in t.obligations]
+
+    @property
+    def unreadable(self) -> bool:
+        return any(d.severity == "error" and d.code not in _OTHER_ERRORS for d in self.diagnostics)
+
+
+Find = Callable[[Path, Sequence[Path]], "ModuleRecord | None"]
+"""Returns the stored record of a module, given its file and the folders to search for other modules."""
+
+
+def open_project(
+    texts: Sequence[str],
+    folders: Folders,
+    keywords: str | None = None,
+    find: Find | None = None,
+    last: Find | None = None,
+) -> Project:
+    """Read the modules that the selectors ``texts`` and ``-k keywords`` select.
+
+    find  if given, modules whose record it returns are not read.
+    last  returns the record of an earlier text; the proofs that have not changed since are not read.
+
+    Raises UsageProblem if an expression is malformed.
+    """
+    selectors = [parse_selector(text) for text in texts]
+    test: Callable[[str], bool] | None = None
+    if keywords is not None:
+        try:
+            test = parse_keywords(keywords)
+        except ValueError as error:
+            raise UsageProblem(
+                f"-k {keywords!r}: {error}", "words with and, or, not and parentheses"
+            ) from None
+    project = open_files(find_modules(selectors, folders), test, find, last=last)
+    return replace(
+        project, partial=test is not None or any(not isinstance(s, PathSelector) for s in selectors)
+    )
+
+
+def open_files(
+    files: ModuleFiles,
+    test: Callable[[str], bool] | None = None,
+    find: Find | None = None,
+    workspace: Workspace | None = None,
+    last: Find | None = None,
+) -> Project:
+    """Read the selected parts of the files.
+
+    test       selects obligations by their ids.
+    workspace  may have texts in place of files; by default, a new one reads them all from the disk.
+    """
+    opener = _Opener(test, find, files.diagnostics, last)
+    if workspace is not None:
+        opener.workspace = lambda: workspace
+    modules = tuple(map(opener.open, files.files))
+    readable = {m.path for m in modules if m.readable}
+    asked = (s.text for file in files.files if file.path in readable for s in file.selectors)
+    unmatched = tuple(dict.fromkeys((*files.unmatched, *(text for text in asked if text not in opener.used))))
+    if unmatched:
+        names = [*files.modules, *(name for m in modules for name in _names(m.outlines))]
+        names += [name.partition("!")[2] for name in names if "!" in name]
+        opener.diagnostics.extend(unmatched_diagnostics(unmatched, names))
+    return Project(
+        modules,
+        not all(m.whole for m in modules),
+        tuple(opener.diagnostics),
+        unmatched,
+        workspace=opener.workspace,
+    )
+
+
+def _names(steps: Iterable[StepOutline]) -> Iterator[str]:
+    for step in steps:
+        yield step.id
+        yield from _names(step.children)
+
+
+class _Opener:
+    """Opens one module file after the other.
+
+    used         the selectors that have selected something.
+    diagnostics  the problems in all files.
+    """
+
+    def __init__(
+        self,
+        test: Callable[[str], bool] | None,
+        find: Find | None,
+        diagnostics: Iterable[Diagnostic],
+        last: Find | None,
+    ) -> None:
+        self.used: set[str] = set()
+        self.diagnostics = list(diagnostics)
+        self.workspace = _lazy_workspace()
+        self._test, self._find, self._last = test, find, last
+
+    def open(self, file: ModuleFile) -> SelectedModule:
+        """The module with its selected parts."""
+        record = self._find(file.path, file.roots) if self._find is not None else None
+        return self._restore_module(file, record) if record and record.whole else self._read(file)
+
+    def _restore_module(self, file: ModuleFile, record: ModuleRecord) -> SelectedModule:
+        self._report(record.diagnostics)
+        names = [r.id for results in record.results.values() for r in results]
+        chosen = self._choose_obligations(file, record.outlines, names)
+        theorems = []
+        for outline in record.outlines:
+            results = record.results.get(outline.id, ())
+            kept = tuple(r for r in results if r.id in chosen)
+            if kept:
+                left_out = tuple(r.step for r in results if r.id not in chosen)
+                theorems.append(SelectedTheorem(outline, (), left_out, kept))
+        return SelectedModule(
+            file.path,
+            record.name,
+            tuple(theorems),
+            record=record,
+            roots=tuple(file.roots),
+            outlines=record.outlines,
+            searched=record.searched,
+            whole=len(chosen) == len(names),
+        )
+
+    def _report(self, diagnostics: Iterable[Diagnostic]) -> None:
+        """Add new diagnostics. Skip duplicates, which arise when modules extend one another."""
+        self.diagnostics.extend(
+            d for d in dict.fromkeys(map(judge_staleness, diagnostics)) if d not in self.diagnostics
+        )
+
+    def _read(self, file: ModuleFile) -> SelectedModule:
+        unread = SelectedModule(file.path, file.path.stem)
+        try:
+            snapshot = self.workspace().snapshot(file.path, file.roots)
+            last = self._unchanged(file, snapshot.program)
+            unchanged = last.results
+            changed = [theorem for name, theorem in snapshot.theorems.items() if name not in unchanged]
+            made = deeply(lambda: {theorem.id: theorem.obligations for theorem in changed})  # in one thread
+            self._report(
+                (*snapshot.refused, *(d for t in changed for d in t.diagnostics), *snapshot.warnings)
+            )
+        except Exception as error:  # a defect here must not stop the other modules
+            self.diagnostics.append(internal_error(error, f"while reading {file.path}"))
+            return unread
+        program = snapshot.program
+        if program is None:
+            return unread
+        names = [o.id for obligations in made.values() for o in obligations]
+        chosen = self._choose_obligations(file, snapshot.outline, names)
+        theorems = []
+        for name, theorem in snapshot.theorems.items():
+            if name in unchanged:
+                theorems.append(SelectedTheorem(theorem.outline, (), (), unchanged[name]))
+            obligations = made.get(name, ())
+            kept = tuple(o for o in obligations if o.id in chosen)
+            if kept:
+                left_out = tuple(o.step for o in obligations if o.id not in chosen)
+                theorems.append(SelectedTheorem(theorem.outline, kept, left_out))
+        return SelectedModule(
+            file.path,
+            program.main.name,
+            tuple(theorems),
+            program.main,
+            program,
+            roots=tuple(file.roots),
+            outlines=snapshot.outline,
+            warnings=snapshot.warnings,
+            whole=len(chosen) == len(names),
+            snapshot=snapshot,
+            notes=last.notes,
+            searched=last.searched,
+            unchanged=frozenset(unchanged),
+        )
+
+    def _unchanged(self, file: ModuleFile, program: Program | None) -> ModuleRecord:
+        """The record of the last run, reduced to the proved theorems that have not changed since."""
+        from tlaverify.check.session.modules.unchanged import theorem_keys
+
+        last = self._last(file.path, file.roots) if self._last and file.whole and not self._test else None
+        if last is None or program is None:
+            return ModuleRecord(file.path.stem, (), {}, (), {})
+        same = {
+            n: last.results.get(n, ()) for n, key in theorem_keys(program).items() if last.keys.get(n) == key
+        }
+        proved = {name: own for name, own in same.items() if own and all(result.proved for result in own)}
+        return replace(
+            last,
+            results=proved,
+            notes={name: note for name, note in last.notes.items() if name in proved},
+            searched={name: assumed for name, assumed in last.searched.items() if name in proved},
+        )
+
+    def _choose_obligations(
+        self, file: ModuleFile, outlines: Sequence[StepOutline], names: Sequence[str]
+    ) -> frozenset[str]:
+        """The ids of the obligations that the selectors and keywords choose."""
+        chosen = frozenset(names) if file.whole else self._apply_selectors(file, outlines, names)
+        return frozenset(n for n in chosen if self._test is None or self._test(n))
+
+    def _apply_selectors(
+        self, file: ModuleFile, outlines: Sequence[StepOutline], names: Sequence[str]
+    ) -> frozenset[str]:
+        ids: set[str] = set()
+        for selector in file.selectors:
+            hit: set[str] = set()
+            match selector:
+                case LineSelector():
+                    step = innermost(outlines, selector.line)
+                    hit = {step.id} if step is not None else set()
+                case IdSelector():
+                    hit = matching(selector, outlines, names)
+            if hit:
+                self.used.add(selector.text)
+            ids |= hit
+        return select(ids, names)

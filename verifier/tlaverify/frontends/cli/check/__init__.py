@@ -1,0 +1,1 @@
+"""``verify all`` and ``verify check``, with ``--list``, ``--stability`` and ``--watch``."""

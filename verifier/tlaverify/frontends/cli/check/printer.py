@@ -1,0 +1,163 @@
+"""Print the results of proofs and models as they arrive."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from contextlib import AbstractContextManager
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from tlaverify.api.check_observer import CheckObserver
+from tlaverify.api.documents.project import goals, selected_ids
+from tlaverify.check.audit.dependencies import DependencyGraph
+from tlaverify.check.session import run as session
+from tlaverify.check.session.exits import Exit
+from tlaverify.check.session.outcome.results import ModuleRun, TheoremRun
+from tlaverify.check.session.outcome.transcribe import checked, checked_theorem
+from tlaverify.check.session.selection.cited import in_citation_order
+from tlaverify.check.session.selection.project import Project, SelectedModule
+from tlaverify.frontends.cli.config import Settings
+from tlaverify.frontends.cli.flags import RunFlags
+from tlaverify.frontends.cli.output.console import Console
+from tlaverify.frontends.cli.output.reply import asked_for
+from tlaverify.frontends.cli.signals import reporting
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.report.diagnostics import Lines, source_lines
+from tlaverify.report.failures import failure
+from tlaverify.report.progress import LiveProgress, PlainProgress, Plan, Progress, View
+from tlaverify.report.tree import should_fold
+from tlaverify.solvers.schedule.result import Result
+
+if TYPE_CHECKING:
+    from tlaverify.api.exploring import ExploredModel
+    from tlaverify.api.model_cache import ModelReport
+    from tlaverify.models.modelcheck.results import Check, Finding
+
+
+class ConsoleObserver(session.Observer):
+    """Shows a run on the console."""
+
+    def __init__(self, settings: Settings, console: Console, folded: bool) -> None:
+        self._settings, self._console, self._folded = settings, console, folded
+        self._dependency_graph = DependencyGraph()
+
+    def watch(self, batch: Sequence[SelectedModule]) -> Progress:
+        return _progress(batch, self._settings, self._console, self._dependency_graph, self._folded)
+
+    def warn(self, diagnostics: Iterable[Diagnostic]) -> None:
+        self._console.diagnostics(diagnostics)
+
+
+class CheckPrinter(ConsoleObserver, CheckObserver):
+    """Shows the proofs, and then a table for each model."""
+
+    def __init__(self, settings: Settings, flags: RunFlags, console: Console) -> None:
+        super().__init__(settings, console, folded=False)
+        self._flags = flags
+        self._has_results = False
+        self._display: Progress | None = None
+        self._traces: set[str] = set()
+        """The traces of the current model that were printed as soon as they were found."""
+
+    def on_read(self, project: Project) -> None:
+        self._folded = should_fold(project.modules)
+        self._has_results = any(theorem.ids for module in project.modules for theorem in module.theorems)
+        self._console.diagnostics(project.diagnostics)
+        asked_for(selected_ids(project))
+
+    def watch(self, batch: Sequence[SelectedModule]) -> Progress:
+        self._display = super().watch(batch)
+        return self._display
+
+    def on_status(self, line: str) -> None:
+        self._console.activity(line)
+
+    def on_violation(self, check: Check, finding: Finding) -> None:
+        from tlaverify.report.answers.explored import trace_text
+
+        self._print_trace(trace_text(check, finding, self._console.text_width))
+
+    def on_model(self, report: ModelReport, explored: ExploredModel | None) -> None:
+        console, table = self._console, report.table
+        console.status()
+        console.diagnostics([*report.remarks, *(d for d in report.failures if d.code == "internal")])
+        if report.exit != Exit.PROVED or not console.quiet or self._flags.reach:
+            for row in table.rows:
+                self._print_trace(row.trace)
+            self._separate()
+            console.lines(report.lines)
+            if self._flags.verbose and table.coverage:
+                from tlaverify.report.answers.coverage import coverage_lines
+
+                console.lines(["", *coverage_lines(table.coverage)])
+        self._has_results = True
+        self._traces.clear()
+        if explored is not None:
+            from tlaverify.frontends.cli.check.model_output import write_files
+
+            write_files(explored, self._flags, self._settings.ledger_folder, console)
+
+    def protect_results(self) -> AbstractContextManager[None]:
+        return reporting()
+
+    def _print_trace(self, text: str) -> None:
+        if text and text not in self._traces:
+            self._separate()
+            self._traces.add(text)
+            self._console.lines([text, ""])
+
+    def _separate(self) -> None:
+        self._console.status()
+        if self._has_results and not self._traces:
+            self._console.lines([""])
+
+
+def _progress(
+    batch: Sequence[SelectedModule],
+    settings: Settings,
+    console: Console,
+    dependency_graph: DependencyGraph,
+    folded: bool,
+) -> Progress:
+    runs = {m.path: ModuleRun(m.name, str(m.path)) for m in batch}
+    plan: Plan = [
+        (runs[m.path], [(TheoremRun(t.outline, (), t.left_out), t.ids)]) for m, t in in_citation_order(batch)
+    ]
+    goal = goals(batch)
+    meanings = {str(m.path): m.meanings for m in batch}
+    outlines = {name: t.outline for m in batch for t in m.theorems for name in t.ids}
+    selected = {(str(m.path), t.outline.id) for m in batch for t in m.theorems}
+
+    def judged(module: ModuleRun, theorem: TheoremRun) -> TheoremRun | None:
+        theorem = replace(theorem, dependencies=dependency_graph.add(theorem, meanings[module.path]))
+        return theorem if (module.path, theorem.outline.id) in selected else None
+
+    def details(theorem: TheoremRun) -> list[str]:
+        result = checked_theorem(theorem, goal, console.width)
+        found = map(failure, result.obligations)  # dependent theorems are reported once, in the last lines
+        shown = [d for d in found if d is not None and d.code != "omitted"]
+        return ["", *console.rendered(shown, source=_sources(batch))] if shown else []
+
+    def stream(result: Result) -> None:
+        if settings.output_format == "jsonl" and result.id in outlines:
+            from tlaverify.report.json_lines import result_line
+
+            console.document(result_line(checked(outlines[result.id], result)))
+
+    live = console.live and any(t.obligations for m in batch for t in m.known)
+    view = View(
+        console.width,
+        console.colour,
+        failing_only=settings.quiet and not live,
+        folded=folded,
+        details=details,
+        stream=stream,
+        judged=judged,
+    )
+    return LiveProgress(plan, view, console.machine) if live else PlainProgress(plan, console.text, view)
+
+
+def _sources(batch: Sequence[SelectedModule]) -> Lines:
+    """The texts of the modules as they were read, because a file may have changed during the run."""
+    read = {m.info.source.path: m.info.source for m in batch if m.info is not None}
+    return lambda path: read[path].text.split("\n") if path in read else source_lines(path)

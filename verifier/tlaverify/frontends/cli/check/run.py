@@ -1,0 +1,171 @@
+"""``verify all`` and ``verify check``: turn the flags into a request, and print its result."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from pathlib import Path
+
+from tlaverify.api.check_request import CheckRequest
+from tlaverify.api.checking import check_project, check_selection, load_caches
+from tlaverify.api.documents.project import selected_ids
+from tlaverify.api.selection import select_paths
+from tlaverify.check.session.caching import Caches, user_cache_folder
+from tlaverify.check.session.outcome.results import Run
+from tlaverify.check.session.outcome.transcript import Transcript
+from tlaverify.check.session.selection.project import Project
+from tlaverify.frontends.cli.check.printer import CheckPrinter, ConsoleObserver
+from tlaverify.frontends.cli.config import Settings, UsageProblem
+from tlaverify.frontends.cli.diagnoses import list_diagnoses
+from tlaverify.frontends.cli.flags import Flags, RunFlags
+from tlaverify.frontends.cli.output.console import Console, make_console
+from tlaverify.frontends.cli.output.reply import asked_for, reply
+from tlaverify.frontends.cli.output.reports import formats_of, sequents_of, write_report
+from tlaverify.frontends.cli.output.transcripts import transcript_of
+from tlaverify.frontends.cli.signals import final_exit, reporting, stop_requested
+from tlaverify.frontends.cli.solver_options import options_of
+from tlaverify.report.confirmed import confirmation_lines, tested_lines
+from tlaverify.report.formats import document
+from tlaverify.report.not_proved import not_proved
+from tlaverify.report.tree import rests_on_lines, result_lines, should_fold
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
+
+
+def run_checks(
+    texts: Sequence[str],
+    flags: Flags,
+    settings: Settings,
+    reports: Sequence[Path] = (),
+    *,
+    only: str | None = None,
+    with_remarks: bool = False,
+) -> int:
+    """Check the selected steps and TLC models, and report the results; returns the exit code.
+
+    texts       the selectors; if empty, everything in the configured paths, or else in the working directory.
+    reports     the report files; their extensions determine the formats.
+    only        "proofs" or "models"; None for both.
+    with_remarks  whether warnings and notes are printed even in quiet mode.
+    """
+    wanted = formats_of(reports)
+    run_flags = flags if isinstance(flags, RunFlags) else RunFlags()
+    console = make_console(settings.output_format not in ("text", "github"), settings.quiet, settings.color)
+    if not with_remarks:
+        console.limit_remarks()
+    request = _make_request(run_flags, settings, console.text_width)
+    caches = caches_of(settings, request.options, console)
+    selection = select_paths(
+        texts,
+        settings.folders,
+        keywords=flags.keywords,
+        only=only,
+        skip_models=settings.skip_models,
+        given=run_flags.record(),
+    )
+    outputs = [
+        file.resolve() for file in (run_flags.itf, run_flags.graph, *(run_flags.reports or ())) if file
+    ]
+    if len(set(outputs)) < len(outputs):
+        raise UsageProblem("two of --itf, --graph and --report name the same file")
+    if (run_flags.itf or run_flags.graph) and (count := len(selection.models)) != 1:
+        raise UsageProblem(f"--itf and --graph need one model, not {count}", "name its .cfg file")
+    if caches is not None:
+        request = replace(request, checkpoints=(settings.cache_dir or user_cache_folder()) / "checkpoints")
+    with console.during(""):
+        result = check_selection(selection, request, CheckPrinter(settings, run_flags, console), caches)
+    diagnoses = (
+        [] if settings.fail_fast else [*list_diagnoses(result.run, settings.folders.roots, settings, console)]
+    )
+    with reporting():
+        console.lines(console.rendered(diagnoses))
+        run, project = replace(result.run, interrupted=result.interrupted or stop_requested()), result.project
+        code = final_exit(result.exit_code, [result.exit_so_far])
+        transcript = transcript_of(replace(result, run=run), settings, code)
+        transcript = replace(transcript, diagnostics=(*transcript.diagnostics, *diagnoses))
+        if settings.output_format == "json":
+            from tlaverify.report.json_report import run_document
+
+            reply(run_document(transcript, lambda: sequents_of(project, settings)))
+        print_conclusion(run, transcript, settings, console, result.advice)
+        for name, file in wanted:
+            write_report(name, file, transcript, lambda: sequents_of(project, settings))
+    return code
+
+
+def _make_request(flags: RunFlags, settings: Settings, width: int) -> CheckRequest:
+    """Raises UsageProblem."""
+    if flags.confirm_tlapm:
+        from tlaverify.check.session.second_opinion.tlapm import find_tlapm
+
+        find_tlapm()
+    if flags.require_confirmed and not (settings.confirm or flags.confirm_tlapm):
+        raise UsageProblem("--require-confirmed needs a second opinion", "add --confirm, or --confirm tlapm")
+    return CheckRequest(
+        options_of(settings, parts=True),
+        flags.task(settings.max_states, settings.fail_fast),
+        confirm=settings.confirm,
+        confirm_tlapm=flags.confirm_tlapm,
+        strict=settings.strict,
+        advise=settings.output_format in ("text", "json"),
+        reuse_models=not (flags.itf or flags.graph),
+        width=width,
+    )
+
+
+def run_project(
+    project: Project,
+    settings: Settings,
+    console: Console,
+    started: float,
+    caches: Caches | None,
+    *,
+    pool: WorkerPool,
+) -> Run:
+    """Prove the selected steps and show the progress; see ``api.checking.check_project``.
+
+    caches  the caches in which the modules were looked up.
+    pool    workers with the settings' options and these caches.
+    """
+    options = options_of(settings, parts=True)
+    asked_for(selected_ids(project))
+    observer = ConsoleObserver(settings, console, should_fold(project.modules))
+    return check_project(
+        project, options, pool, observer, caches, confirm=settings.confirm, started=started
+    ).run
+
+
+def caches_of(settings: Settings, options: Options, console: Console) -> Caches | None:
+    """The caches according to ``settings``; None with ``--no-cache``."""
+    return load_caches(settings.cache_dir, options, console.diagnostics) if settings.cache else None
+
+
+def print_conclusion(
+    run: Run, transcript: Transcript, settings: Settings, console: Console, hints: Sequence[str]
+) -> None:
+    """Print the end of the output: the requested document, the dependencies, the unproved steps, and the
+    summary."""
+    if settings.output_format == "jsonl":
+        from tlaverify.report.json_lines import summary_json_line
+
+        console.document(summary_json_line(transcript))
+    elif settings.output_format not in ("text", "json"):
+        console.document(document(settings.output_format, transcript))
+    notes = [d.message for d in transcript.diagnostics if d.code == "model-selection"]
+    if not run.results and not transcript.models:
+        console.conclude(["nothing was checked", *notes])
+        console.lines(hints)
+        return
+    if not settings.quiet:
+        console.lines([""] if transcript.models else [])
+        console.lines(rests_on_lines(run, should_fold(run.modules)))
+    if run.interrupted:
+        console.text("interrupted: the results are incomplete")
+    elif run.stopped:
+        console.text("stopped at the first obligation that is not proved (--fail-fast)")
+    console.lines(hints)
+    console.lines(confirmation_lines(transcript.obligations))
+    console.lines(() if settings.quiet else tested_lines(transcript))
+    for failed in not_proved(transcript):
+        console.text(failed.text(console.width, console.colour))
+    console.conclude([*result_lines(transcript), *(["; ".join(notes)] if notes else [])])

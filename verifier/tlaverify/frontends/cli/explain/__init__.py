@@ -1,0 +1,1 @@
+"""``verify explain``, with ``--audit`` and ``--show``."""

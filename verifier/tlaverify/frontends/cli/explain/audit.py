@@ -1,0 +1,119 @@
+"""``verify explain --audit``: show what each theorem depends on, with the chain of theorems that leads
+there."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from tlaverify.frontends.cli.flags import ProofFlags, with_flags
+
+if TYPE_CHECKING:
+    from tlaverify.check.audit.dependencies import Dependency
+    from tlaverify.check.session.outcome.results import TheoremRun
+
+
+@dataclass(frozen=True, slots=True)
+class AuditFlags(ProofFlags):
+    """The flags of ``verify explain --audit``."""
+
+    UNLISTED = ("fail_fast",)
+
+    deny: Annotated[
+        str | None,
+        typer.Option(
+            metavar="KINDS",
+            help="Exit with 11 if a theorem depends on one of these: assume, axiom, trusted-library, omitted "
+            "(or unchecked), unproved, unchecked, link, ptl; comma-separated.",
+        ),
+    ] = None
+
+
+def verify_audit(selectors: Sequence[str], flags: AuditFlags) -> int:
+    """Show what theorems depend on: assumptions, open proofs, trusted facts, solvers."""
+    from tlaverify.api.checking import CheckResult, cached_workers
+    from tlaverify.api.documents.audit import audit_document, denials
+    from tlaverify.check.session.exits import Exit, exit_code, first_of
+    from tlaverify.check.session.selection.cited import add_cited
+    from tlaverify.check.session.selection.project import open_project
+    from tlaverify.frontends.cli.check.run import caches_of, run_project
+    from tlaverify.frontends.cli.config import UsageProblem, read_settings
+    from tlaverify.frontends.cli.output.console import make_console
+    from tlaverify.frontends.cli.output.reply import reply
+    from tlaverify.frontends.cli.solver_options import options_of
+
+    started = time.perf_counter()
+    denied = _kinds(flags.deny)
+    settings = replace(read_settings(flags.settings()), quiet=True, fail_fast=False)
+    if settings.output_format not in ("text", "json", "github"):
+        raise UsageProblem(
+            f"this command cannot print {settings.output_format}", "formats: text, json, github"
+        )
+    console = make_console(settings.output_format == "json", settings.quiet, settings.color)
+    project = add_cited(open_project(selectors, settings.folders, flags.keywords))
+    console.diagnostics(project.diagnostics)
+    options = options_of(settings, parts=True)
+    caches = caches_of(settings, options, console)
+    with cached_workers(options, caches) as pool:
+        run = run_project(project, settings, console, started, caches, pool=pool)
+    problems = denials(run, denied)
+    if console.machine:
+        return reply(audit_document(CheckResult(run, project), problems))
+    for one in run.theorems:
+        console.lines(_lines(one))
+    if settings.output_format == "github" and problems:
+        from tlaverify.report.github import workflow_commands
+
+        console.document(workflow_commands(problems))
+    console.diagnostics(problems)
+    code = exit_code(run, project)
+    return first_of([code, Exit.INCOMPLETE]) if problems else code
+
+
+command = with_flags(
+    AuditFlags, verify_audit, "THEOREM", "Theorems, modules, paths; without any, everything."
+)
+
+
+def _kinds(text: str | None) -> tuple[str, ...]:
+    from tlaverify.check.audit.dependencies import KINDS
+    from tlaverify.frontends.cli.config import UsageProblem
+
+    kinds = tuple(k.strip() for k in (text or "").split(",") if k.strip())
+    if text is not None and not kinds:
+        raise UsageProblem("--deny: at least one kind is needed", f"there are {', '.join(KINDS)}")
+    for kind in kinds:
+        if kind not in KINDS:
+            raise UsageProblem(f"--deny: there is no {kind}", f"there are {', '.join(KINDS)}")
+    if "omitted" in kinds and "unchecked" not in kinds:
+        kinds += ("unchecked",)  # the cited theorem's proof may be omitted
+    return kinds
+
+
+def _lines(one: TheoremRun) -> Iterator[str]:
+    from tlaverify.api.documents.audit import proved_from
+
+    everything, solvers = one.dependencies.all, one.dependencies.solvers
+    yield f"{one.outline.id}  {one.verdict}"
+    for dependency in everything:
+        yield f"  {dependency.kind:<15}  {dependency.name}{_where(dependency)}"
+        if len(dependency.chain) > 1:
+            yield f"  {'':<15}  by way of {' -> '.join(dependency.chain)}"
+        if (below := proved_from(dependency)) is not None:
+            yield f"  {'':<15}  proved by the library's tests from {', '.join(below) or 'definitions alone'}"
+    if not everything:
+        yield "  nothing but definitions"
+    if solvers:
+        yield f"  {'solvers':<15}  {', '.join(solvers)}"
+
+
+def _where(dependency: Dependency) -> str:
+    from tlaverify.check.session.files import shown_path
+
+    if dependency.place is None or dependency.kind in ("ptl", "trusted-library"):
+        return ""
+    return f"  {shown_path(dependency.place.path)}:{dependency.place.line}"

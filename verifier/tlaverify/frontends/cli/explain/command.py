@@ -1,0 +1,136 @@
+"""``verify explain STEP``: explain why a step fails, with a checked counterexample or a missing citation
+if possible."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Final
+
+import typer
+
+from tlaverify.check.session.exits import Exit
+from tlaverify.frontends.cli.flags import ProofFlags, with_flags
+from tlaverify.frontends.cli.output.traces import check_module_file, write_file, write_trace
+from tlaverify.frontends.cli.signals import final_exit
+
+if TYPE_CHECKING:
+    from tlaverify.api.explaining import ExplainResult
+    from tlaverify.check.session.advice.explanation import Explanation
+    from tlaverify.frontends.cli.config import Settings
+    from tlaverify.frontends.cli.output.console import Console
+
+
+@dataclass(frozen=True, slots=True)
+class ExplainFlags(ProofFlags):
+    """The flags of ``verify explain``."""
+
+    verbose: Annotated[bool, typer.Option("--verbose", "-v", help="Print more than one screen.")] = False
+    itf: Annotated[
+        Path | None,
+        typer.Option("--itf", metavar="FILE", help="Write the first counterexample as an ITF trace."),
+    ] = None
+    tla: Annotated[
+        Path | None,
+        typer.Option(
+            "--tla",
+            metavar="FILE",
+            help="Write a behaviour that violates the theorem as a module and .cfg for TLC.",
+        ),
+    ] = None
+
+
+_WIDTH: Final = 80
+_MAX_WIDTH: Final = 100
+"""The default width if there is no terminal, and the largest width that is easy to read."""
+
+
+def verify_explain(selectors: Sequence[str], flags: ExplainFlags) -> int:
+    """Explain why the selected steps are not proved."""
+    from tlaverify.api.documents.explain import explain_document, explain_exit
+    from tlaverify.api.explaining import explain_project
+    from tlaverify.frontends.cli.explain.findings import ShownFindings
+    from tlaverify.frontends.cli.output.reply import reply
+    from tlaverify.frontends.cli.selected import open_selected
+    from tlaverify.frontends.cli.solver_options import options_of
+    from tlaverify.solvers.schedule.worker_pool import WorkerPool
+
+    check_module_file(flags.tla, "--tla")
+    example = "a theorem, a step, an obligation or FILE:LINE"
+    settings, console, project = open_selected(selectors, flags, example, with_cited=True)
+    width = min(console.width or _WIDTH, _MAX_WIDTH)
+    shown = ShownFindings(
+        console,
+        project,
+        width,
+        settings.quiet,
+        lambda one: _write_files(flags, [one], console),
+        verbose=flags.verbose,
+    )
+    options = replace(options_of(settings), refuter="")  # the search is wider than that of the workers
+    with WorkerPool(options) as pool, console.during(""):
+        found = explain_project(project, options, pool, shown, quick_citations=not console.machine)
+    explained = found.explanations
+    for name in found.contradictory:
+        console.text(f"warning: {name}: its facts are contradictory, so they prove anything")
+    console.diagnostics(found.conditions)
+    if not (console.machine or found.interrupted):
+        _diagnose(found, settings, console)
+    if console.machine:
+        reply(explain_document(found))
+    if found.interrupted:
+        console.text("interrupted: the other steps were not examined")
+    elif any(e.claim and e.claim.trace for e in explained) or not any(e.reading for e in explained):
+        _write_files(flags, explained, console)
+    elif flags.tla is not None:
+        console.text(
+            f"{flags.tla} was not written: --tla needs a whole behaviour; --itf writes a single step"
+        )
+    return final_exit(explain_exit(found), [Exit.FAILED] if found.has_counterexample else [])
+
+
+command = with_flags(
+    ExplainFlags, verify_explain, "SELECTOR", "MODULE!THEOREM!<1>2, one obligation's id, FILE:LINE ..."
+)
+
+
+def _diagnose(found: ExplainResult, settings: Settings, console: Console) -> None:
+    """Say what the gate would say, if a change has broken the proof."""
+    from tlaverify.frontends.cli.diagnoses import diagnose_module
+
+    failing = {explanation.obligation.step.partition("!")[0] for explanation in found.explanations}
+    for module in found.project.modules:
+        if module.name in failing and module.info is not None:
+            # The theorems that are not selected may be broken, too.
+            every = {f"{module.name}!{theorem.id}" for theorem in module.info.theorems}
+            console.lines(
+                console.rendered(diagnose_module(module.path, every, module.roots, settings, console))
+            )
+
+
+def _write_files(flags: ExplainFlags, explained: Sequence[Explanation], console: Console) -> None:
+    """Write the first counterexample to the requested files.
+
+    If a theorem is violated in a reachable state, write the behaviour that leads there.  It says more than a
+    single step.
+    """
+    import json
+
+    from tlaverify.explain.render.itf import itf_object
+
+    if flags.itf is None and flags.tla is None:
+        return
+    way = next((e.claim.trace for e in explained if e.claim and e.claim.trace), None)
+    one = next((e for e in explained if e.counterexample is not None), None)
+    if way is None and (one is None or one.counterexample is None):
+        console.text("no counterexample was found: no file was written")
+        return
+    if way is not None:
+        write_trace(way, flags.itf, flags.tla)
+        return
+    if one is None or one.counterexample is None:
+        return
+    if flags.itf is not None:
+        found = itf_object(one.obligation, one.counterexample)
+        write_file(flags.itf, json.dumps(found, indent=1, ensure_ascii=False) + "\n")

@@ -1,0 +1,55 @@
+"""``verify explain --show STEP``: print the obligations as TLA+ or as SMT-LIB."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Annotated
+
+import typer
+
+from tlaverify.check.session.exits import exit_for
+from tlaverify.frontends.cli.flags import Flags, with_flags
+
+
+@dataclass(frozen=True, slots=True)
+class ShowFlags(Flags):
+    """The flags of ``verify explain --show``."""
+
+    smt2: Annotated[
+        bool, typer.Option("--smt2", help="Print the SMT-LIB text that the solvers are given.")
+    ] = False
+    encoding: Annotated[
+        str | None,
+        typer.Option(metavar="NAMES", help="With --smt2: these encodings (default: the first that applies)."),
+    ] = None
+
+
+def verify_show(selectors: Sequence[str], flags: ShowFlags) -> int:
+    """Print an obligation: the context above the line, the goal below."""
+    from tlaverify.api.documents.show import script_lines, show_document
+    from tlaverify.frontends.cli.output.reply import reply
+    from tlaverify.frontends.cli.selected import open_selected
+    from tlaverify.report.sequent import sequent_lines
+
+    example = "a theorem, a step, an obligation or FILE:LINE"
+    settings, console, project = open_selected(selectors, flags, example)
+    if flags.encoding or flags.smt2:
+        from tlaverify.check.session.usage import UsageProblem
+        from tlaverify.encodings.encode import STRATEGIES
+
+        if unknown := [name for name in settings.encoding if name not in STRATEGIES]:
+            raise UsageProblem(f"there is no encoding {unknown[0]}", f"there are {', '.join(STRATEGIES)}")
+    chosen = project.obligations
+    if console.machine:
+        return reply(show_document(project, flags.smt2, settings.encoding))
+    for number, one in enumerate(chosen):
+        if number:
+            console.text()
+        console.lines(script_lines(one, settings.encoding) if flags.smt2 else sequent_lines(one))
+    return exit_for(project, nothing=not chosen)
+
+
+command = with_flags(
+    ShowFlags, verify_show, "SELECTOR", "MODULE!THEOREM!<1>2, one obligation's id, FILE:LINE ..."
+)

@@ -1,0 +1,202 @@
+"""Run ``verify inductive``: print the table, write the requested files, and give the exit code."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from tlaverify.api.induction import InductiveResult, inductive
+from tlaverify.api.job import Job
+from tlaverify.check.session.caching import user_cache_folder
+from tlaverify.check.session.exits import Exit
+from tlaverify.check.session.module_files import check_module_name
+from tlaverify.check.session.usage import usage_problems
+from tlaverify.frontends.cli.config import Settings, UsageProblem, find_configuration, read_settings
+from tlaverify.frontends.cli.output.console import Console, make_console
+from tlaverify.frontends.cli.output.reply import reply
+from tlaverify.frontends.cli.signals import final_exit, reporting
+from tlaverify.frontends.cli.solver_options import options_of
+from tlaverify.induction.table.table import Cell, InductionTable, LiveCells
+from tlaverify.induction.table.written.target import ProofTarget
+from tlaverify.report.document import Document, to_json
+from tlaverify.report.inductive.text import (
+    MAX_DETAILS,
+    cell_lines,
+    live_lines,
+    next_step_lines,
+    table_text,
+    written_lines,
+)
+
+if TYPE_CHECKING:
+    from tlaverify.frontends.cli.inductive.flags import InductiveFlags
+
+_WIDTH: Final = 96
+_REPORTS: Final = (".html", ".json")
+
+
+def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
+    """Answer the question of the command line. Raises UsageProblem."""
+    settings = read_settings(flags.settings())
+    file, target = _checked_files(selectors, flags, settings)
+    proof_file = None if target is None else ProofTarget.read(target)
+    console = make_console(settings.output_format == "json", settings.quiet, settings.color)
+    cells: LiveCells = {}
+    columns: list[str] = []
+    job = Job(
+        replace(options_of(settings), fail_fast=False),
+        settings.folders.roots,
+        on_progress=lambda line: console.status(line, live_lines(cells, columns)),
+    )
+    printed: list[str] = []
+
+    def set_columns(names: Sequence[str]) -> None:
+        columns[:] = names
+
+    def print_counterexample(cell: Cell) -> None:
+        if flags.verbose or len(printed) < MAX_DETAILS:
+            printed.append(cell.name)
+            console.lines([*cell_lines(cell, console.width or _WIDTH, flags.verbose), ""])
+
+    try:
+        with usage_problems():
+            result = inductive(
+                file,
+                flags.invariant or (),
+                flags.lemma or (),
+                specification=flags.spec or "",
+                assume=flags.assume or (),
+                configuration=flags.config,
+                overrides=flags.record(),
+                max_states=flags.max_states,
+                cache=(settings.cache_dir or user_cache_folder()) if settings.cache else None,
+                proof_file=target,
+                on_columns=set_columns,
+                on_cells=cells.update,
+                on_counterexample=print_counterexample,
+                fixed_constants=flags.fixed_constants,
+                only=flags.only or (),
+                fail_fast=bool(flags.fail_fast),
+                job=job,
+            )
+    finally:
+        console.status()
+    with reporting():
+        console.diagnostics(result.diagnostics)
+        if console.machine:
+            reply(_describe(result, file, flags))  # it stays, even if a file cannot be written
+        written = _print_and_write(result, proof_file, flags, console, printed)
+        if result.table is not None and (flags.records or (result.holds and not (written or console.quiet))):
+            _offer_entry(result.table, flags.records, settings, console)
+        if console.machine:
+            reply(_describe(result, file, flags, written))
+        if flags.reports:
+            _write_reports(flags.reports, result, _describe(result, file, flags, written))
+    return final_exit(result.exit_code, [Exit.FAILED] if result.has_counterexample else [])
+
+
+def _describe(
+    result: InductiveResult, file: Path, flags: InductiveFlags, written: str | None = None
+) -> Document:
+    from tlaverify.api.documents.inductive import inductive_document
+    from tlaverify.api.documents.models import configured_checks
+
+    asked = [*(flags.invariant or ()), *(flags.lemma or ())] or configured_checks(file, flags.config)
+    return inductive_document(result, asked, written)
+
+
+def _checked_files(
+    selectors: Sequence[str], flags: InductiveFlags, settings: Settings
+) -> tuple[Path, Path | None]:
+    """The module, and the file for its proof. Raises UsageProblem for flags that cannot be obeyed."""
+    if len(selectors) != 1 or not selectors[0].endswith(".tla"):
+        raise UsageProblem("name exactly one .tla file", "verify inductive specs/Lock.tla --invariant Inv")
+    file, target = Path(selectors[0]), flags.write
+    if not file.is_file():
+        raise UsageProblem(f"{file}: no such file")
+    if flags.fixed_constants and target is not None:
+        raise UsageProblem("--fixed-constants gives no proof to write", "leave it out, or leave out --write")
+    if flags.max_states is not None and flags.max_states < 1:
+        raise UsageProblem("--max-states must be at least 1")
+    if settings.output_format not in ("text", "json"):
+        raise UsageProblem(
+            f"verify inductive has no output format {settings.output_format}", "use text or json"
+        )
+    for report in flags.reports or ():
+        if report.suffix.lower() not in _REPORTS:
+            raise UsageProblem(
+                f"--report {report}: unknown format", f"names end with {' or '.join(_REPORTS)}"
+            )
+    if target is not None and target.is_dir():
+        target = (file.parent if target == Path() else target) / f"{file.stem}Inductive.tla"
+    check_module_name(target, "--write")
+    return file, target
+
+
+def _print_and_write(
+    result: InductiveResult,
+    target: ProofTarget | None,
+    flags: InductiveFlags,
+    console: Console,
+    printed: Sequence[str],
+) -> str | None:
+    """Print the table and write the proof. Returns the file that was written."""
+    if (table := result.table) is None:
+        if result.interrupted:
+            console.lines(["interrupted before there was a result"])
+        return None
+    width = console.width or _WIDTH
+    console.lines(table_text(table, width, flags.verbose, console.quiet, printed))
+    text = table.proof or table.draft
+    if target is None or text is None:
+        console.lines(
+            [f"{target.path} is not written, because the invariant is not proved"] if target else []
+        )
+        console.lines(next_step_lines(table, width))
+        return None
+    if table.proof is None and target.is_finished and (table.interrupted or flags.only or flags.fail_fast):
+        console.lines([f"{target.path} keeps its finished proof, because this run has not tried all cells"])
+        console.lines(next_step_lines(table, width))
+        return None
+    console.lines([*target.write(table), *written_lines(table, target.path, width)])
+    return str(target.path)
+
+
+def _offer_entry(table: InductionTable, is_wanted: bool, settings: Settings, console: Console) -> None:
+    from tlaverify.api.table_entry import add_entry, find_obstacle
+
+    if is_wanted and not table.passes:  # the exit code belongs to the table
+        console.text("the invariant is not recorded, because it does not pass")
+    elif is_wanted:
+        found = find_configuration(settings.base)
+        file = found[0] if found else settings.base / "tlaverify.toml"
+        with usage_problems():
+            entry = add_entry(table, file)
+        console.lines([f"added to {file.name}:", *(f"  {line}" for line in entry.splitlines())])
+        console.text("verify ledger update records it for the gate")
+    elif not find_obstacle(table):
+        console.text("or add --record, and the gate repeats this check without a written proof")
+
+
+def _write_reports(files: Sequence[Path], result: InductiveResult, document: Document) -> None:
+    """Write the reports. If one fails, the earlier ones get that error and its exit code."""
+    for number, file in enumerate(files):
+        try:
+            _write_report(file, result, document)
+        except UsageProblem as problem:
+            diagnostics = (*document.diagnostics, *problem.diagnostics)
+            failed = replace(document, exit=Exit.USAGE, diagnostics=diagnostics)
+            _write_reports(files[:number], result, failed)
+            raise
+
+
+def _write_report(file: Path, result: InductiveResult, document: Document) -> None:
+    from tlaverify.frontends.cli.output.reports import write_text
+    from tlaverify.report.inductive.page import table_page
+
+    if file.suffix.lower() == ".json":
+        write_text(file, to_json(document.as_object()))
+    else:
+        write_text(file, table_page(result.table, result.diagnostics))

@@ -1,0 +1,1 @@
+"""``verify init``, with ``--new``."""

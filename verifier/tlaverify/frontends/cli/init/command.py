@@ -1,0 +1,127 @@
+"""``verify init``: set up a repository so that its proofs are checked after each change."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Final
+
+import typer
+
+if TYPE_CHECKING:
+    from tlaverify.api.documents.short import FileJson
+
+_SKILLS: Final = ".agents/skills"
+_WORKFLOW: Final = ".github/workflows/proofs.yml"
+_UNSAID: Final = "PATH/tlaverify@COMMIT"
+"""A placeholder in the workflow, which the user replaces by the repository and commit of this program."""
+
+
+def command(
+    skill: Annotated[
+        bool, typer.Option("--skill", help=f"Also install the instructions for assistants in {_SKILLS}.")
+    ] = False,
+    skill_dir: Annotated[
+        Path | None,
+        typer.Option(metavar="DIR", help="Install them in this skills folder, such as .claude/skills."),
+    ] = None,
+    json: Annotated[bool, typer.Option("--json", help="Print a JSON document.")] = False,
+) -> int:
+    """Set up a repository: settings, folder of the ledgers, GitHub workflow, pre-commit hook.
+
+    No file is replaced.
+    """
+    from importlib import resources
+
+    from tlaverify.api.configurations import configurations
+    from tlaverify.api.documents.short import FileJson, FilesJson
+    from tlaverify.check.session.exits import Exit
+    from tlaverify.check.session.files import write_new
+    from tlaverify.frontends.cli.config import UsageProblem, read_settings
+    from tlaverify.frontends.cli.output.console import make_console
+    from tlaverify.frontends.cli.output.reply import reply
+    from tlaverify.report.document import Document, Suggestion
+
+    console = make_console(json)
+    here = Path.cwd()
+    top = next((folder for folder in (here, *here.parents) if (folder / ".git").exists()), here)
+    if top != here:
+        console.text(f"in {top}, the repository root:")
+    texts: dict[str, str] = {}
+    files: list[FileJson] = []
+    skills = top / _SKILLS if skill else None
+    if skill_dir is not None:
+        skills = skill_dir.absolute()
+    for starter, file, purpose in _files(top, skills):
+        text = (
+            resources.files("tlaverify.frontends.cli")
+            .joinpath(f"starters/{starter}")
+            .read_text(encoding="utf-8")
+        )
+        name = (file.relative_to(top) if file.is_relative_to(top) else file).as_posix()
+        try:
+            written = write_new(file, text)
+            texts[name] = file.read_text(encoding="utf-8", errors="replace")
+        except OSError as problem:
+            raise UsageProblem(f"cannot write {file}: {problem.strerror}") from None
+        console.text(f"{'wrote' if written else 'kept '} {name}: {purpose}")
+        files.append(FileJson(name, "written" if written else "unchanged"))
+        if "verify" not in texts[name]:
+            console.text("      it does not mention verify yet; what to add:\n")
+            console.text("".join(f"    {line}\n" for line in text.splitlines()))
+    steps = [
+        ("verify ledger update", "as soon as there is a theorem or a .cfg; commit what it writes"),
+        ("pre-commit install", "turns the hook on, once in each clone"),
+    ]
+    settings = read_settings({}, {}, top)
+    found = configurations([str(top)], settings.folders, settings.skip_models)
+    console.lines(_propose_models(top, [*found.values()], files[0]))
+    if models := len(found):
+        steps[:1] = [
+            ("verify infer . --write", f"writes a proof beside each TLC model ({models} found); optional"),
+            ("verify ledger update", "records the models and the proofs; commit what it writes"),
+        ]
+    edits = [f"in {_WORKFLOW}, fill in the repository of tlaverify: {_UNSAID}"]
+    edits *= _UNSAID in texts[_WORKFLOW]
+    console.text("\nnext:")
+    console.lines([*(f"  {line:<22} {why}" for line, why in steps), *(f"  {edit}" for edit in edits)])
+    if json:
+        following = (*(Suggestion(f"{line}: {why}", line) for line, why in steps), *map(Suggestion, edits))
+        reply(Document("init", Exit.PROVED, FilesJson(files), (), following))
+    return 0
+
+
+def _propose_models(top: Path, configurations: list[Path], settings: FileJson) -> list[str]:
+    """Add the proposed models to the file of settings, if it is new.  Returns the lines to print."""
+    from tlaverify.api.propose_models import propose_models
+
+    name, tables = settings.path, propose_models(top, configurations)
+    if not tables:
+        return []
+    if settings.action == "written":
+        with (top / name).open("a", encoding="utf-8") as file:
+            file.write(tables)
+        return ["", f"review the [[models]] in {name}, and remove the # before each guess that is right"]
+    if name == "pyproject.toml":
+        tables = tables.replace("[[models]]", "[[tool.tlaverify.models]]")
+    return ["", f"proposed for {name}:", *(f"    {line}".rstrip() for line in tables.splitlines())]
+
+
+def _files(top: Path, skills: Path | None) -> Iterator[tuple[str, Path, str]]:
+    """The files to write below ``top``: for each, its template, its path and its purpose.
+
+    skills  the folder in which assistants look for skills; None: install no skill.
+
+    The settings come first: they say where the ledgers are.  Raises UsageProblem if they cannot be read.
+    """
+    from tlaverify.frontends.cli.config import find_configuration, read_settings
+
+    found = find_configuration(top)
+    own = found[0] if found is not None and found[0].parent == top else top / "tlaverify.toml"
+    yield "tlaverify.toml", own, "where the modules and the ledgers are"
+    ledgers = read_settings({}, {}, top).ledgers or top / "ledgers"
+    yield "ledgers.md", ledgers / "README.md", "the folder for ledgers, which record what is proved"
+    yield "proofs.yml", top / _WORKFLOW, "GitHub checks the proofs after each push"
+    yield "pre-commit.yaml", top / ".pre-commit-config.yaml", "pre-commit checks them before each commit"
+    if skills is not None:
+        yield "tlaverify/SKILL.md", skills / "tlaverify" / "SKILL.md", "instructions for coding assistants"

@@ -1,0 +1,1 @@
+"""``verify ledger update``, ``diff`` and ``check``."""

@@ -1,0 +1,170 @@
+"""``verify ledger check``: compare the proofs with the ledgers, for CI.  The exit code is 13 after a
+regression."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from tlaverify.frontends.cli.ledger.flags import CheckFlags, LedgerFlags, gate_settings, require_format
+from tlaverify.frontends.cli.signals import final_exit, reporting
+
+if TYPE_CHECKING:
+    from tlaverify.api.gate.compare import Comparison
+    from tlaverify.kernel.diagnostic import Diagnostic
+
+_MAX_NAMED: Final = 5
+_MAX_FAILURE_LINES: Final = 7
+"""With the notes and the summary, a harmless edit then gives at most 15 lines."""
+_MAX_HEADLINES: Final = 2
+_MAX_NOTES: Final = 4
+
+
+def ledger_check(selectors: Sequence[str], flags: CheckFlags) -> int:
+    """Check everything again, and compare it with the ledgers.
+
+    The exit code is 13 if a result is worse than in the ledgers, or if a meaning has changed.
+    The TLC models are tested: a violation fails, and so does an unfinished test that no theorem covers.
+    """
+    return print_comparison(
+        selectors, flags, all_changes=False, brief=not flags.verbose, reports=flags.reports or ()
+    )
+
+
+def print_comparison(
+    selectors: Sequence[str],
+    flags: LedgerFlags,
+    all_changes: bool,
+    brief: bool = False,
+    reports: Sequence[Path] = (),
+) -> int:
+    """Print how the modules differ from their ledgers; returns the exit code.
+
+    all_changes  whether to print also the changes that are no regressions.
+    brief        whether to shorten the report of an edit that has violated nothing.
+    reports      the report files; their extensions determine the formats.
+    """
+    from tlaverify.api.checking import CheckResult
+    from tlaverify.api.gate.compare import compare_with_ledgers
+    from tlaverify.api.gate.run import run_gate
+    from tlaverify.frontends.cli.ledger.console import BriefGateObserver, gate_of
+    from tlaverify.frontends.cli.output.console import MAX_REMARKS, make_console
+    from tlaverify.frontends.cli.output.reports import formats_of, sequents_of, write_report
+    from tlaverify.frontends.cli.output.transcripts import transcript_of
+    from tlaverify.kernel.words import plural
+    from tlaverify.report.confirmed import tested_lines
+    from tlaverify.report.tree import summary_line
+
+    settings, wanted = gate_settings(flags), formats_of(reports)
+    require_format(("text", "json", "github"), settings.output_format)
+    console = make_console(settings.output_format == "json", settings.quiet, settings.color)
+    console.limit_remarks(MAX_REMARKS if brief else None)
+    observer = BriefGateObserver(console, postpone=not console.machine)
+    work = run_gate(selectors, gate_of(settings), observer)
+    comparison = compare_with_ledgers(work, settings.strict)
+    comparison = replace(comparison, exit=final_exit(comparison.exit, [work.models.exit_code]))
+    failures = comparison.failures
+    transcript = transcript_of(CheckResult(work.run, work.project), settings, comparison.exit)
+    reported = replace(transcript, diagnostics=(*transcript.diagnostics, *failures))
+    with reporting():
+        for name, file in wanted:
+            write_report(name, file, reported, lambda: sequents_of(work.project, settings))
+    if console.machine:
+        from tlaverify.api.documents.ledger import comparison_document
+        from tlaverify.frontends.cli.output.reply import reply
+
+        return reply(comparison_document(comparison, transcript))
+    if settings.output_format == "github" and failures:
+        from tlaverify.report.github import workflow_commands
+
+        console.document(workflow_commands(failures))
+    length = sum(text.count("\n") + 1 for text in console.rendered([*observer.unknown_names, *failures]))
+    shortened = brief and length > _MAX_FAILURE_LINES and _is_harmless(comparison)
+    if shortened:
+        console.lines(_brief_lines(observer.unknown_names, failures))
+    else:
+        console.diagnostics(observer.unknown_names)
+        console.lines(console.rendered(failures))
+    harmless = [c.message for c in comparison.changes if not c.fails]
+    if all_changes:
+        console.lines(harmless)
+    elif harmless and not (settings.quiet or shortened):
+        console.text(
+            f"{plural(len(harmless), 'other change')}, none of them a regression: verify ledger diff"
+        )
+    if work.run.results:
+        console.text(summary_line(transcript.summary, transcript.modules))
+        console.lines(() if settings.quiet or shortened else tested_lines(transcript))
+    console.conclude([*_verdict_lines(comparison)], "--verbose")
+    return comparison.exit
+
+
+def _is_harmless(comparison: Comparison) -> bool:
+    """Whether ``verify repair`` and ``verify ledger update`` may be all that is needed."""
+    from tlaverify.api.gate.compare import GateOutcome
+    from tlaverify.check.ledger.outcomes import NEEDS_REPAIR
+
+    if comparison.outcome in (GateOutcome.NEEDS_REPAIR, GateOutcome.STALE):
+        return all(NEEDS_REPAIR in " ".join([d.message, *d.hints]) for d in comparison.failures)
+    return comparison.outcome is GateOutcome.RESTATED
+
+
+def _brief_lines(unknown_names: Sequence[Diagnostic], failures: Sequence[Diagnostic]) -> Iterator[str]:
+    """One line for each of the first failures, and the beginning of the first one's explanation."""
+    from tlaverify.check.session.files import shown_path
+
+    def headline(problem: Diagnostic) -> str:
+        places = (f"{shown_path(a.place.path)}:{a.place.line}: " for a in problem.annotations)
+        return next(places, "") + problem.message
+
+    yield from map(headline, unknown_names[:1])
+    for number, failure in enumerate(failures[:_MAX_HEADLINES]):
+        yield headline(failure)
+        notes = () if number else failure.notes[:_MAX_NOTES]
+        yield from (f"  {line}" for note in notes for line in note.splitlines()[:1])
+    yield from (f"hint: {hint}" for failure in failures[:1] for hint in failure.hints[:1])
+    more = len(failures) - _MAX_HEADLINES
+    yield (f"and {more} more; " if more > 0 else "") + "--verbose shows the details"
+
+
+def _verdict_lines(comparison: Comparison) -> Iterator[str]:
+    """The state of the models, and the result of the comparison."""
+    from tlaverify.api.gate.compare import GateOutcome
+    from tlaverify.check.ledger.compare import ACCEPT
+    from tlaverify.check.ledger.outcomes import NEEDS_REPAIR, RESTATED
+    from tlaverify.check.session.exits import Exit
+    from tlaverify.kernel.words import plural
+
+    work, found, outcome = comparison.work, comparison.changes, comparison.outcome
+    if outcome is GateOutcome.INTERRUPTED:
+        yield from work.models.summary()
+        yield "interrupted: the results were not compared with the ledgers"
+        return
+    if comparison.exit is Exit.INTERNAL:
+        yield "an internal error occurred: do not rely on these results"
+        return
+    against = plural(len(work.listed) + work.models.ledger_count, "ledger")
+    worse, unproved = sum(c.regression for c in found), work.open_theorems
+    yield from work.models.summary()
+    if not worse and unproved:
+        more = ", ..." if len(unproved) > _MAX_NAMED else ""
+        names = ", ".join(unproved[:_MAX_NAMED])
+        yield f"{plural(len(unproved), 'theorem')} not proved, as the ledgers say: {names}{more}"
+    if outcome is GateOutcome.FALSE:
+        yield "a property is false: the specification needs a fix, not the proof"
+    elif outcome is GateOutcome.NOT_INDUCTIVE:
+        yield "an invariant is no longer inductive: this may be a bug, so read the counterexample first"
+    elif outcome is GateOutcome.STALE:
+        yield "the invariants still hold, and only their proofs are stale: verify repair"
+    elif outcome is GateOutcome.NEEDS_REPAIR:
+        yield f"{NEEDS_REPAIR}: verify repair"
+    elif outcome is GateOutcome.REGRESSED:
+        yield f"{plural(worse, 'regression')} against {against}"
+    elif outcome is GateOutcome.UNFINISHED:
+        yield "an unfinished test does not count as passed"
+    elif outcome is GateOutcome.RESTATED:
+        yield f"{'the specification changed' if unproved else RESTATED}; {ACCEPT}"
+    elif not found:
+        yield f"nothing differs from {against}"

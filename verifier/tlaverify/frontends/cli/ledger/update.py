@@ -1,0 +1,112 @@
+"""``verify ledger update``: write new ledgers."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import TYPE_CHECKING, Final
+
+from tlaverify.frontends.cli.flags import with_flags
+from tlaverify.frontends.cli.ledger.flags import PATHS, UpdateFlags, gate_settings, require_format
+
+if TYPE_CHECKING:
+    from tlaverify.api.gate.run import GateRun
+    from tlaverify.api.gate.update import LedgerFile, UpdatePlan
+    from tlaverify.check.session.outcome.transcript import Transcript
+    from tlaverify.kernel.diagnostic import Diagnostic
+
+_FILE_LINES: Final = {
+    "written": "wrote {path}: {note}",
+    "unchanged": "unchanged: {path}: {note}",
+    "not written": "not written: {path}, for {note}",
+    "removed": "removed {path}: {note}",
+}
+
+
+def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
+    """Check the proofs and TLC models, and write their ledgers.
+
+    The ledgers of deleted files are removed.
+
+    If the run is worse than a ledger, nothing is written and the exit code is 13, unless
+    --accept-regressions is given.  Otherwise the exit code is that of verify all: a ledger can list unproved
+    theorems.
+    """
+    from tlaverify.api.checking import CheckResult
+    from tlaverify.api.gate.run import run_gate
+    from tlaverify.api.gate.update import Refusal, find_hints, plan_update, run_exit, write_ledgers
+    from tlaverify.check.session.exits import Exit
+    from tlaverify.check.session.files import shown_path
+    from tlaverify.frontends.cli.ledger.console import FullGateObserver, gate_of
+    from tlaverify.frontends.cli.output.console import make_console
+    from tlaverify.frontends.cli.output.reply import reply
+    from tlaverify.frontends.cli.output.transcripts import transcript_of
+    from tlaverify.frontends.cli.solver_options import options_of
+
+    settings = gate_settings(flags)
+    require_format(("text", "json"), settings.output_format)
+    console = make_console(settings.output_format == "json", settings.quiet, settings.color)
+    console.limit_remarks()
+    observer = FullGateObserver(settings, console)
+    work = run_gate(selectors, gate_of(settings), observer, thorough=flags.accept_regressions)
+    transcript = transcript_of(CheckResult(work.run, work.project), settings, run_exit(work))
+    files: list[LedgerFile] = []
+
+    def update_reply(refusals: Sequence[Diagnostic] = ()) -> None:
+        if console.machine:
+            from tlaverify.api.documents.ledger import update_document
+
+            reply(update_document(work, transcript, files, refusals))
+
+    update_reply()  # the document has the results of the run even if an error follows
+    console.conclude([*_summary_lines(work, transcript, settings.quiet)])
+    plan = plan_update(work, flags.accept_regressions)
+    console.lines(console.rendered([*plan.violations, *plan.unfinished, *plan.losses]))
+    if plan.refusal is Refusal.UNRELIABLE:
+        console.text("no ledger was written")
+        return plan.exit
+    if plan.refusal is not None:
+        update_reply([*plan.violations, *plan.losses])
+        console.lines(_refusal_lines(plan))
+        return plan.exit
+    if settings.hints and work.run.results and not settings.quiet:
+        console.text("recording proof hints")
+    try:
+        hints = find_hints(work, options_of(replace(settings, confirm=False))) if settings.hints else None
+    except KeyboardInterrupt:
+        console.text("interrupted: no ledger was written")
+        return Exit.INTERRUPTED
+    try:
+        files.extend(write_ledgers(plan, hints))
+    finally:
+        lines = [_FILE_LINES[f.action].format(path=shown_path(str(f.path)), note=f.note) for f in files]
+        brief = settings.quiet and len(lines) > 1 and plan.exit is Exit.PROVED
+        console.lines([f"updated {shown_path(str(work.folder))}"] if brief else lines)
+        update_reply()
+    return plan.exit
+
+
+def _summary_lines(work: GateRun, transcript: Transcript, quiet: bool) -> Iterator[str]:
+    from tlaverify.api.suggest_infer import without_theorems
+    from tlaverify.report.confirmed import tested_lines
+    from tlaverify.report.tree import summary_line
+
+    proofs = [summary_line(work.run.summary(), work.run.modules)] if work.run.results else []
+    tested = () if quiet else tested_lines(transcript)
+    yield from [*proofs, *tested, *work.models.summary()] or ["nothing was checked"]
+    if not (work.project.unreadable or (quiet and work.models.has_results)):
+        yield from (f"hint: {command}" for command in without_theorems(work.project.modules))
+
+
+def _refusal_lines(plan: UpdatePlan) -> Iterator[str]:
+    from tlaverify.kernel.words import plural
+
+    if plan.violations:
+        reason, remedy = "a property is false", "fix the specification"
+    else:
+        reason, remedy = plural(plan.regressions, "regression"), "repair the proofs"
+    yield f"no ledger was written: {reason}"
+    yield f"hint: {remedy}; only --accept-regressions records a weaker ledger"
+
+
+command = with_flags(UpdateFlags, ledger_update, *PATHS)

@@ -1,0 +1,1 @@
+"""``verify prove``, with ``--minimise``."""

@@ -1,0 +1,95 @@
+"""``verify prove THEOREM``: find a proof and write it as TLA+ text."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING, Annotated, Final
+
+from tlaverify.frontends.cli.flags import ProofFlags
+
+if TYPE_CHECKING:
+    import typer
+
+    from tlaverify.api.proving import FoundProof
+
+_WIDTH: Final = 100
+
+
+@dataclass(frozen=True, slots=True)
+class FindFlags(ProofFlags):
+    """The flags of ``verify prove``."""
+
+    UNLISTED = ("fail_fast",)
+
+    write: Annotated[
+        bool,
+        typer.Option("--write", help="Write the proofs into the files, in place of missing or failing ones."),
+    ] = False
+    depth: Annotated[
+        int, typer.Option(metavar="N", help="How deep steps may nest: 1 only splits the goal, 0 for BY.")
+    ] = 4
+
+
+def verify_find(selectors: Sequence[str], flags: FindFlags) -> int:
+    """Find proofs of theorems, check them, and print them as TLA+ text."""
+    from tlaverify.api.documents.prove import prove_document, prove_exit
+    from tlaverify.api.proving import collect_proofs, prove_project
+    from tlaverify.frontends.cli.check.run import caches_of
+    from tlaverify.frontends.cli.config import UsageProblem
+    from tlaverify.frontends.cli.output.reply import reply
+    from tlaverify.frontends.cli.selected import open_selected
+    from tlaverify.frontends.cli.solver_options import options_of
+    from tlaverify.solvers.schedule.worker_pool import WorkerPool
+
+    if flags.depth < 0:
+        raise UsageProblem("--depth must not be negative")
+    settings, console, project = open_selected(selectors, flags, "a theorem, or FILE:LINE")
+    options = replace(options_of(settings), fail_fast=False)
+    caches = caches_of(settings, options, console)
+    outcomes = None if caches is None else caches.outcomes
+
+    def show(one: FoundProof) -> None:
+        console.status()
+        console.lines(_lines(one, flags.write))
+        console.diagnostics(one.diagnostics)
+
+    with WorkerPool(options) as pool, console.during(""):
+        search = prove_project(
+            project, options, pool, flags.depth, on_status=console.status, cache=outcomes, write=flags.write
+        )
+        result = collect_proofs(project, search, show)
+    if outcomes is not None:
+        outcomes.checkpoint()
+    console.diagnostics(result.diagnostics[len(project.diagnostics) :])
+    sought = [proof.step for proof in result.proofs]  # two modules may have one name
+    asked = [*sought, *(step for step in result.unsought if step not in sought)]
+    console.text(f"{sum(proof.proved for proof in result.proofs)} of {len(asked)} theorems proved")
+    return reply(prove_document(result)) if console.machine else prove_exit(result)
+
+
+def _lines(one: FoundProof, write: bool) -> Iterator[str]:
+    from tlaverify.check.proofs.draft import level_below, lines
+
+    attempt = one.attempt
+    left = attempt.open(one.step)
+    if one.confirmed:
+        state = "proved" + (f" with {' and '.join(one.extends)} in EXTENDS" if one.extends else "")
+        state += "".join(f", if {name} holds, which is {how}" for name, how in one.unproved)
+        if one.written:
+            state += ", written"
+        elif write:
+            state += f", not written: {one.not_written}"
+    elif attempt.interrupted:
+        state = "interrupted"
+    else:
+        why = "it follows from a contradiction" if one.diagnostics else "the whole proof does not pass"
+        why = next((d.message for d in one.diagnostics if d.code == "other-question"), why)
+        state = f"not proved, {len(left)} open" if left else f"not proved: {why}"
+    yield f"{one.step}: {state}"
+    yield from lines(attempt.draft, level_below(one.step))
+    for step, refuted in left.items():
+        if refuted is not None:
+            yield f"{step} fails:"
+            yield from (f"  {line}" for line in refuted.lines(_WIDTH))
+    yield ""
