@@ -1,4 +1,4 @@
-"""The verifier stands without its searches (ADR 097)."""
+"""The verifier stands without its searches."""
 
 from __future__ import annotations
 
@@ -9,6 +9,10 @@ import subprocess
 import sys
 import sysconfig
 from pathlib import Path
+
+import pytest
+
+pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parents[3]
 TYPES = r'Types == pc \in [Proc -> {"idle", "cs"}] /\ free \in BOOLEAN'

@@ -12,13 +12,14 @@ import sys
 from pathlib import Path
 from typing import Any
 
+import json_schemas
 import jsonschema
 import pytest
 import typer
 
 from tlaverify.frontends.cli.main import app
 from tlaverify.frontends.cli.start import run
-from tlaverify.report.schemas import read_schema, schema_name, schema_names
+from tlaverify.report.schemas import FOLDER, read_schema, schema_name, schema_names
 
 DATA = Path(__file__).parents[3] / "data" / "assistants"
 WITHOUT_DOCUMENT = {"lsp", "mcp", "schema"}
@@ -101,6 +102,11 @@ def test_each_command_has_a_schema_and_a_case() -> None:
     assert set(commands()) - WITHOUT_DOCUMENT - {"watch"} == set(RUNS)
 
 
+def test_the_schemas_are_those_of_the_types() -> None:
+    stored = {file.name: file.read_text(encoding="utf-8") for file in FOLDER.glob("*.json")}
+    assert stored == json_schemas.generate(), "run python tools/json_schemas.py"
+
+
 @pytest.mark.parametrize("name", schema_names())
 def test_verify_schema_prints_a_self_contained_schema(name, capsys) -> None:
     assert run(["schema", name]) == 0
@@ -122,6 +128,7 @@ def test_an_unknown_flag_is_a_usage_error(ask, command) -> None:
     assert document.get("outcome") != "passed"
 
 
+@pytest.mark.mostly_slow(7)
 @pytest.mark.parametrize("command", PROVING)
 @pytest.mark.parametrize("wrong", ["--solver no", "--encoding no", "-j 0", "-k (", "--output-format junit"])
 def test_a_wrong_value_is_a_usage_error(ask, command, wrong) -> None:

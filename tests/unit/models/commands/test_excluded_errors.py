@@ -10,11 +10,13 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from tlaverify.check.ledger.coverage import ConfiguredModel
-from tlaverify.check.session.workspace import Workspace
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.induction.finite.errors import excludes_errors
 from tlaverify.kernel.term import ref
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
+
+pytestmark = pytest.mark.mostly_slow(6)
 
 # Every state of the types is initial, so the exploration meets each error that they allow.
 MODULE = r"""---- MODULE M ----

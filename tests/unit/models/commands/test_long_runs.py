@@ -14,9 +14,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tlaverify.frontends.cli import console
+from tlaverify.frontends.cli.output import console
 from tlaverify.models.modelcheck import checker, checkpoints, disk, exploration
 from tlaverify.models.modelcheck.resources import MemoryWatch
+
+pytestmark = pytest.mark.mostly_slow(15)
 
 Folder = Any
 GRID = r"""CONSTANT P

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from tlaverify.api.documents.project import diff_lines
 from tlaverify.check.session.exits import Exit, first_of
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.transcribe import checked
+from tlaverify.check.session.outcome.transcribe import checked
 from tlaverify.explain.render.trace_text import PrintedTrace, print_trace
 from tlaverify.language.semantics.printing import show
 from tlaverify.report.document import INTERRUPTED, Document, Suggestion
@@ -25,6 +25,13 @@ class ViolationAfterRepair:
 
 @dataclass(frozen=True, slots=True)
 class RepairJson:
+    """The edits of one module.
+
+    proved  whether all theorems of the new text are proved.
+    diff    a unified diff.
+    open    the ids of the open steps.
+    """
+
     path: str
     proved: bool
     changes: Sequence[str]
@@ -34,6 +41,11 @@ class RepairJson:
     open_steps: Sequence[OpenStepJson]
     violations: Sequence[ViolationAfterRepair]
     notes: Sequence[str]
+
+
+@dataclass(frozen=True, slots=True)
+class RepairsJson:
+    modules: Sequence[RepairJson]
 
 
 def repair_document(results: Sequence[ModuleRepair], written: Sequence[ModuleRepair] = ()) -> Document:
@@ -48,7 +60,7 @@ def repair_document(results: Sequence[ModuleRepair], written: Sequence[ModuleRep
     return Document(
         schema="repair",
         exit=code,
-        body={"modules": [_describe_repair(r, r.path in saved) for r in results]},
+        body=RepairsJson([_describe_repair(r, r.path in saved) for r in results]),
         diagnostics=tuple(d for r in results for d in r.errors),
         next=tuple(step for r in results for step in _next(r, r.path in saved)),
         not_checked=tuple(left),

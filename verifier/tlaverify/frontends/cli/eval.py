@@ -9,7 +9,7 @@ from pathlib import Path
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.flags import Flags, ModelFlags
-from tlaverify.frontends.cli.reply import reply
+from tlaverify.frontends.cli.output.reply import reply
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,9 +23,10 @@ def verify_eval(words: Sequence[str], flags: EvalFlags) -> int:
     With a module, the expression may use its definitions and the constants of its TLC model. Without one, it
     may use the standard modules. Put -- before an expression that begins with a minus.
     """
+    from tlaverify.api.documents.short import ValueJson
     from tlaverify.api.evaluating import evaluate_text
     from tlaverify.frontends.cli.config import read_settings
-    from tlaverify.frontends.cli.console import make_console
+    from tlaverify.frontends.cli.output.console import make_console
     from tlaverify.models.evaluate.values import to_text
     from tlaverify.report.document import Document
 
@@ -37,7 +38,7 @@ def verify_eval(words: Sequence[str], flags: EvalFlags) -> int:
     file = Path(words[1]) if words[1:] else None
     value, remarks = evaluate_text(words[0], file, flags.record(), settings.roots)
     if settings.output_format == "json":
-        return reply(Document("eval", Exit.PROVED, {"value": to_text(value)}, tuple(remarks)))
+        return reply(Document("eval", Exit.PROVED, ValueJson(to_text(value)), tuple(remarks)))
     console = make_console(True, settings.quiet, settings.color)  # only the value goes to the standard output
     console.diagnostics(remarks)
     print(to_text(value))
