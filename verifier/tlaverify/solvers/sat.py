@@ -13,7 +13,11 @@ from tlaverify.encodings.finite.circuit import TRUE, Assignment, Circuit, Lit
 from tlaverify.kernel.meter import Operation, charge
 
 _MAX_CONFLICTS: Final = 5_000
-"""The number of conflicts in one call of the solver.  Ctrl-C is handled between two calls."""
+_MAX_PROPAGATIONS: Final = 3_000_000
+"""The work in one call of the solver, about a second.  Ctrl-C and the budget are handled between two calls.
+
+In a dense circuit, a conflict takes 10,000 propagations.  Glucose tests both limits only at a restart.
+"""
 _MAX_CALLS: Final = 6
 """The number of calls after which a query counts as unknown.  One hard query must not use up the budget."""
 
@@ -67,6 +71,7 @@ class SatSolver:
             self._solver.set_phases([-i for i in self._circuit.inputs])
         for _ in range(_MAX_CALLS):
             self._solver.conf_budget(_MAX_CONFLICTS)
+            self._solver.prop_budget(_MAX_PROPAGATIONS)
             # without expect_interrupt, the library replaces Python's handler of SIGINT
             answer = self._solver.solve_limited(assumed, expect_interrupt=True)
             before, self._propagations = self._propagations, self._solver.accum_stats()["propagations"]

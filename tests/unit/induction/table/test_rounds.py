@@ -136,8 +136,7 @@ def test_view_changes_need_no_proof_by_hand(ask: Ask) -> None:
 
 
 @pytest.mark.slow
-def test_a_failed_search_hands_over_its_easy_lemmas(ask: Ask, capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_failed_search_hands_over_no_false_lemma(ask: Ask, capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["infer", "ViewChange.tla", "--budget", "0.15", "--max-states", "3000", "--jobs", "1"]) == 11
     command = capsys.readouterr().out.partition("verify inductive ")[2].splitlines()[0]
-    assert "lastNormal[r] <= view[r]" in command and 'status[r] = "normal" =>' in command
     assert all(name.startswith("Agreement") for name in ask(command)["false"])

@@ -141,3 +141,20 @@ def test_the_style_of_an_old_translator_is_not_stale(old: str, new: str, stale: 
     algorithm = "--algorithm A { variable x = 0; process (p \\in 1..2) { a: while (TRUE) x := self } }"
     source = module(algorithm, "", OLD.replace(old, new))
     assert bool(check_translation(parse_module(source), source)) == stale
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "stale"),
+    [
+        ("<< y, z >>", "<< y,\n                    z >>  ", False),
+        ("<< y, z >>", "<< y,\n                    x >>", True),
+        ("<< y, z >>", "<< y, z >>\n     \\/ TRUE", True),
+        ("     /\\ x' = 1", "   \\/ x' = 1", True),
+    ],
+)
+def test_an_action_with_nearly_our_own_text(old: str, new: str, stale: bool) -> None:
+    algorithm = "--algorithm A { variables x = 0, y = 0, z = 0; { a: x := 1; b: skip } }"
+    text = translated(module(algorithm)).text
+    assert old in text
+    source = module(algorithm, "", f"\\* BEGIN TRANSLATION\n{text.replace(old, new, 1)}\\* END TRANSLATION")
+    assert bool(check_translation(parse_module(source), source)) == stale

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shutil
 import tomllib
 from collections.abc import Container
@@ -17,7 +18,7 @@ from tlaverify.frontends.cli.start import run
 MODELS = Path(__file__).parents[3] / "data" / "open"
 TWINS = tomllib.loads((MODELS / "twins.toml").read_text(encoding="utf-8"))
 Capture = pytest.CaptureFixture[str]
-CHEAPEST = {"Backoff", "Feed", "Routes", "Shipper"}
+CHEAPEST = {"Backoff", "Board", "Feed", "Routes", "Shipper"}
 
 ORBIT = r"""---- MODULE Orbit ----
 EXTENDS Naturals, TLC
@@ -207,3 +208,9 @@ def test_the_twins_of_a_costly_model(capsys: Capture, old: str, new: str, code: 
         file.read_text(encoding="utf-8").replace(", s3, s4, s5, s6, s7, s8", ""), encoding="utf-8"
     )
     assert infer(capsys, "Rebalance")[0] == code
+
+
+def test_a_run_ends_soon_after_a_violation_and_proofs_of_the_rest(capsys: Capture) -> None:
+    assert run(["infer", "Stalls.tla", "--jobs", "1"]) == 10
+    explored = re.search(r"only the first (\d+) states", capsys.readouterr().err)
+    assert explored and int(explored[1]) < 50_000

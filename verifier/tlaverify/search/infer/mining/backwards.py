@@ -49,6 +49,23 @@ class Cube(NamedTuple):
     def conjoin(self, other: Cube) -> Cube:
         return Cube(self.bounds + other.bounds, tuple(dict.fromkeys(self.literals + other.literals)))
 
+    def eliminate_variables(self) -> Cube:
+        """Replace each variable that equals another one of the same domain."""
+        domains: dict[Term, Term | None] = {ref(bound.symbol): bound.domain for bound in self.bounds}
+        for literal in self.literals:
+            if is_builtin(literal, "=") and all(side in domains for side in literal.args):
+                kept, gone = sorted(literal.args, key=list(domains).index)
+                if domains[kept] == domains[gone] and kept != gone:
+                    same = {gone: kept}
+                    bounds = (
+                        Bound(bound.symbol, bound.domain and replace_terms(bound.domain, same))
+                        for bound in self.bounds
+                        if ref(bound.symbol) != gone
+                    )
+                    others = (replace_terms(other, same) for other in self.literals if other != literal)
+                    return Cube(tuple(bounds), tuple(dict.fromkeys(others))).eliminate_variables()
+        return self
+
     def negate(self) -> Term:
         """The clause that excludes the cube, without the variables that it does not use."""
         clause = negation(conjunction(self.literals))
@@ -64,7 +81,7 @@ def list_predecessors(formula: Term, action: Action, system: TransitionSystem) -
         guard, values = _read_assignments(step, system)
         violation = negation(_substitute(formula, values, system))
         for cube in islice(_list_cubes(violation, system), _MAX_CUBES):
-            yield guard.conjoin(cube)
+            yield guard.conjoin(cube).eliminate_variables()
 
 
 def generalise(cube: Cube, is_true: Callable[[Term], bool]) -> Iterator[Term]:

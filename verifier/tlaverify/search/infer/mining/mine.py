@@ -124,14 +124,16 @@ class Mine:
         )
 
     @cached_property
+    def further_walks(self) -> list[Walks]:
+        """More states, for guesses that have been fitted to the evidence."""
+        further = (walks.walk_further(QUICK_SHARE if self.is_quick else 1.0) for walks in self.evidence)
+        # In the largest instance, a quantifier over pairs takes too long.
+        return [*further, *self._larger[:2]]
+
+    @cached_property
     def clauses(self) -> ClauseMiner:
         vocabulary = LiteralSet(self.paths, self.evidence, self._goals, sum_counters(self.paths))
-        # In the largest instance, a quantifier over pairs takes too long.
-        tests = [
-            *(walks.walk_further(QUICK_SHARE if self.is_quick else 1.0) for walks in self.evidence),
-            *self._larger[:2],
-        ]
-        return ClauseMiner(vocabulary, self.evidence, tests, only_simple=self.is_quick)
+        return ClauseMiner(vocabulary, self.evidence, self.further_walks, only_simple=self.is_quick)
 
 
 def split_universal(formula: Term) -> Iterator[Term]:

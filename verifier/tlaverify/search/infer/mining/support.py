@@ -81,6 +81,7 @@ class SupportSearch:
         self._counterexamples: dict[Term, list[Spliced]] = {}
         self._hopeless: dict[bool, set[Term]] = {False: set(), True: set()}
         self._with_clauses = False
+        self._tests = mine.evidence
         self._reached: list[Spliced] = []
         """Reachable states that the walks have missed."""
 
@@ -182,6 +183,7 @@ class SupportSearch:
     def _read_backwards(self, state: Spliced, target: Term, actions: Sequence[int]) -> list[Term]:
         """Clauses from the guards and the assignments of these actions."""
         system, found = self.mine.system, list[Term]()
+        self._tests = [*self.mine.evidence, *self.mine.further_walks]
         for action in actions:
             for cube in list_predecessors(target, system.actions[action], system):
                 clause = cube.negate()
@@ -196,7 +198,7 @@ class SupportSearch:
 
     def _find_refuting(self, formula: Term) -> Spliced | None:
         """A reachable state in which the formula is not true."""
-        for walks in self.mine.evidence:
+        for walks in self._tests:
             if (state := walks.find_counterexample(formula)) is not None:
                 return Spliced(walks, state)
         return next((known for known in self._reached if not known.walks.test(formula)(known.state)), None)
