@@ -7,7 +7,8 @@ Outside the group ``by-hand``, a module loses its theorems, so ``verify inductiv
 The table shows the exit code, the settled cells, the CPU seconds and the memory of the largest process.
 With ``--against VERIFY``, another installation runs at the same time, and the exit code is 1 if only that one
 settles an input.  ``--ablate`` instead names an input that is lost without each tactic, and fails if a tactic
-has none.  ``bench inductive`` measures the one tactic that needs a cache.
+has none.  ``--mypyvy PYTHON`` runs mypyvy on the originals of its protocols instead, with a Python that has
+its requirements.
 """
 
 from __future__ import annotations
@@ -15,6 +16,7 @@ from __future__ import annotations
 import argparse
 import csv
 import json
+import math
 import os
 import shlex
 import signal
@@ -142,6 +144,33 @@ def compare(pairs: dict[str, Sequence[Outcome]]) -> bool:
     return not lost
 
 
+def run_mypyvy(name: str, folder: Path, limit: float, python: str) -> tuple[bool, float]:
+    """Whether mypyvy proves its example of this name within ``limit`` CPU seconds, and the time."""
+    home = folder / "wilcoxjay+mypyvy"
+    example = min(home.glob(f"examples/**/{name}"), key=lambda path: len(path.parts))
+    command = ["prlimit", f"--cpu={math.ceil(limit)}", python, home / "src/mypyvy.py", "verify", example]
+    with tempfile.TemporaryDirectory() as scratch:
+        process = subprocess.Popen(command, cwd=scratch, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        _, status, usage = os.wait4(process.pid, 0)
+    process.returncode = os.waitstatus_to_exitcode(status)
+    return not process.returncode, usage.ru_utime + usage.ru_stime
+
+
+def compare_with_mypyvy(rows: Sequence[dict[str, str]], folder: Path, limit: float, python: str) -> None:
+    """Print both times for each protocol, and the totals of those that mypyvy proves."""
+    print(f"| protocol | exit | cells | CPU s | MB | mypyvy proves | CPU s |\n|---|{'---:|' * 6}")
+    count, own, other = 0, 0.0, 0.0
+    with ThreadPoolExecutor(1) as thread:
+        for row in (row for row in rows if row["group"] == "mypyvy"):
+            peer = thread.submit(run_mypyvy, row["name"], folder, limit, python)
+            outcome = measure(row, folder, limit, (VERIFY, "inductive"))
+            is_proved, cpu = peer.result()
+            print(f"| {row['name']:50} | {outcome} | {is_proved!s:5} | {cpu:5.1f} |", flush=True)
+            if is_proved:
+                count, own, other = count + 1, own + outcome.cpu, other + cpu
+    print(f"\nmypyvy proves {count}: {own:.1f} s against {other:.1f} s, {own / (other or 1):.2f}")
+
+
 def ablate(rows: Sequence[dict[str, str]], folder: Path, limit: float) -> bool:
     """Print a table with an input that needs each tactic.  Returns whether all have one."""
     from ablate import TACTICS
@@ -178,9 +207,13 @@ def main() -> int:
     parser.add_argument("names", nargs="*", metavar="NAME")
     parser.add_argument("--against", metavar="VERIFY")
     parser.add_argument("--verify", default=VERIFY, help="the installation to measure, if not this one")
+    parser.add_argument("--mypyvy", metavar="PYTHON")
     parser.add_argument("--ablate", action="store_true")
     parser.add_argument("--limit", type=float, default=30.0, help="CPU seconds for each input")
     flags = parser.parse_args()
+    if flags.mypyvy:
+        compare_with_mypyvy(list_rows(flags.names), flags.folder.resolve(), flags.limit, flags.mypyvy)
+        return 0
     if flags.ablate:
         return int(not ablate(list_rows(flags.names), flags.folder, flags.limit))
     builds = [(program, "inductive") for program in (flags.verify, flags.against) if program]

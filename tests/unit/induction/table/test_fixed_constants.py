@@ -299,3 +299,12 @@ def test_a_huge_set_of_records_is_not_sampled(ask: Ask) -> None:
 Next == x' = IF 200 \in {m.a + m.b + x : m \in [a : 0..100, b : 0..100]} THEN 1 ELSE 0
 Inv == x \in {0}"""
     assert ask(f"{write(text)} --fixed-constants")["exit"] in (10, 11)
+
+
+def test_an_untouched_conjunct_holds_even_if_it_cannot_be_grounded(ask: Ask) -> None:
+    text = r"""VARIABLE y
+Init == x = 0 /\ y = 0
+Next == y' = 1 - y /\ x' = x
+Inv == x \in 0..3 /\ y \in 0..1 /\ (x = 1 => ENABLED (x' # x))"""
+    Path("M.cfg").write_text("INIT Init NEXT Next", encoding="utf-8")
+    assert ask(f"{write(text)} --fixed-constants")["exit"] == 0

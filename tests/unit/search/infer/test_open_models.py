@@ -214,3 +214,23 @@ def test_a_run_ends_soon_after_a_violation_and_proofs_of_the_rest(capsys: Captur
     assert run(["infer", "Stalls.tla", "--jobs", "1"]) == 10
     explored = re.search(r"only the first (\d+) states", capsys.readouterr().err)
     assert explored and int(explored[1]) < 50_000
+
+
+def test_an_expected_violation_does_not_end_the_search_for_errors(capsys: Capture) -> None:
+    text = r"""---- MODULE Far ----
+EXTENDS Naturals
+VARIABLES x, y
+Init == x = 0 /\ y = 0
+Next == \/ x < 150 /\ x' = x + 1 /\ y' = y
+        \/ y < 150 /\ y' = y + 1 /\ x' = x
+        \/ x = 140 /\ y = 140 /\ <<TRUE>>[x] /\ UNCHANGED <<x, y>>
+Types == x \in Nat /\ y \in Nat
+Small == x < 2
+====
+"""
+    Path("Far.tla").write_text(text, encoding="utf-8")
+    Path("Far.cfg").write_text("INIT Init NEXT Next INVARIANTS Types Small CHECK_DEADLOCK FALSE", "utf-8")
+    settings = '[[tool.tlaverify.models]]\nconfig = "Far.cfg"\nexpect_violation = "Small"\n'
+    Path("pyproject.toml").write_text(settings, encoding="utf-8")
+    assert run(["infer", "Far.tla", "--jobs", "1"]) == 10
+    assert "no undefined value" in capsys.readouterr().out

@@ -71,7 +71,7 @@ class StepSolver:
         self.circuit: Final = self.grounder.circuit
         self.solver = CircuitSolver(self.circuit, self._budget)
         self.grounding: Term = builtin("TRUE")
-        self.before = self.after = self.grounder.nowhere
+        self.before = self.after = self._step = self.grounder.nowhere
 
     def restart(self) -> None:
         """Forget what the solver requires, but keep the circuit."""
@@ -89,8 +89,8 @@ class StepSolver:
 
     def enter(self, before: SymbolicState, after: SymbolicState) -> None:
         """Let all further formulas be about these states."""
-        self.after = SymbolicFrame(after, None)
-        self.before = SymbolicFrame(before, self.after)
+        self.before, self.after = SymbolicFrame(before, None), SymbolicFrame(after, None)
+        self._step = SymbolicFrame(before, self.after)
 
     def execute(
         self,
@@ -122,9 +122,14 @@ class StepSolver:
         return guard
 
     def ground(self, formula: Term, after: bool = False, values: Values | None = None) -> Ternary:
-        """The truth value of a state predicate before or after the step, or that of an action."""
+        """The truth value of a state predicate before or after the step."""
         self.grounding = formula
         return self.grounder.formula(formula, dict(values or {}), self.after if after else self.before)
+
+    def ground_action(self, formula: Term, values: Values | None = None) -> Ternary:
+        """The truth value of a formula about both states."""
+        self.grounding = formula
+        return self.grounder.formula(formula, dict(values or {}), self._step)
 
     def ask(self, assumed: Sequence[Lit], sparse: bool = False) -> Assignment | Core | NoAnswer:
         """A model of the literals, which may be spurious, or their core.  ``sparse`` prefers small models."""

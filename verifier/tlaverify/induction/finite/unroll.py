@@ -196,7 +196,7 @@ class _Unrolling:
             yield DeadEnd(*found, is_longest=True)
 
     def _ground(self, formula: Term, is_action: bool) -> Ternary:
-        found = self.steps.ground(formula, after=not is_action)
+        found = self.steps.ground_action(formula) if is_action else self.steps.ground(formula, after=True)
         self._require_value(self.grounder.circuit.or_(found))
         return found
 

@@ -286,10 +286,12 @@ class _Session:
             self._warn(self._search.context.constants.offer_withheld(refuting))
 
     def _has_failed_for_good(self) -> bool:
-        """Whether a check is violated, and further states can change the verdict of no other."""
-        others = [check for check in self._checks if not self._is_violated(check)]
-        are_covered = all(check in self._proofs and not self._proofs[check].gap for check in others)
-        return len(others) < len(self._checks) and are_covered
+        """Whether a violation fails the run, and further states can change the verdict of no other check."""
+        model, violated = self._subject.model, [*filter(self._is_violated, self._checks)]
+        if model is None or all(map(model.must_violate, violated)):
+            return False
+        others = (check for check in self._checks if check not in violated)
+        return all(check in self._proofs and not self._proofs[check].gap for check in others)
 
     def _excludes_errors(self) -> bool:
         """Whether proofs cover all invariants, and show that no further state has an evaluation error."""

@@ -136,7 +136,7 @@ class CtiOracle:
         self._stated = conjunction((goal, *problem.steps))
         before, after = pair.ground(goal), pair.ground(goal, after=True)
         self._goal = [-before.fails]
-        broken = (pair.ground(action).fails for action in problem.steps)
+        broken = (pair.ground_action(action).fails for action in problem.steps)
         self._goal_fails = pair.circuit.or_(
             [after.fails, pair.circuit.and_((before.holds, -after.holds)), *broken]
         )
@@ -275,7 +275,7 @@ class CtiOracle:
             for term, values in self._list_conjuncts(cti):
                 given = {s: v for s, v in values.items() if s in term.free}
                 later = mentions_next(term, self.sample.instance.system.definitions)
-                (changes if later else guards).append(self._step.ground(term, values=given).holds)
+                (changes if later else guards).append(self._step.ground_action(term, given).holds)
         except (Unclear, TooLarge, NotExplored):
             return None
         circuit = self._step.circuit

@@ -70,6 +70,6 @@ def _blame_action(problem: Problem, sample: Sample, steps: int) -> Iterator[tupl
     whole = pick_states(sample, types, steps)
     for action in system.actions:
         try:
-            whole.ground(action.closed)
+            whole.ground_action(action.closed)
         except TOO_LARGE:
             yield f"{action.name} has too many cases, or may range over an infinite set", action.place, ""

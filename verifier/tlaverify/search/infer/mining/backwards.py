@@ -79,6 +79,8 @@ def list_predecessors(formula: Term, action: Action, system: TransitionSystem) -
     """Cubes for the states from which a step of the action falsifies the formula."""
     for step in islice(_list_cubes(action.closed, system), _MAX_CUBES):
         guard, values = _read_assignments(step, system)
+        if any(bound.domain and mentions_next(bound.domain, system.definitions) for bound in guard.bounds):
+            continue
         violation = negation(_substitute(formula, values, system))
         for cube in islice(_list_cubes(violation, system), _MAX_CUBES):
             yield guard.conjoin(cube).eliminate_variables()
