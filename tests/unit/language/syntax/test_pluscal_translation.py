@@ -149,7 +149,7 @@ def test_the_style_of_an_old_translator_is_not_stale(old: str, new: str, stale: 
         ("<< y, z >>", "<< y,\n                    z >>  ", False),
         ("<< y, z >>", "<< y,\n                    x >>", True),
         ("<< y, z >>", "<< y, z >>\n     \\/ TRUE", True),
-        ("     /\\ x' = 1", "   \\/ x' = 1", True),
+        ("<< y, z >>", "<< y, z >>\n         \\/ TRUE", True),
     ],
 )
 def test_an_action_with_nearly_our_own_text(old: str, new: str, stale: bool) -> None:

@@ -230,7 +230,11 @@ Small == x < 2
 """
     Path("Far.tla").write_text(text, encoding="utf-8")
     Path("Far.cfg").write_text("INIT Init NEXT Next INVARIANTS Types Small CHECK_DEADLOCK FALSE", "utf-8")
-    settings = '[[tool.tlaverify.models]]\nconfig = "Far.cfg"\nexpect_violation = "Small"\n'
+    settings = """[[tool.tlaverify.models]]
+config = "Far.cfg"
+properties = ["Small", "Types"]
+expect_violation = "Small"
+"""
     Path("pyproject.toml").write_text(settings, encoding="utf-8")
     assert run(["infer", "Far.tla", "--jobs", "1"]) == 10
     assert "no undefined value" in capsys.readouterr().out

@@ -28,7 +28,7 @@ from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.strengthening import add_positions
-from tlaverify.search.infer.mining.support import OutOfTime, Support, SupportSearch
+from tlaverify.search.infer.mining.support import OutOfTime, Source, Support, SupportSearch
 from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals
 from tlaverify.search.invariance.stages.conjectured import should_conjecture_first
 from tlaverify.search.invariance.stages.mined import has_own_lemmas, prove_domains
@@ -38,6 +38,9 @@ _SECONDS: Final = 4.0
 """After so many nominal seconds, a goal gets no further proposal."""
 _MAX_WASTE: Final = 5.0
 """After so many without a proof, the other goals of the model skip this source."""
+_BACKWARDS_SECONDS: Final = 1.0
+"""There is always another predecessor, so reading backwards gets so long for a goal, and fails only twice."""
+_BACKWARDS: Final = "backwards"
 _MANY_VARIABLES: Final = 15
 """With more, the conjectures take seconds, which no goal should wait for only because of the types."""
 CELLS: Final = "cells"
@@ -93,10 +96,24 @@ def _take_turn(run: InferenceRun, search: SupportSearch, is_second_round: bool) 
     search.deadline = began + _SECONDS
     with suppress(OutOfTime):
         if not _has_hard_types(run, search):
-            yield from _revise_until_proved(run, search, with_clauses=is_second_round)
+            source = Source.CLAUSES if is_second_round else Source.NOTHING
+            yield from _revise_until_proved(run, search, source)
         if _has_hard_types(run, search):
             yield from _propose_with_few_types(run, search, is_second_round)
     run.shared.note_waste(CELLS, get_seconds_spent() - search.preparation - began)
+    if is_second_round and run.holding is None:
+        yield from _read_backwards(run, search)
+
+
+def _read_backwards(run: InferenceRun, search: SupportSearch) -> Proposals[None]:
+    seconds, began = _BACKWARDS_SECONDS * max(1, run.budget), get_seconds_spent()
+    if run.shared.wasted.get(_BACKWARDS, 0.0) >= 2 * seconds:
+        return
+    search.deadline = began - search.preparation + seconds
+    with suppress(OutOfTime):
+        if not _has_hard_types(run, search):
+            yield from _revise_until_proved(run, search, Source.PREDECESSORS)
+    run.shared.note_waste(_BACKWARDS, get_seconds_spent() - began)
 
 
 def _has_hard_types(run: InferenceRun, search: SupportSearch) -> bool:
@@ -124,7 +141,7 @@ def _propose_with_few_types(
     if goal == problem.typing.formula or len(own) == len(problem.system.variables):
         return
     if is_second_round:  # lemmas seldom do without types, so they are left to quick mining
-        support = search.find_support([goal], run.shared.proved.statements, with_clauses=False) or {}
+        support = search.find_support([goal], run.shared.proved.statements, Source.NOTHING) or {}
         lemmas = [lemma for lemma in dict.fromkeys(chain(*support.values())) if lemma != goal]
         # Bounds on counts often fit together only because the instance is small.
         run.supporting = [] if any(list_counted_sets(conjunction(lemmas), {})) else lemmas
@@ -150,14 +167,14 @@ def _list_own_types(mine: Mine, variables: Collection[Symbol]) -> Iterator[Term]
             yield from (shape for shape in shapes if any(is_builtin(t, "Seq") for t in subterms(shape)))
 
 
-def _revise_until_proved(run: InferenceRun, search: SupportSearch, with_clauses: bool) -> Proposals[None]:
+def _revise_until_proved(run: InferenceRun, search: SupportSearch, source: Source) -> Proposals[None]:
     while run.shared.wasted.get(CELLS, 0.0) < _MAX_WASTE * run.budget:
         model, typing = run.shared.proved, run.shared.typing or _choose_types(run, search)
         goals = [run.problem.searched, typing.formula]
         if not search.banned.isdisjoint(goals):
             return
         proved = [*filter(model.find, [typing.formula]), *model.statements]
-        if (support := search.find_support(goals, proved, with_clauses)) is None:
+        if (support := search.find_support(goals, proved, source)) is None:
             return
         if rejected := (yield from _propose(run, search, typing, support)):
             search.banned.add(rejected)
