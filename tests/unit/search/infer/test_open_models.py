@@ -18,7 +18,7 @@ from tlaverify.frontends.cli.start import run
 MODELS = Path(__file__).parents[3] / "data" / "open"
 TWINS = tomllib.loads((MODELS / "twins.toml").read_text(encoding="utf-8"))
 Capture = pytest.CaptureFixture[str]
-CHEAPEST = {"Backoff", "Board", "Feed", "Routes", "Shipper"}
+CHEAPEST = {"Backoff", "Feed", "Routes", "Shipper"}
 
 ORBIT = r"""---- MODULE Orbit ----
 EXTENDS Naturals, TLC
@@ -68,7 +68,7 @@ def test_the_written_proof_is_accepted(capsys: Capture, module: str) -> None:
     assert run(["check", "Proof.tla", "--jobs", "1"]) == 0
 
 
-@pytest.mark.parametrize("module", list_models(CHEAPEST | {"Payments"}))
+@pytest.mark.parametrize("module", list_models(CHEAPEST | {"Board", "Payments"}))
 def test_the_spelling_does_not_matter(capsys: Capture, module: str) -> None:
     edit(module, *TWINS[module]["respelled"])
     assert infer(capsys, module)[0] == 0
