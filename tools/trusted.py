@@ -30,6 +30,7 @@ CHECKED = {
         "encodings.equations",
         "encodings.cases",
         "encodings.unfold",
+        "encodings.sum_definitions",
     ),
     "kernel.instantiation": ("obligations.schema",),
     "encodings.lemmas": (
@@ -37,6 +38,7 @@ CHECKED = {
         "encodings.extrema",
         "encodings.powers",
         "encodings.function_sets",
+        "encodings.sums",
     ),
     "obligations.temporal.arbitrary": ("obligations.temporal.values",),
     "encodings.quantifiers": ("encodings.triggers", "encodings.loops"),

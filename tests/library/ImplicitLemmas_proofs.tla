@@ -383,4 +383,25 @@ LEMMA SequencesOfLengths_proof ==
 <1> SUFFICES s \in UNION {F(n) : n \in K} <=> s \in Seq(S) /\ Len(s) \in K OBVIOUS
 <1> HIDE DEF F
 <1> QED BY <1>1
+
+LEMMA EndsOfAppend_proof ==
+  ASSUME NEW F(_), NEW s, NEW x
+  PROVE  s \in Seq({s[i] : i \in DOMAIN s}) =>
+           /\ s = <<>> => F(Tail(Append(s, x))) = F(<<>>)
+           /\ s # <<>> => F(Tail(Append(s, x))) = F(Append(Tail(s), x))
+           /\ F(SubSeq(Append(s, x), 1, Len(Append(s, x)) - 1)) = F(s)
+<1> HAVE s \in Seq({s[i] : i \in DOMAIN s})
+<1>1. Tail(Append(s, x)) = IF s = <<>> THEN <<>> ELSE Append(Tail(s), x) OBVIOUS
+<1>2. SubSeq(Append(s, x), 1, Len(Append(s, x)) - 1) = s OBVIOUS
+<1> QED BY <1>1, <1>2
+
+LEMMA EndsOfConcatenation_proof ==
+  ASSUME NEW F(_), NEW s, NEW t
+  PROVE  s \in Seq({s[i] : i \in DOMAIN s}) /\ t \in Seq({t[i] : i \in DOMAIN t}) =>
+           /\ s = <<>> => F(s \o t) = F(t)
+           /\ s # <<>> => F(Tail(s \o t)) = F(Tail(s) \o t)
+<1> HAVE s \in Seq({s[i] : i \in DOMAIN s}) /\ t \in Seq({t[i] : i \in DOMAIN t})
+<1>1. s = <<>> => s \o t = t OBVIOUS
+<1>2. s # <<>> => Tail(s \o t) = Tail(s) \o t OBVIOUS
+<1> QED BY <1>1, <1>2
 =============================================================================

@@ -10,8 +10,8 @@ import pytest
 from tlaverify.language.semantics.load import library_modules, load_module
 
 ORIGINALS = tomllib.loads(Path(__file__).with_name("exported_names.toml").read_text(encoding="utf-8"))
-UNLISTED = {"ImplicitLemmas", "Apalache", "Option", "Variants", "Sets", "TLCExt", "_Possible"}
-"""Our own module, and those that are in none of the three collections.  No generated proof extends them."""
+UNLISTED = {"ImplicitLemmas", "ImplicitSums", "Apalache", "Option", "Variants", "Sets", "TLCExt", "_Possible"}
+"""Our own modules, and those that are in none of the three collections.  No generated proof extends them."""
 
 
 def original_names(module: str) -> set[str]:

@@ -11,10 +11,12 @@ import pytest
 
 from tlaverify.check.audit.library import proved_theorems, trusted_below
 from tlaverify.encodings.encode import STRATEGIES
+from tlaverify.encodings.sum_definitions import read_sum
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.meaning import statement_digest
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.obligations.generate import obligations_of
+from tlaverify.obligations.prepare import prepare
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.run import run
 
@@ -51,6 +53,23 @@ def test_the_library_s_own_statements_are_proved(file: Path) -> None:
     obligations = [o for t in obligations_of(program.main, program) for o in t.obligations]
     options = Options(jobs=2, budget=BUDGET, encodings=ENCODINGS)
     assert [r.id for r in run(obligations, options).results if not r.proved] == []
+
+
+@pytest.mark.slow
+def test_the_laws_of_sums_are_not_needed_in_their_own_proofs() -> None:
+    """The encoder adds them without a citation, and Cardinality itself is defined as a sum."""
+    cited = proved_theorems()
+    below = [name for name in cited if name.startswith("ImplicitSums!")]
+    for name in below:  # grows during the iteration
+        below += set(cited.get(name, ())) - set(below)
+    with_sums = []
+    for module in sorted({name.partition("!")[0] for name in below}):
+        program = load_module(Path(__file__).with_name(f"{module}_proofs.tla"))
+        for obligation in (o for t in obligations_of(program.main, program) for o in t.obligations):
+            if any(unfolding.axioms and read_sum(unfolding) for unfolding in prepare(obligation).recursive):
+                with_sums.append(obligation)
+    options = Options(jobs=1, budget=BUDGET, encodings=("typed-inl", "untyped", "uninterpreted"))
+    assert with_sums and [r.id for r in run(with_sums, options).results if not r.proved] == []
 
 
 def circle(name: str, cited: Mapping[str, tuple[str, ...]], done: set[str], above: tuple[str, ...]) -> str:

@@ -59,7 +59,7 @@ def _share_library() -> None:
     KnownModules.__init__ = share  # type: ignore[method-assign]
     for name in _COMMON_LIBRARIES:
         load_module(name)
-    _statements()
+    _statements("ImplicitLemmas")
 
 
 def _start_z3() -> None:

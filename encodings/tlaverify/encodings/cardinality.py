@@ -109,7 +109,7 @@ def cardinality_facts(
             yield lemmas.instance("SizeOfSubset", goal.args[0], builtin("\\cup", a, b))
     supersets = dict.fromkeys(t for h in hypotheses for t in _supersets(h) if t not in compared)
     for whole in islice(supersets, _MAX_SUPERSETS):
-        yield from _size_by_form(whole, lemmas)
+        yield from derive_size(whole, lemmas)
         yield from (lemmas.instance("SizeOfSubset", s, whole) for s in compared if s in measured)
 
 
@@ -134,9 +134,10 @@ def _is_finite_by_form(s: Term) -> bool:
     return is_builtin_of(s, ("..", "{}"))
 
 
-def _size_by_form(s: Term, lemmas: Lemmas) -> Iterator[Fact]:
+def derive_size(s: Term, lemmas: Lemmas) -> Iterator[Fact]:
+    """Facts that give the size and the finiteness of a closed set from those of its parts."""
     for part in _parts(s):
-        yield from _size_by_form(part, lemmas)
+        yield from derive_size(part, lemmas)
     yield from _size(s, lemmas)
 
 

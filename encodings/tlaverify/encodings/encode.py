@@ -34,7 +34,7 @@ from tlaverify.obligations.temporal.leaf import decide_temporal
 
 __all__ = ["STRATEGIES", "VERSION", "NotApplicable", "encode", "encode_named", "form_digest", "hypotheses_of"]
 
-VERSION: Final = "38"
+VERSION: Final = "39"
 """The version of the encodings. It must change whenever the text of some query may change."""
 
 
@@ -72,13 +72,13 @@ _STRATEGIES: Final[dict[str, _Strategy]] = {
     "typed-sizes": _Strategy(_DEF, Splitting(instances=True, sizes=True)),
     "typed-cases": _Strategy(_DEF, Splitting(by_case=True, instances=True)),
     "typed-horizon": _Strategy(_DEF, Splitting(horizon=True)),
-    "typed-inl": _Strategy(_INLINE),
+    "typed-inl": _Strategy(_INLINE, Splitting(sums=False)),
     "typed-split": _Strategy(_DEF, _BY_CONJUNCT),
-    "untyped": _Strategy(_UNTYPED),
+    "untyped": _Strategy(_UNTYPED, Splitting(sums=False)),
     "untyped-horizon": _Strategy(_UNTYPED, Splitting(horizon=True)),
     "untyped-wide": _Strategy(_UNTYPED, Splitting(horizon=True, wide=True)),
     "untyped-split": _Strategy(_UNTYPED, _BY_CONJUNCT),
-    "uninterpreted": _Strategy(_UNTYPED, Splitting(instances=True), uninterpreted=True),
+    "uninterpreted": _Strategy(_UNTYPED, Splitting(instances=True, sums=False), uninterpreted=True),
     "numeric": _Strategy(_DEF, write=_write_numeric),
     "typed-reduced": _Strategy(_DEF, reduced=True),
     "typed-bare": _Strategy(_DEF, Splitting(instances=True, sizes=True), lemmas=False),
@@ -239,11 +239,12 @@ def _split_once(work: _Work, splitting: Splitting, *, unfolds: bool) -> list[Ope
     given = work.prepared
     if isinstance(given, OutOfWork):
         raise given
-    recursive = given.recursive if unfolds else ()
-    key = splitting, bool(recursive)
+    key = splitting, unfolds and bool(given.recursive)
     if key not in work.splits:
         with at_most(MAX_STEPS, "match the facts with the goal; cite fewer facts"):
-            work.splits[key] = split(given.hypotheses, given.goal, splitting, recursive)
+            work.splits[key] = split(
+                given.hypotheses, given.goal, splitting, given.recursive, unfolds=unfolds
+            )
     return work.splits[key]
 
 

@@ -1,4 +1,4 @@
-"""Instances of the theorems in the library module ImplicitLemmas, which a proof need not cite.
+"""Instances of the theorems in the library modules ImplicitLemmas and ImplicitSums, which need no citation.
 
 The searches in ``cardinality``, ``extrema`` and others choose the instances.  The kernel's rules make
 them, so a wrong choice gives a useless fact, never a false one.
@@ -9,6 +9,7 @@ from __future__ import annotations
 import sys
 from collections.abc import Mapping
 from functools import cache, lru_cache
+from typing import Final
 
 from tlaverify.kernel import rules
 from tlaverify.kernel.declarations import declared_in
@@ -18,6 +19,8 @@ from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Lambda, Term
 from tlaverify.kernel.work import at_most
 from tlaverify.obligations.temporal.local import local_formula
+
+_MODULES: Final = "ImplicitLemmas", "ImplicitSums"
 
 
 class Lemmas:
@@ -43,7 +46,7 @@ def _instantiate(formula: Term, values: tuple[Term, ...]) -> Fact:
 @lru_cache(256)
 def _formula(name: str, operators: tuple[Term, ...]) -> Term:
     with at_most(sys.maxsize, "state a lemma"):  # the caller's budget must not depend on what is cached
-        lemma = _statements()[name]
+        lemma = next(_statements(module)[name] for module in _MODULES if name in _statements(module))
         values = dict(zip(declared_in(lemma), operators, strict=False))
         formula = local_formula(instantiate_schema(lemma, values, {}))
     assert formula is not None, f"an operator of {name} has no value"
@@ -51,9 +54,9 @@ def _formula(name: str, operators: tuple[Term, ...]) -> Term:
 
 
 @cache
-def _statements() -> Mapping[str, Sequent]:
+def _statements(module: str) -> Mapping[str, Sequent]:
     from tlaverify.language.semantics.load import load_module  # imported late: few obligations need a lemma
 
-    theorems = load_module("ImplicitLemmas").main.theorems
+    theorems = load_module(module).main.theorems
     stated = {theorem.id: theorem.statement for theorem in theorems}
     return {name: s if isinstance(s, Sequent) else Sequent((), s) for name, s in stated.items()}

@@ -7,6 +7,7 @@ constants in place of existential variables.
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from tlaverify.encodings.built import instantiate_lemmas, list_built_instances, quantifies_over_space
@@ -25,7 +26,8 @@ from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.matching import lemma_instances
 from tlaverify.encodings.named import equate_values
 from tlaverify.encodings.powers import power_facts
-from tlaverify.encodings.unfold import unfolded
+from tlaverify.encodings.sums import sum_facts
+from tlaverify.encodings.unfold import sequence_facts, unfolded
 from tlaverify.encodings.witnesses import negated_goal_instances
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import bind, instantiate, open_bind
@@ -83,6 +85,7 @@ class Splitting:
     closed       keep the quantifiers of the goal, so that their witnesses get marks (see ``twins``).
     built        add instances for sets and functions that no term names (see ``built``).
     types_first  begin with the types, so that they simplify all other hypotheses.
+    sums         add the laws of the finite sums in the sequent.
     """
 
     by_conjunct: bool = False
@@ -95,17 +98,25 @@ class Splitting:
     closed: bool = False
     built: bool = False
     types_first: bool = False
+    sums: bool = True
 
 
 def split(
-    hypotheses: tuple[Term, ...], goal: Term, how: Splitting, recursive: tuple[Unfolding, ...] = ()
+    hypotheses: tuple[Term, ...],
+    goal: Term,
+    how: Splitting,
+    recursive: tuple[Unfolding, ...] = (),
+    *,
+    unfolds: bool = True,
 ) -> list[OpenSequent]:
     """The sequents to prove, at most a few dozen.
 
-    recursive  facts about recursive definitions, which are only added as instances for single terms.
+    recursive  facts about recursive definitions.
+    unfolds    whether their universal axioms are replaced by instances for single terms.
     """
-    if recursive:
-        axioms = frozenset(r.always for r in recursive if r.axioms)
+    recursive = tuple(unfolding for unfolding in recursive if unfolding.axioms)
+    if unfolds:
+        axioms = frozenset(unfolding.always for unfolding in recursive)
         hypotheses = tuple(h for h in hypotheses if h not in axioms)
     state = Branch(hypotheses, (goal,))
     final = _assume_premise(state, goal) if how.closed else _introduce(state, goal)
@@ -124,10 +135,7 @@ def split(
         if is_preserved(_conclusion(goal), s.known) or (left is not final and is_builtin(left, "TRUE")):
             continue
         for s2, g in _goals(s, left, how.by_conjunct):
-            given = s2.hypotheses
-            for unfolding in recursive:
-                if facts := unfolded(unfolding, given, g):
-                    s2.assume(unfolding.under(facts))
+            _add_recursion(s2, g, recursive, unfolds=unfolds, sums=how.sums)
             if how.instances:
                 last = _elaborate(s2, g, how)
             else:
@@ -146,6 +154,23 @@ def split(
                     )
                 )
     return out or [_VALID]
+
+
+def _add_recursion(
+    state: Branch, goal: Term, recursive: Sequence[Unfolding], *, unfolds: bool, sums: bool
+) -> None:
+    """Add the equations of recursive definitions for the terms of the sequent, and the laws of its sums."""
+    given, lemmas = state.hypotheses, Lemmas()
+    laws: list[Fact] = []
+    for unfolding in recursive:
+        if unfolds and (facts := unfolded(unfolding, given, goal)):
+            state.assume(unfolding.under(facts))
+            laws += sequence_facts(unfolding, facts, lemmas)
+    if sums:
+        laws += sum_facts(recursive, given, goal, lemmas)
+    equations = [unfolding.equation for unfolding in recursive]
+    for fact in laws:
+        state.assume(rules.consequence(fact, lemmas.stated.union(equations)))
 
 
 def _is_type(hypothesis: Term) -> bool:

@@ -8,17 +8,18 @@ With the universal axiom itself, a solver would enter a matching loop: Sum(k), S
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from functools import lru_cache
-from itertools import combinations, islice
 from typing import Final
 
+from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.matching import match
 from tlaverify.kernel import rules
+from tlaverify.kernel.binders import fresh, lambda_
 from tlaverify.kernel.compute import is_literal
-from tlaverify.kernel.rewrite import children, subterms
+from tlaverify.kernel.rewrite import replace_terms, subterms
 from tlaverify.kernel.rules import Fact
-from tlaverify.kernel.term import Apply, Term, is_builtin
+from tlaverify.kernel.term import Apply, Term, is_builtin, is_builtin_of, ref
 from tlaverify.kernel.work import at_most
 from tlaverify.obligations.prepare import MAX_STEPS
 from tlaverify.obligations.recursion import Axiom, Unfolding
@@ -27,6 +28,7 @@ _MAX_INSTANCES: Final = 24
 """The limit on instances of one definition's axioms for the terms in the sequent."""
 _MAX_FURTHER_INSTANCES: Final = 60
 """The largest number of further instances, for arguments that are explicit numbers, tuples or sets."""
+_LEMMAS_BY_OPERATOR: Final = {"Append": "EndsOfAppend", "\\o": "EndsOfConcatenation"}
 
 
 def unfolded(unfolding: Unfolding, hypotheses: Sequence[Term], goal: Term) -> tuple[Fact, ...]:
@@ -36,7 +38,7 @@ def unfolded(unfolding: Unfolding, hypotheses: Sequence[Term], goal: Term) -> tu
     occur in the sequent.  Other calls only get the type axioms.
     """
     found: dict[Term, Fact] = {}
-    own = _terms((goal, *hypotheses))
+    own = list_closed_calls((goal, *hypotheses))
     flatten = any(len(_arguments(axiom.pattern, True)) > 2 for axiom in unfolding.axioms)
     given = frozenset((t.op, n, a) for t in own for n, a in enumerate(_arguments(t, flatten)))
     for term in own:
@@ -45,7 +47,7 @@ def unfolded(unfolding: Unfolding, hypotheses: Sequence[Term], goal: Term) -> tu
     type_axioms = tuple(axiom for axiom in unfolding.axioms if not axiom.unfolds)
     todo = list(found)
     for statement in todo:  # the loop appends to the list
-        for term in _terms((statement,)):
+        for term in list_closed_calls((statement,)):
             if len(todo) > _MAX_INSTANCES + _MAX_FURTHER_INSTANCES:
                 break
             args = enumerate(_arguments(term, flatten))
@@ -54,8 +56,22 @@ def unfolded(unfolding: Unfolding, hypotheses: Sequence[Term], goal: Term) -> tu
             new = {f.term: f for f in _axiom_instances(axioms, term) if f.term not in found}
             found |= new
             todo.extend(s for s in new if axioms is not type_axioms)
-    found |= {f.term: f for f in islice(_pair_instances(unfolding.axioms, own), _MAX_INSTANCES)}
     return tuple(found.values())
+
+
+def sequence_facts(unfolding: Unfolding, instances: Sequence[Fact], lemmas: Lemmas) -> Iterator[Fact]:
+    r"""Say that ``F(Tail(s \o t))`` is ``F(Tail(s) \o t)``, and the like, for the calls in the instances.
+
+    An induction has its hypothesis for the second form, and a solver does not compare the two arguments.
+    """
+    hole = fresh("q")
+    for call in list_closed_calls([fact.term for fact in instances]):
+        for values in _matches(unfolding.axioms[0], call):
+            for rest in values:
+                whole = rest.args[0] if is_builtin_of(rest, ("Tail", "SubSeq")) else None
+                if is_builtin_of(whole, _LEMMAS_BY_OPERATOR):
+                    operator = lambda_([hole], replace_terms(call, {rest: ref(hole)}))
+                    yield lemmas.instance(_LEMMAS_BY_OPERATOR[whole.op.name], operator, *whole.args)
 
 
 def _arguments(term: Term, flatten: bool) -> tuple[Term, ...]:
@@ -71,7 +87,7 @@ def _arguments(term: Term, flatten: bool) -> tuple[Term, ...]:
     return term.args
 
 
-def _terms(statements: Sequence[Term]) -> dict[Apply, None]:
+def list_closed_calls(statements: Sequence[Term]) -> dict[Apply, None]:
     parts = (t for whole in statements for t in subterms(whole))
     return dict.fromkeys(t for t in parts if isinstance(t, Apply) and t.args and not t.free)
 
@@ -79,15 +95,9 @@ def _terms(statements: Sequence[Term]) -> dict[Apply, None]:
 def _axiom_instances(axioms: Sequence[Axiom], term: Apply) -> Iterator[Fact]:
     """The instances of the axioms for one term."""
     for axiom in axioms:
-        if not isinstance(axiom.pattern, Apply) or axiom.pattern.op != term.op or axiom.other is not None:
+        if not isinstance(axiom.pattern, Apply) or axiom.pattern.op != term.op:
             continue
         yield from (_computed_instance(axiom.statement, values) for values in _matches(axiom, term))
-        for n, arg in enumerate(term.args):  # read {a, b, c} as {a, b} \\cup {c}
-            if is_builtin(arg, "{}") and arg.args:
-                equation = rules.enumeration(arg.args)
-                split = Apply(term.op, (*term.args[:n], next(children(equation.term)), *term.args[n + 1 :]))
-                for values in _matches(axiom, split):
-                    yield rules.rewrite(_instance(axiom.statement, values), (equation,))
 
 
 def _matches(axiom: Axiom, term: Term) -> Iterator[tuple[Term, ...]]:
@@ -98,32 +108,9 @@ def _matches(axiom: Axiom, term: Term) -> Iterator[tuple[Term, ...]]:
         yield tuple(values[v] for v in axiom.variables)
 
 
-def _instance(statement: Term, values: tuple[Term, ...]) -> Fact:
-    return rules.instantiate(rules.assume(statement), values)
-
-
 @lru_cache(512)  # all cases and encodings of an obligation need the same instances, as do its variants
 def _computed_instance(statement: Term, values: tuple[Term, ...]) -> Fact:
     """The instance with its constants folded.  Raises OutOfWork."""
     # A limit of its own, because the caller's budget must not depend on what is cached.
     with at_most(MAX_STEPS, "unfold a recursive definition"):
-        return rules.compute(_instance(statement, values))
-
-
-def _pair_instances(axioms: Sequence[Axiom], terms: Collection[Apply]) -> Iterator[Fact]:
-    """Instantiate the two-pattern axioms with every pair of distinct terms."""
-    places = dict.fromkeys(t.args[1] for t in terms if is_builtin(t, "EXCEPT"))
-    for axiom in axioms:
-        if axiom.other is None:
-            continue
-        variables = frozenset(axiom.variables).difference(axiom.changed)
-        for one in terms:
-            values = match(axiom.pattern, one, variables, {})
-            for other in terms if values is not None else ():
-                both = (
-                    None if other == one or values is None else match(axiom.other, other, variables, values)
-                )
-                if both is not None and both.keys() == variables:
-                    for at in combinations(places, len(axiom.changed)):
-                        chosen = {**both, **dict(zip(axiom.changed, at, strict=True))}
-                        yield _computed_instance(axiom.statement, tuple(chosen[v] for v in axiom.variables))
+        return rules.compute(rules.instantiate(rules.assume(statement), values))

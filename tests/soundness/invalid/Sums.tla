@@ -21,6 +21,22 @@ total[q \in Seq(Nat)] == IF q = <<>> THEN 0 ELSE Head(q) + total[Tail(q)]
 low[U2 \in SUBSET {1, 2}] == IF U2 = {} THEN 0 ELSE LET x == CHOOSE x \in U2 : TRUE IN x + low[U2 \ {x}]
 high[U \in SUBSET {1, 2, 3}] == IF U = {} THEN 0 ELSE LET x == CHOOSE x \in U : TRUE IN x + high[U \ {x}]
 mixed[q \in Seq(Int) \cup {None}] == IF q = <<>> THEN 0 ELSE Head(q) + mixed[Tail(q)]
+RECURSIVE Early(_, _)
+Early(h, n) == IF n - 1 <= 0 THEN 0 ELSE h[n] + Early(h, n - 1)
+RECURSIVE Until(_)
+Until(q) == IF q = <<>> \/ Head(q) = 0 THEN 0 ELSE Head(q) + Until(Tail(q))
+RECURSIVE Picky(_)
+Picky(U) == IF U = {} \/ None \in U THEN 0 ELSE LET x == CHOOSE x \in U : TRUE IN f[x] + Picky(U \ {x})
+RECURSIVE Outside(_)
+Outside(U) == IF U = {} THEN 0 ELSE f[None] + Outside(U \ {None})
+RECURSIVE Twice(_, _)
+Twice(r, q) == IF q = <<>> THEN r + r ELSE Twice(r + Head(q), Tail(q))
+RECURSIVE United(_, _, _)
+United(h, R, U) == IF U = {} THEN R ELSE LET x == CHOOSE x \in U : TRUE IN United(h, R \cup h[x], U \ {x})
+RECURSIVE Forgets(_, _)
+Forgets(R, q) == IF q = <<>> THEN {} ELSE Forgets(R \cup {Head(q)}, Tail(q))
+RECURSIVE Items(_)
+Items(q) == IF q = <<>> THEN {} ELSE {Head(q)} \cup Items(Tail(q))
 
 \* the place is not in the set, or is the other one
 THEOREM Sums01 == ASSUME f \in [S -> Nat], NEW i, f' = [f EXCEPT ![i] = @ + 1] PROVE Of(f', S) = Of(f, S) + 1 BY Fin DEF Of
@@ -54,4 +70,19 @@ THEOREM Sums20 == ASSUME f \in [S -> Int], f' \in [S -> Int], NEW i \in S, f[i] 
 THEOREM Sums21 == ASSUME f \in [S -> Nat], Balance(S) = 0 PROVE S = {} BY Fin DEF Balance
 \* the same sum, but one of the functions has a smaller domain
 THEOREM Sums22 == ASSUME NEW U \in SUBSET {1, 2, 3} PROVE low[U] = high[U] BY DEF low, high
+\* these only look like sums: they stop early, never stop, or use the result so far in another way
+THEOREM Sums23 == ASSUME NEW n \in Nat, n > 0, f \in [Nat -> Nat] PROVE f[1] <= Early(f, n) BY DEF Early
+THEOREM Sums24 == ASSUME NEW q \in Seq(Nat), NEW x \in Nat PROVE Until(Append(q, x)) = Until(q) + x BY DEF Until
+THEOREM Sums25 == ASSUME f \in [S -> Nat], NEW i \in S PROVE f[i] <= Picky(S) BY Fin DEF Picky
+THEOREM Sums26 == ASSUME f \in [S \cup {None} -> Nat] PROVE Outside(S) \in Nat BY Fin DEF Outside
+THEOREM Sums27 == ASSUME NEW q \in Seq(Int), NEW x \in Int PROVE Twice(0, Append(q, x)) = Twice(0, q) + x BY DEF Twice
+\* the set may be infinite; the summands may be negative
+THEOREM Sums28 == ASSUME NEW c \in Int, f = [x \in T |-> c] PROVE Balance(T) = c * Cardinality(T) BY DEF Balance
+THEOREM Sums29 == ASSUME NEW n \in Nat, NEW k \in 0..n, f \in [1..n -> Int] PROVE Of(f, 1..k) <= Of(f, 1..n) BY DEF Of
+\* a union over an infinite set, of what is no sequence, and one that drops its result
+THEOREM Sums30 == ASSUME NEW R, NEW x \in T PROVE f[x] \subseteq United(f, R, T) BY DEF United
+THEOREM Sums31 == ASSUME NEW q, NEW x PROVE x \in Items(Append(q, x)) BY DEF Items
+THEOREM Sums32 == ASSUME NEW q \in Seq(S), NEW x \in S PROVE x \in Forgets({}, Append(q, x)) BY DEF Forgets
+\* what an element adds may also come from others
+THEOREM Sums33 == ASSUME NEW R, NEW x \in S PROVE United(f, R, S \ {x}) = United(f, R, S) \ f[x] BY Fin DEF United
 ====

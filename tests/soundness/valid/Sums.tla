@@ -17,6 +17,12 @@ RECURSIVE From(_, _)
 From(r, q) == IF q = <<>> THEN r ELSE From(r + Head(q), Tail(q))
 first[n \in Nat] == IF n = 0 THEN 0 ELSE f[n] + first[n - 1]
 total[q \in Seq(Int)] == IF q = <<>> THEN 0 ELSE Head(q) + total[Tail(q)]
+RECURSIVE Jobs(_, _)
+Jobs(q, t) == IF Len(q) > 0 THEN Jobs(SubSeq(q, 1, Len(q) - 1), t) + (IF q[Len(q)] = t THEN 1 ELSE 0) ELSE 0
+RECURSIVE United(_, _, _)
+United(h, R, T) == IF T = {} THEN R ELSE LET x == CHOOSE x \in T : TRUE IN United(h, R \cup h[x], T \ {x})
+RECURSIVE Items(_)
+Items(q) == IF q = <<>> THEN {} ELSE {Head(q)} \cup Items(Tail(q))
 
 THEOREM Sms01 == ASSUME f \in [S -> Nat], NEW i \in S, f' = [f EXCEPT ![i] = @ + 1] PROVE Of(f', S) = Of(f, S) + 1 BY Fin DEF Of
 THEOREM Sms02 == ASSUME f \in [S -> Nat], NEW i \in S, f' = [f EXCEPT ![i] = 0] PROVE Balance(S)' = Balance(S) - f[i] BY Fin DEF Balance
@@ -41,4 +47,13 @@ THEOREM Sms14 == ASSUME NEW T, NEW U, IsFiniteSet(T), IsFiniteSet(U), f \in [T \
 THEOREM Sms15 == ASSUME f \in [S -> Nat], NEW i \in S PROVE f[i] <= Balance(S) BY Fin DEF Balance
 THEOREM Sms16 == f = [x \in S |-> 0] => Balance(S) = 0 BY Fin DEF Balance
 THEOREM Sms17 == ASSUME f \in [S -> Int], f' \in [S -> Int], \A i \in S : f[i] <= f'[i] PROVE Balance(S) <= Balance(S)' BY Fin DEF Balance
+\* equal summands; a part of the set; a sum under a quantifier
+THEOREM Sms18 == ASSUME NEW c \in Int, f = [x \in S |-> c] PROVE Balance(S) = c * Cardinality(S) BY Fin DEF Balance
+THEOREM Sms19 == ASSUME NEW n \in Nat, NEW k \in 0..n, f \in [1..n -> Nat] PROVE Of(f, 1..k) <= Of(f, 1..n) BY DEF Of
+THEOREM Sms20 == ASSUME s \in Seq(S), NEW j \in S, f \in [S -> Int], \A t \in S : f[t] = Jobs(s, t), s' = Append(s, j), f' = [f EXCEPT ![j] = @ + 1]
+                 PROVE s' \in Seq(S) /\ \A t \in S : f'[t] = Jobs(s', t) BY DEF Jobs
+\* unions
+THEOREM Sms21 == ASSUME NEW R, NEW x \in S PROVE United(f, R, S) = United(f, R, S \ {x}) \cup f[x] BY Fin DEF United
+THEOREM Sms22 == ASSUME NEW q \in Seq(S), NEW x PROVE Items(Append(q, x)) = Items(q) \cup {x} BY DEF Items
+THEOREM Sms23 == ASSUME NEW q \in Seq(S), NEW r \in Seq(S) PROVE Items(q \o r) = Items(q) \cup Items(r) BY DEF Items
 ====

@@ -44,6 +44,17 @@ def test_a_branch_accepts_only_its_own_consequences() -> None:
     branch.add(assume(builtin("~", P(x))), goal=P(x))
 
 
+def test_an_implication_discharges_only_its_own_premise() -> None:
+    both = rules.conjoin(assume(P(c)), assume(P(x)))
+    assert both.hypotheses == {P(c), P(x)}
+    implied = rules.imply(P(c), both)
+    assert rules.consequence(implied, [P(x)]) == builtin("=>", P(c), builtin("/\\", P(c), P(x)))
+    with pytest.raises(RuleError):
+        rules.consequence(implied, [P(c)])
+    with pytest.raises(RuleError):
+        rules.imply(P(ref(v)), both)
+
+
 def test_instantiation_needs_the_right_polarity() -> None:
     every, some = forall((Bound(v, None),), P(ref(v))), exists((Bound(v, None),), P(ref(v)))
     for formula in (some, builtin("~", every), builtin("=>", every, P(c)), builtin("\\/", every, P(c))):

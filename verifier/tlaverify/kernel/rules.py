@@ -23,7 +23,18 @@ from tlaverify.kernel.operators import is_operator
 from tlaverify.kernel.rewrite import canonical, children, conjuncts
 from tlaverify.kernel.rigidity import is_modal, is_rigid, occurs_under_modality
 from tlaverify.kernel.substitution import map_in_place, require_fresh, with_body
-from tlaverify.kernel.term import Bind, Binder, Bound, Lambda, Term, builtin, disjunction, is_builtin, ref
+from tlaverify.kernel.term import (
+    Bind,
+    Binder,
+    Bound,
+    Lambda,
+    Term,
+    builtin,
+    conjunction,
+    disjunction,
+    is_builtin,
+    ref,
+)
 
 _KEY: Final = object()
 
@@ -217,6 +228,17 @@ def modus_ponens(implication: Fact, premise: Fact) -> Fact:
     if not is_builtin(implication.term, "=>") or implication.term.args[0] != premise.term:
         raise RuleError("the fact is not the premise of the implication")
     return _derived(implication.term.args[1], implication, premise)
+
+
+def imply(hypothesis: Term, fact: Fact) -> Fact:
+    """If Q follows from P and other hypotheses, ``P => Q`` follows from the others."""
+    weaker = _derived(builtin("=>", hypothesis, fact.term), fact, assume(hypothesis))
+    return Fact(_KEY, weaker.term, weaker.hypotheses - {hypothesis})
+
+
+def conjoin(first: Fact, *others: Fact) -> Fact:
+    """The conjunction of the facts."""
+    return _derived(conjunction([fact.term for fact in (first, *others)]), first, *others)
 
 
 def conjunct(fact: Fact, number: int) -> Fact:

@@ -4,18 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
-from typing import Final
 
 from tlaverify.kernel import rules
-from tlaverify.kernel.binders import fresh, fresh_like
-from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import Apply, Bound, Num, Symbol, Term, builtin, ref
 from tlaverify.obligations.recursion.calls import Call, conjoined, every
 from tlaverify.obligations.recursion.order import ByInclusion, Order
-
-ELEMENT: Final = fresh("x")
-"""The summation index: the free variable of a summand."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,20 +17,14 @@ class Axiom:
     """An axiom that holds for all values of a recursive operator.
 
     variables  fresh variables for the statement's outer quantified variables, in order.
-    pattern  the trigger: instances come from matching this term.  It contains all the variables, unless
-             ``other`` is given.
+    pattern  the trigger: instances come from matching this term.  It contains all the variables.
     unfolds  whether the axiom contains recursive calls, which may need further instances.
-    other    an optional second pattern.  The two patterns together bind all variables except ``changed``.
-    changed  variables that occur in neither pattern.  Each is instantiated with a distinct index ``i`` of
-             some ``[f EXCEPT ![i] = ...]`` in the sequent.
     """
 
     pattern: Term
     variables: tuple[Symbol, ...]
     statement: Term
     unfolds: bool = False
-    other: Term | None = None
-    changed: tuple[Symbol, ...] = ()
 
     @staticmethod
     def of(
@@ -61,52 +49,6 @@ class Axiom:
 
 
 @dataclass(frozen=True, slots=True)
-class Sum:
-    """A recursive definition recognised as a finite sum.
-
-    ``applied`` equals ``base`` plus the sum of ``summand`` over all ``ELEMENT`` in ``indices``.
-
-    bounds  the parameters with their domains; ``applied`` contains all parameters.
-    given   further premises of this equation.  They imply that ``indices`` is finite.
-    """
-
-    bounds: tuple[Bound, ...]
-    given: tuple[Term, ...]
-    applied: Term
-    base: Term
-    summand: Term
-    indices: Term
-
-    def mapped(self, change: Callable[[Term], Term]) -> Sum:
-        """The same sum, with ``change`` applied to all of its terms."""
-        bounds = tuple(Bound(b.symbol, None if b.domain is None else change(b.domain)) for b in self.bounds)
-        given = tuple(map(change, self.given))
-        return Sum(
-            bounds,
-            given,
-            applied=change(self.applied),
-            base=change(self.base),
-            summand=change(self.summand),
-            indices=change(self.indices),
-        )
-
-    def under(self, bounds: tuple[Bound, ...], given: tuple[Term, ...]) -> Sum:
-        """The same sum with more parameters and conditions."""
-        return replace(self, bounds=(*bounds, *self.bounds), given=(*given, *self.given))
-
-    def renamed(self) -> Sum:
-        """The same sum with fresh variables for its parameters."""
-        names = {b.symbol: ref(fresh_like(b.symbol)) for b in self.bounds}
-        changed = self.mapped(lambda t: substitute(t, names))
-        bounds = tuple(Bound(names[b.symbol].op, b.domain) for b in changed.bounds)
-        return replace(changed, bounds=bounds)
-
-    def at(self, index: Symbol) -> Term:
-        """The summand at an index."""
-        return substitute(self.summand, {ELEMENT: ref(index)})
-
-
-@dataclass(frozen=True, slots=True)
 class Unfolding:
     """The consequences of a recursive definition.
 
@@ -114,9 +56,8 @@ class Unfolding:
     termination_condition  the formula that says that the recursion terminates; the premise of all axioms.
     always                 ``termination_condition => axioms``, without the axioms that are only
                            instantiated for single terms.
-    axioms                 all axioms, including those for single terms.
+    axioms                 all axioms, including those for single terms.  The defining equation is first.
     why_no_axioms          why no axioms could be derived; empty if there are axioms.
-    sum                    the definition as a finite sum, or None.
     """
 
     name: str
@@ -124,7 +65,11 @@ class Unfolding:
     always: Term
     axioms: tuple[Axiom, ...]
     why_no_axioms: str = ""
-    sum: Sum | None = None
+
+    @property
+    def equation(self) -> Term:
+        """The valid formula ``termination_condition => defining equation``, if there are axioms."""
+        return builtin("=>", self.termination_condition, self.axioms[0].statement)
 
     def under(self, instances: Iterable[Fact]) -> Term:
         """The formula ``termination_condition => instances``.

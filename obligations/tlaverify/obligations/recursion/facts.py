@@ -9,19 +9,15 @@ The solver has to prove the premise, so soundness does not depend on how it was 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
 
 from tlaverify.kernel.binders import bind, fresh, lambda_, open_bind
 from tlaverify.kernel.rewrite import map_children, substitute
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.obligations.recursion.calls import Call, NotWellFounded, calls_in, conjoined, every
 from tlaverify.obligations.recursion.definition import Axiom, Recursion, Unfolding, bounded
-from tlaverify.obligations.recursion.folds import folds, unions
 from tlaverify.obligations.recursion.guess import find_order
-from tlaverify.obligations.recursion.longer import longer
 from tlaverify.obligations.recursion.order import ByInclusion, ByLength, ByNumber, Order
 from tlaverify.obligations.recursion.results import results
-from tlaverify.obligations.recursion.sums import natural, sum_of
 
 
 def facts_of_operator(
@@ -40,14 +36,12 @@ def facts_of_operator(
         applied = Apply(operator, tuple(map(ref, params)))
         bounds = tuple(Bound(p, None) for p in params)
         axiom = Axiom.of(applied, bounds, (), builtin("=", applied, body), unfolds=True)
-        return _unfolding(operator.name, builtin("TRUE"), [axiom], [])
+        return _unfolding(operator.name, builtin("TRUE"), [axiom])
     order = _order(params, calls, finite)
     bounds, within = bounded(params, order.within())
     recursion = Recursion(operator, params, body, calls, order, bounds=bounds, within=within)
-    axioms = [_equation(recursion), *results(recursion), *folds(recursion)]
-    total = sum_of(recursion)
-    more = [*longer(recursion), *unions(recursion), *(() if total is None else (natural(total),))]
-    return replace(_unfolding(operator.name, recursion.termination_condition(), axioms, more), sum=total)
+    axioms = [_equation(recursion), *results(recursion)]
+    return _unfolding(operator.name, recursion.termination_condition(), axioms)
 
 
 def _order(params: tuple[Symbol, ...], calls: tuple[Call, ...], finite: Symbol | None) -> Order:
@@ -68,7 +62,11 @@ def _equation(recursion: Recursion) -> Axiom:
 
 
 def _unfolding(
-    name: str, termination: Term, axioms: Sequence[Axiom], more: Iterable[Axiom], whole: Term | None = None
+    name: str,
+    termination: Term,
+    axioms: Sequence[Axiom],
+    more: Iterable[Axiom] = (),
+    whole: Term | None = None,
 ) -> Unfolding:
     """Combine the axioms with the termination condition.
 
@@ -125,22 +123,11 @@ def facts_of_function(choice: Bind, finite: Symbol | None) -> Unfolding:
     if isinstance(order, ByInclusion):
         termination = builtin("/\\", _finite(bounds, order), termination)
     values = {operator: lambda_(params, builtin("APPLY", choice, _argument(params)))}
-
-    def instantiated(axioms: Iterable[Axiom]) -> list[Axiom]:
-        return [axiom.mapped(lambda t: substitute(t, values)) for axiom in axioms]
-
-    axioms = instantiated([_equation(recursion), *results(recursion), *folds(recursion)])
+    general = (_equation(recursion), *results(recursion))
+    axioms = [axiom.mapped(lambda t: substitute(t, values)) for axiom in general]
     whole = builtin("=", choice, substitute(function, {own: choice}))
-    total = sum_of(recursion)
-    more = [
-        *instantiated(longer(recursion)),
-        *instantiated(unions(recursion)),
-        *_restriction_axioms(choice, own, function, order),
-    ]
-    if total is not None:
-        total = total.mapped(lambda t: substitute(t, values))
-        more.append(natural(total))
-    return replace(_unfolding(own.name, substitute(termination, values), axioms, more, whole), sum=total)
+    more = _restriction_axioms(choice, own, function, order)
+    return _unfolding(own.name, substitute(termination, values), axioms, more, whole)
 
 
 def _restriction_axioms(choice: Bind, own: Symbol, function: Bind, order: Order) -> Iterator[Axiom]:

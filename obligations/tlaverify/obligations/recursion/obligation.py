@@ -19,7 +19,6 @@ from tlaverify.obligations.recursion.calls import NotWellFounded, every
 from tlaverify.obligations.recursion.definition import Unfolding
 from tlaverify.obligations.recursion.facts import facts_of_function, facts_of_operator, is_recursive_function
 from tlaverify.obligations.recursion.specialise import Specialiser
-from tlaverify.obligations.recursion.sums import with_differences
 from tlaverify.obligations.temporal.distribute import distribute_modalities
 
 MAX_SUBTERMS: Final = 1_000_000
@@ -65,7 +64,7 @@ def recursive_facts(
             if found is not None:
                 todo.append(found.always)
                 out.append(found)
-    return tuple(with_differences(out))
+    return tuple(out)
 
 
 def _up_to_names(term: Term) -> Term:
@@ -79,13 +78,11 @@ def _unused(name: str, why: str) -> Unfolding:
 
 def _mapped(unfolding: Unfolding, change: Callable[[Term], Term]) -> Unfolding:
     axioms = tuple(w.mapped(change) for w in unfolding.axioms)
-    total = None if unfolding.sum is None else unfolding.sum.mapped(change)
     return replace(
         unfolding,
         termination_condition=change(unfolding.termination_condition),
         always=change(unfolding.always),
         axioms=axioms,
-        sum=total,
     )
 
 
@@ -128,8 +125,7 @@ def _function(choice: Bind, definitions: Mapping[Symbol, Definition]) -> Unfoldi
     if not bounds:
         return found
     axioms = tuple(w.under(bounds, (found.termination_condition,)) for w in found.axioms)
-    total = None if found.sum is None else found.sum.under(bounds, (found.termination_condition,))
-    return Unfolding(found.name, builtin("TRUE"), every(bounds, (), found.always), axioms, sum=total)
+    return Unfolding(found.name, builtin("TRUE"), every(bounds, (), found.always), axioms)
 
 
 def _operator(

@@ -67,7 +67,7 @@ def replace_in(file: str, old: str, new: str) -> None:
         ("Newest", "TypeOK", "CHOOSE"),
         ("Turnstile", "NeverStuck", "Proc # {}"),
         pytest.param("Pool", "NotOvercommitted", "Used(Tenants) = Pages", marks=pytest.mark.slow),
-        pytest.param("Bank", "NoMoneyPrinted", "AmountsChange", marks=pytest.mark.slow),
+        pytest.param("Bank", "NoMoneyPrinted", "Amounts(wire)", marks=pytest.mark.slow),
         ("Unrelated", "Alone", "busy"),
     ],
 )

@@ -23,6 +23,7 @@ from tlaverify.induction.graph.facts.selections import SELECT_SEQ, write_selecti
 from tlaverify.induction.graph.graph import ProofGraph
 from tlaverify.induction.graph.operator_theorems import OperatorTheorems
 from tlaverify.induction.graph.outline import Outline, SystemText
+from tlaverify.induction.problem.finiteness import find_cardinality
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.problem.problem import Problem
@@ -42,6 +43,8 @@ from tlaverify.kernel.term import (
     negation,
     ref,
 )
+from tlaverify.language.semantics.clashes import COPY
+from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, called, show
 from tlaverify.models.systems.actions import above_actions
@@ -70,9 +73,11 @@ class ProofScope:
         self._names: Final = NamesAt(system.module.scope)
         self._formulas: Final = [system.init, system.next, *(row.formula for row in graph.rows.values())]
         self.taken: Final = {*system.module.scope.names, *graph.rows}
+        self._imported: Final[dict[Symbol, str]] = {}
         self.large_helpers: Final = find_large_helpers(system, problem.related or (problem.goal,))
         extends = deduplicate((added.module or system.module.name, "TLAPS", *added.extends))
         self.outline: Final = Outline(name, extends, self._write_system())
+        self._import_sums()
         self.optional: Final[dict[Term, str]] = {}
         self._outsiders: Final = dict(self._find_outsiders())
         self._tests: Final = {f for f in system.assumed if is_unit_test(f, system, self._formulas)}
@@ -115,17 +120,18 @@ class ProofScope:
         return self._cite_operator_facts(proof, terms, is_action) if OPERATORS in plan.facts else proof
 
     def cite_for_stuttering(self, definitions: Iterable[str]) -> ByProof:
-        """A proof that formulas of unchanged variables are unchanged.  Only folds need theorems for that."""
+        """A proof that formulas of unchanged variables are unchanged.  Only folds need facts for that."""
         plans = self._graph.plans.values()
         folding = [
             row.formula for row in self._graph.rows.values() if find_folds([row.formula], self._system)
         ]
-        if not folding or all(OPERATORS not in plan.facts for plan in plans):
+        if not folding:
             return ByProof(self._pragmas, deduplicate(definitions))
         assumed = self.list_assumed({formula for plan in plans for formula in plan.assumptions})
-        return self._cite_operator_facts(
-            ByProof((*assumed, *self._pragmas), deduplicate(definitions)), folding, is_action=True
-        )
+        proof = ByProof((*assumed, *self._pragmas), deduplicate(definitions))
+        if any(OPERATORS in plan.facts for plan in plans):
+            return self._cite_operator_facts(proof, folding, is_action=True)
+        return proof
 
     def find_families(self, terms: Iterable[Term]) -> list[Term]:
         """The graph's families of sets that the terms mention."""
@@ -167,6 +173,21 @@ class ProofScope:
         for unit, libraries in units:
             if unit.identifier not in self.outline.above:
                 self.add_units([unit], *libraries)
+
+    def _import_sums(self) -> None:
+        """Extend the modules without which a step could not unfold a sum over a set."""
+        system, libraries = self._system, self.outline.libraries
+        for _, fold in find_folds(self._formulas, system):
+            if fold.over != "set" or fold.summand is None:
+                continue
+            if find_cardinality(system):  # the recursion ends only on finite sets
+                libraries[called(fold.call.op, self._names).partition("!")[0]] = ("FiniteSets",)
+            # A library may reach its recursion through a LOCAL INSTANCE.
+            for symbol in _list_symbols(fold.call, system):
+                is_hidden = symbol.kind is Kind.DEFINED and not called(symbol, self._names)
+                module = symbol.scope.removesuffix(COPY)
+                if is_hidden and module in library_modules() and symbol.name not in self.taken:
+                    self._imported[symbol], libraries[symbol.name] = symbol.name, (module,)
 
     def _add_assumptions(self) -> list[str]:
         """State the added assumptions, and a lemma for each unnamed one.  Returns all names."""
@@ -303,7 +324,7 @@ class ProofScope:
         return self.name_symbols(s for s in own if s not in self._outsiders)
 
     def name_symbols(self, symbols: Iterable[Symbol]) -> tuple[str, ...]:
-        return tuple(name for s in symbols if (name := called(s, self._names)))
+        return tuple(name for s in symbols if (name := called(s, self._names) or self._imported.get(s)))
 
     def print_block(self, formula: Term) -> str:
         return show(formula, WIDTH - 4, names=self._names)

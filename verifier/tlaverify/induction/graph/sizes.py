@@ -7,7 +7,7 @@ from functools import lru_cache
 from typing import Final
 
 from tlaverify.induction.graph.cells import INIT, CellKey
-from tlaverify.induction.graph.facts.operators import OPERATORS, find_uses
+from tlaverify.induction.graph.facts.operators import OPERATORS, find_uses, needs_theorems
 from tlaverify.induction.problem.choices import ChoiceOperator
 from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.induction.problem.folds import FoldCall
@@ -66,9 +66,8 @@ class SizeFacts:
 def _needs_operator_facts(formula: Term, system: TransitionSystem) -> bool:
     """The encoder knows the usual choices without bound variables."""
     uses = find_uses(formula, system).items()
-    return any(
-        isinstance(use, FoldCall) or (site.scope and isinstance(use, ChoiceOperator)) for site, use in uses
-    )
+    has_fold = any(isinstance(use, FoldCall) and needs_theorems(site, use, system) for site, use in uses)
+    return has_fold or any(site.scope and isinstance(use, ChoiceOperator) for site, use in uses)
 
 
 @lru_cache(512)  # each proposal asks for the same actions and assumptions

@@ -14,6 +14,7 @@ from functools import lru_cache, partial
 from itertools import product
 from typing import Final, Literal, TypeAlias
 
+from tlaverify.encodings.sum_definitions import find_summand
 from tlaverify.induction.problem.sites import Site, find_sites
 from tlaverify.kernel.binders import instantiate, open_bind, placeholder
 from tlaverify.kernel.mentions import symbols_in
@@ -106,7 +107,7 @@ class FoldCall:
     @property
     def summand(self) -> Term | None:
         """What each ELEMENT adds, if the fold is a sum."""
-        return _find_summand(self.step) if self.base == Num(0) else None
+        return find_summand(self.step, VALUE) if self.base == Num(0) else None
 
 
 def find_folds(texts: Iterable[Term], system: TransitionSystem) -> list[tuple[Site, FoldCall]]:
@@ -245,21 +246,6 @@ class _Reader:
         if term.free != {_REST} or isinstance(term, Lambda):
             return None
         return evaluate(substitute(term, {_REST: collection}), Interpretation(definitions=self.definitions))
-
-
-def _find_summand(step: Term) -> Term | None:
-    """The term t for which the step is ``VALUE + t``."""
-    if step == ref(VALUE):
-        return Num(0)
-    if is_builtin(step, "IF") and VALUE not in step.args[0].free:
-        yes, no = map(_find_summand, step.args[1:])
-        return None if yes is None or no is None else builtin("IF", step.args[0], yes, no)
-    if not is_builtin(step, "+"):
-        return None
-    for total, more in (step.args, step.args[::-1]):
-        if VALUE not in more.free and (summand := _find_summand(total)) is not None:
-            return more if summand == Num(0) else builtin("+", summand, more)
-    return None
 
 
 def _replace_argument(call: Apply, position: int, argument: Term) -> Apply:

@@ -193,6 +193,20 @@ LEMMA SequencesOfLengths ==
   ASSUME NEW K, NEW S
   PROVE  K \subseteq Nat => \A s : s \in UNION {[1 .. n -> S] : n \in K} <=> s \in Seq(S) /\ Len(s) \in K
 
+(* What a recursion leaves of a longer sequence. *)
+LEMMA EndsOfAppend ==
+  ASSUME NEW F(_), NEW s, NEW x
+  PROVE  s \in Seq({s[i] : i \in DOMAIN s}) =>
+           /\ s = <<>> => F(Tail(Append(s, x))) = F(<<>>)
+           /\ s # <<>> => F(Tail(Append(s, x))) = F(Append(Tail(s), x))
+           /\ F(SubSeq(Append(s, x), 1, Len(Append(s, x)) - 1)) = F(s)
+
+LEMMA EndsOfConcatenation ==
+  ASSUME NEW F(_), NEW s, NEW t
+  PROVE  s \in Seq({s[i] : i \in DOMAIN s}) /\ t \in Seq({t[i] : i \in DOMAIN t}) =>
+           /\ s = <<>> => F(s \o t) = F(t)
+           /\ s # <<>> => F(Tail(s \o t)) = F(Tail(s) \o t)
+
 (* This lemma has no proof: it is the definition of \o, also for operands that are not sequences. *)
 LEMMA LengthOfConcatenation ==
   ASSUME NEW s, NEW t

@@ -8,11 +8,10 @@ from typing import Final
 
 from tlaverify.induction.graph.facts.choices import guess_choice_facts
 from tlaverify.induction.graph.facts.folds import guess_fold_facts
-from tlaverify.induction.graph.facts.sums import write_sum_facts
 from tlaverify.induction.graph.facts.writer import FactWriter, OperatorFacts
 from tlaverify.induction.problem.choices import ChoiceOperator, find_choices
 from tlaverify.induction.problem.finiteness import find_cardinality, is_known_finite
-from tlaverify.induction.problem.folds import FoldCall, find_folds
+from tlaverify.induction.problem.folds import FOLD_LEFT, FoldCall, find_folds
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.sites import Site, find_sites
 from tlaverify.kernel.mentions import symbols_in, variables_in
@@ -50,6 +49,14 @@ def find_uses(formula: Term, system: TransitionSystem) -> dict[Site, Use]:
     return uses
 
 
+def needs_theorems(site: Site, fold: FoldCall, system: TransitionSystem) -> bool:
+    """False if the encoder's laws of sums serve better.  It has them only for closed terms."""
+    if fold.summand is None or (fold.call.op.scope, fold.call.op.name) == FOLD_LEFT:
+        return True
+    # A theorem about the elements of a set does not say what happens if their summands change.
+    return bool(site.scope) and (fold.over == "sequence" or not variables_in(fold.step, system.definitions))
+
+
 def guess_facts(
     problem: Problem,
     site: Site,
@@ -69,11 +76,5 @@ def guess_facts(
     writer = FactWriter(problem, site, taken)
     if isinstance(use, ChoiceOperator):
         yield from guess_choice_facts(writer, use, holds)
-    else:
-        has_fixed_step = not variables_in(use.step, problem.system.definitions)
-        if has_fixed_step:
-            yield from guess_fold_facts(writer, use, holds)
-        if use.summand is not None and use.over != "sequence":
-            yield write_sum_facts(writer, use, use.summand)
-        if not has_fixed_step:
-            yield from guess_fold_facts(writer, use, holds)
+    elif needs_theorems(site, use, problem.system):
+        yield from guess_fold_facts(writer, use, holds)

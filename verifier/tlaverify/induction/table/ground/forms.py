@@ -176,5 +176,5 @@ class Forms:
         return Apply(self._notation.define(name, lambda_(variables, body), arguments), arguments)
 
     def _by_definitions(self, terms: Sequence[Term], name: str = "") -> ByProof:
-        folded = {*self._names.sums, *list_variant_symbols(self._notation)}
+        folded = list_variant_symbols(self._notation)
         return ByProof((), deduplicate((name, *self._notation.list_definitions(terms, folded))))

@@ -75,7 +75,7 @@ class Instantiator:
             else:
                 bound = Bound(_make_variable(domain, sum(b.domain == domain for b in scope)), domain)
                 yield from self._visit(instantiate(term, [ref(bound.symbol)]), (*scope, bound), seen)
-        elif not self._names.is_named(term) and not (isinstance(term, Apply) and term.op in self._names.sums):
+        elif not self._names.is_named(term):
             body = self._notation.expand_call(term)
             parts = parts if body is None else [body]
         for part in parts:

@@ -10,7 +10,7 @@ quantifiers for verifying parameterized systems", PLDI 2016.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from enum import IntEnum, auto
 from functools import partial
@@ -24,14 +24,13 @@ from tlaverify.induction.table.ground.sets import is_size
 from tlaverify.induction.table.ground.supersets import Domains, find_base
 from tlaverify.induction.table.ground.theory import Theory
 from tlaverify.kernel.binders import forall, fresh, fresh_like, instantiate
-from tlaverify.kernel.mentions import mentions_next, variables_in
+from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import children, map_children, substitute, subterms
 from tlaverify.kernel.term import (
     Apply,
     Bind,
     Binder,
     Bound,
-    Num,
     Symbol,
     Term,
     builtin,
@@ -99,7 +98,6 @@ class LawChoice:
             if breadth >= Breadth.QUORUMS:
                 counted = list(dict.fromkeys(own for site in counted for own in self._specialise(site)))
             self._relate_counts(counted)
-        self._relate_sums()
         self._mention_ends()
 
     def _state(self, law: Symbol, *arguments: Site) -> Site:
@@ -258,52 +256,6 @@ class LawChoice:
 
     def _have_one_source(self, first: Site, second: Site) -> bool:
         return self._list_entries(first) == self._list_entries(second)
-
-    def _relate_sums(self) -> None:
-        sums = {}
-        for site in filter(self._is_simple, self._terms.all):
-            is_sum = isinstance(site.term, Apply) and site.term.op in self._names.sums
-            if is_sum and (fold := self._names.read_sum(site.term)):
-                laws, values = self._theory.get_sum_laws(fold)
-                sums[site] = laws, [Site(term, site.scope) for term in (*values, fold.range)]
-        for laws, arguments in sums.values():
-            self._describe(arguments[-1])
-            self._state(laws["Summed"], *arguments)
-        for before, after in permutations(sums, 2):
-            (laws, old), (others, new) = sums[before], sums[after]
-            is_alike = all(_have_one_shape(a.term, b.term) for a, b in zip(old, new, strict=False))
-            if (
-                laws is others
-                and is_alike
-                and mentions_next(after.term, {})
-                and not mentions_next(before.term, {})
-            ):
-                for pair in self._list_changed_elements(old, new):
-                    self._state(laws["Shifted"], *old, *new, *(Site(element, ()) for element in pair))
-        if self._breadth >= Breadth.CHANGES:
-            for laws, whole in sums.values():
-                parts = [
-                    own[-1]
-                    for others, own in sums.values()
-                    if others is laws and own[:-1] == whole[:-1] and own != whole
-                ]
-                for part in parts:
-                    self._state(laws["Dominated"], *whole, part)
-                for halves in combinations(parts, 2):
-                    self._state(laws["Divided"], *whole, *halves)
-
-    def _list_changed_elements(self, old: Sequence[Site], new: Sequence[Site]) -> Iterator[tuple[Term, Term]]:
-        """Where two sums may differ: at the elements that the action updates, or at an end of the range."""
-        read = {symbol for site in old for symbol in variables_in(site.term, {})}
-        updated: list[Term] = []
-        for term in (site.term for site in self._terms.action if not site.scope):
-            if is_builtin_of(term, ("EXCEPT", "\\cup", "\\")) and read & {*variables_in(term.args[0], {})}:
-                updated += [term.args[1]] if is_builtin(term, "EXCEPT") else children(term.args[1])
-        updated = [term for term in dict.fromkeys(updated) if term.free <= self._terms.domains.keys()]
-        ends = zip(children(old[-1].term), children(new[-1].term), strict=False)
-        moved = [end for pair in ends if pair[0] != pair[1] for end in pair]
-        elements = list(dict.fromkeys([*updated, *moved])) or [Num(0)]
-        return combinations(elements if len(elements) > 1 else elements * 2, 2)
 
     def _mention_ends(self) -> None:
         """State each predicate over a sequence for the appended element, whose index no trigger has."""

@@ -1,4 +1,4 @@
-r"""Give a name to each set that a formula counts or sums over.
+r"""Give a name to each set that a formula counts.
 
 Before: ``Cardinality({m \in sent[r - 1] : m.val = 0})``
 After:  ``Cardinality(Counted(sent, r - 1, 0))``
@@ -13,7 +13,6 @@ from typing import Final, TypeGuard
 
 from tlaverify.induction.premises.missing_assumptions import IS_FINITE
 from tlaverify.induction.problem.finiteness import CARDINALITY
-from tlaverify.induction.problem.folds import FoldCall, read_fold
 from tlaverify.induction.table.ground.notation import Notation, find_module_name
 from tlaverify.kernel.binders import abstract_subterms, instantiate
 from tlaverify.kernel.rewrite import map_children, replace_terms, subterms
@@ -22,7 +21,6 @@ from tlaverify.kernel.term import (
     Bind,
     Binder,
     Kind,
-    Level,
     Num,
     Str,
     Symbol,
@@ -40,20 +38,12 @@ VARIANTS: Final = "Variants"
 
 
 class SetNames:
-    """``symbols`` has the names of the sets, and ``sums`` the operators that add up a term over a set."""
+    """``symbols`` has the names of the sets."""
 
     def __init__(self, notation: Notation) -> None:
         self._notation, self._system = notation, notation.system
         self.symbols: Final[set[Symbol]] = set()
-        self.sums: Final[set[Symbol]] = set()
         self._hidden: Final[dict[Term, Term]] = {}
-
-    def read_sum(self, term: Term) -> FoldCall | None:
-        """The term as a sum over a set, if its operator reads the state only through its arguments."""
-        fold = read_fold(term, self._system)
-        if fold is None or fold.over != "set" or fold.summand is None:
-            return None
-        return fold if fold.call.op.level is Level.CONSTANT else None
 
     def hide(self, term: Term) -> Term:
         """An equal term with named sets.  Only the definitions that lead to such a set are expanded."""
@@ -64,9 +54,6 @@ class SetNames:
     def _hide(self, term: Term) -> Term:
         if is_size(term):
             return Apply(term.op, (self.name_set(term.args[0]),))
-        if fold := self.read_sum(term):
-            self.sums.add(fold.call.op)
-            return fold.apply_to(self.name_set(fold.range))
         if is_builtin_of(term, ("\\in", "\\notin")) and (test := self._open_membership(*term.args)):
             return self.hide(test if is_builtin(term, "\\in") else negation(test))
         if (body := self._notation.expand_call(term)) is not None:
@@ -102,7 +89,7 @@ class SetNames:
         """The term with all variables in view, and with primes only on these."""
         if is_builtin(term, "'"):
             return self.prime(term.args[0])
-        is_kept = isinstance(term, Apply) and (find_module_name(term.op) == VARIANTS or term.op in self.sums)
+        is_kept = isinstance(term, Apply) and find_module_name(term.op) == VARIANTS
         is_kept = is_kept or self.is_named(term) or self._notation.is_constant(term)
         if not is_kept and (body := self._notation.expand_call(term)) is not None:
             return self.expand(body)

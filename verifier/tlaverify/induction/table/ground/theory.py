@@ -9,25 +9,21 @@ from typing import Final, TypeAlias
 
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.check.proofs.module import ModuleUnit
-from tlaverify.check.proofs.rename import words_in
 from tlaverify.check.proofs.template import template_units
 from tlaverify.induction.finite.constants import interpret_instance
 from tlaverify.induction.graph.builder import CellBuilder
-from tlaverify.induction.graph.facts.sums import add_scope, quantify_theorem
 from tlaverify.induction.graph.facts.writer import read_template
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.premises.missing_assumptions import IS_FINITE
 from tlaverify.induction.problem.finiteness import CARDINALITY
-from tlaverify.induction.problem.folds import ELEMENT, FoldCall
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.table.ground.forms import Forms
-from tlaverify.induction.table.ground.notation import Notation, find_module_name
-from tlaverify.induction.table.ground.sets import SetNames, is_variable
+from tlaverify.induction.table.ground.notation import Notation
+from tlaverify.induction.table.ground.sets import SetNames
 from tlaverify.induction.table.ground.supersets import Supersets
 from tlaverify.induction.table.ground.variants import add_variant_lemmas, list_variant_symbols
-from tlaverify.kernel.binders import abstract_subterms
-from tlaverify.kernel.rewrite import beta, canonical, children, substitute, subterms
-from tlaverify.kernel.term import Kind, Lambda, Level, Num, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import Level, Symbol, Term, is_builtin
 from tlaverify.models.evaluate.evaluate import evaluate
 from tlaverify.models.evaluate.show import tabulate
 from tlaverify.models.evaluate.values import Undefined
@@ -53,7 +49,6 @@ class Theory:
         self.supersets: Final = Supersets(self.notation, self.names)
         self.forms: Final = Forms(self.notation, self.names)
         self.citations: Final[dict[Symbol, ByProof]] = {}
-        self._sums: Final[dict[Term, Laws]] = {}
         self._variables: Final = {name: pick_unused_name(name, builder.scope.taken) for name in _VARIABLES}
         for symbol in (CARDINALITY, IS_FINITE):  # the module may know them only through a named instance
             self._variables.update((symbol.name, name) for name in builder.scope.name_symbols([symbol]))
@@ -61,7 +56,7 @@ class Theory:
     @property
     def folded(self) -> set[Symbol]:
         """The operators about which a step learns only from laws."""
-        return {*self.names.symbols, *self.names.sums, *list_variant_symbols(self.notation)}
+        return {*self.names.symbols, *list_variant_symbols(self.notation)}
 
     def count(self, members: Term) -> int | None:
         """The size of a constant set for the fixed constants, if it has one."""
@@ -93,48 +88,6 @@ class Theory:
         units = template_units(text, names | self._variables)
         self.notation.add_units(units, "Integers", "FiniteSets")
         return self._declare_laws(units, names, ())
-
-    def get_sum_laws(self, fold: FoldCall) -> tuple[Laws, tuple[Term, ...]]:
-        """The laws for sums of this shape, and the arguments that precede the range in them."""
-        members, element = (ref(self.notation.declare(self._variables[name], 0)) for name in "Ti")
-        assert fold.summand is not None
-        parts = fold.apply_to(members), substitute(fold.summand, {ELEMENT: element})
-        shape, values = abstract_subterms(self.names.expand(builtin("<<>>", *parts)), is_variable)
-        values = values or (Num(0),)  # the text has at least one parameter
-        if (key := canonical(shape)) not in self._sums:
-            self._sums[key] = self._add_sum_laws(shape, values)
-        return self._sums[key], values
-
-    def _add_sum_laws(self, shape: Lambda, values: Sequence[Term]) -> Laws:
-        notation, count = self.notation, len(shape.params)
-        one, two = (notation.make_parameters(values, prefix=prefix) for prefix in ("old_", "new_"))
-        call, summand = children(beta(shape, one[:count]))
-        # A library may reach its recursion through a LOCAL INSTANCE, which the proof must then extend.
-        defined = [symbol for symbol in notation.list_symbols([call]) if symbol.kind is Kind.DEFINED]
-        unnamed = [symbol for symbol in defined if not notation.builder.scope.name_symbols([symbol])]
-        basis = add_scope(_SUM + read_template("sum_over_set").partition("THEOREM Value")[0])
-        text, scope = read_template("sum_laws"), ", ".join(map(notation.print, one))
-        names = self._take_names(basis + text, "Sum")
-        words = (
-            names
-            | self._variables
-            | {
-                "SCOPE": scope,
-                "ONE": scope,
-                "TWO": ", ".join(map(notation.print, two)),
-                "CALL": notation.print(call),
-                "SUMMAND": notation.print(summand),
-                "Recursion": ", ".join([*notation.list_definitions([call]), *(s.name for s in unnamed)]),
-            }
-        )
-        rules = notation.take_name("SumRules")  # EXTENDS could clash with the user's names
-        words |= {name: f"{rules}!{name}" for name in words_in(basis + text) if name.startswith("FS_")}
-        units = [ModuleUnit("", rules, "INSTANCE FiniteSetTheorems", instance_of="FiniteSetTheorems")]
-        units += (quantify_theorem(unit, scope) for unit in template_units(basis, words))
-        units += template_units(text, words)
-        notation.add_units(units, "Integers", "FiniteSets", *map(find_module_name, unnamed))
-        helpers = (names[name] for name in ("Total", "Term", "Summable", "Bounds", "Part", "Agree"))
-        return self._declare_laws(units, names, (*helpers, *notation.list_definitions([summand])))
 
     def _take_names(self, text: str, prefix: str) -> dict[str, str]:
         return {name: self.notation.take_name(prefix + name) for name in _HEAD.findall(text)}

@@ -1,0 +1,141 @@
+---------------------------- MODULE ImplicitSums ----------------------------
+(* The laws of finite sums, which the provers use without a citation.        *)
+(* The first two lemmas show that a recursive definition computes a sum.     *)
+(* The others say what follows from that, however the sum was defined.       *)
+(* As in ImplicitLemmas, operators are declared first, and no declaration    *)
+(* has a domain.                                                             *)
+EXTENDS FiniteSets, Folds, Integers, Sequences
+
+SumOn(f, S) ==
+  MapThenFoldSet(LAMBDA x, y : x + y, 0, LAMBDA i : f[i], LAMBDA T : CHOOSE x \in T : TRUE, S)
+
+(* v is a plus the sum of the integers f[i] for all i in the finite set S. *)
+IsSum(v, a, f, S) ==
+  IsFiniteSet(S) /\ a \in Int /\ (\A i \in S : f[i] \in Int) /\ v = a + SumOn(f, S)
+
+-----------------------------------------------------------------------------
+(* F(b, T) is a recursive operator, and Eq(b, T) is its defining equation,   *)
+(* which says something if In(b, T) holds.  The recursion takes Pick(T) out  *)
+(* of the collection T, and adds t(Pick(T)).  It may keep the result so far  *)
+(* in b, and pass on c = Next(b, T).  For no element, the result is Base(b). *)
+(* The second premise says all that, and a solver has to prove it.           *)
+
+LEMMA SumOfSet ==
+  ASSUME NEW Eq(_, _), NEW In(_, _), NEW F(_, _), NEW Base(_), NEW Next(_, _), NEW Pick(_), NEW t(_),
+         NEW a, NEW S
+  PROVE  (\A b : \A T : Eq(b, T)) =>
+          ((\A b, c, T : c = Next(b, T) /\ IsFiniteSet(T) /\ In(b, T) /\ Base(b) \in Int /\ Eq(b, T) =>
+              /\ T = {} => F(b, T) = Base(b)
+              /\ T # {} => Pick(T) \in T
+              /\ T # {} /\ IsFiniteSet(T \ {Pick(T)}) /\ t(Pick(T)) \in Int =>
+                   /\ In(c, T \ {Pick(T)}) /\ Base(c) \in Int
+                   /\ F(c, T \ {Pick(T)}) \in Int =>
+                        F(b, T) = F(c, T \ {Pick(T)}) + t(Pick(T)) + Base(b) - Base(c))
+           => (IsFiniteSet(S) /\ In(a, S) /\ Base(a) \in Int /\ (\A i \in S : t(i) \in Int)
+               => IsSum(F(a, S), Base(a), [i \in S |-> t(i)], S)))
+
+(* The collection is a sequence, or a number n that stands for 1, ..., n.    *)
+(* The recursion takes the first item if d is 1, and the last if d is 0.     *)
+LEMMA SumOfList ==
+  ASSUME NEW Eq(_, _), NEW In(_, _), NEW F(_, _), NEW Base(_), NEW Next(_, _), NEW Pick(_), NEW t(_),
+         NEW Size(_), NEW Item(_, _), NEW Rest(_), NEW d, NEW a, NEW q
+  PROVE  (\A b : \A r : Eq(b, r)) =>
+          ((\A b, c, r : c = Next(b, r) /\ In(b, r) /\ Size(r) \in Nat /\ Base(b) \in Int /\ Eq(b, r) =>
+              /\ Size(r) = 0 => F(b, r) = Base(b)
+              /\ Size(r) # 0 =>
+                   /\ (d = 1 /\ Pick(r) = Item(r, 1)) \/ (d = 0 /\ Pick(r) = Item(r, Size(r)))
+                   /\ Size(Rest(r)) = Size(r) - 1
+                   /\ \A i \in 1 .. Size(r) - 1 : Item(Rest(r), i) = Item(r, i + d)
+              /\ Size(r) # 0 /\ t(Pick(r)) \in Int =>
+                   /\ In(c, Rest(r)) /\ Base(c) \in Int
+                   /\ F(c, Rest(r)) \in Int =>
+                        F(b, r) = F(c, Rest(r)) + t(Pick(r)) + Base(b) - Base(c))
+           => (In(a, q) /\ Size(q) \in Nat /\ Base(a) \in Int /\ (\A i \in 1 .. Size(q) : t(Item(q, i)) \in Int)
+               => IsSum(F(a, q), Base(a), [i \in 1 .. Size(q) |-> t(Item(q, i))], 1 .. Size(q))))
+
+(* The same two for a recursion that unites sets.  It has a closed form. *)
+LEMMA UnionOfSet ==
+  ASSUME NEW Eq(_, _), NEW In(_, _), NEW F(_, _), NEW Base(_), NEW Next(_, _), NEW Pick(_), NEW t(_),
+         NEW a, NEW S
+  PROVE  (\A b : \A T : Eq(b, T)) =>
+          ((\A b, T : IsFiniteSet(T) /\ In(b, T) /\ Eq(b, T) =>
+              /\ T = {} => F(b, T) = Base(b)
+              /\ T # {} => Pick(T) \in T
+              /\ T # {} /\ IsFiniteSet(T \ {Pick(T)}) =>
+                   /\ In(Next(b, T), T \ {Pick(T)})
+                   /\ \A z : \A u \in BOOLEAN : (z \in F(Next(b, T), T \ {Pick(T)}) <=> z \in Base(Next(b, T)) \/ u)
+                        => (z \in F(b, T) <=> z \in Base(b) \/ z \in t(Pick(T)) \/ u))
+           => (IsFiniteSet(S) /\ In(a, S) => \A z : z \in F(a, S) <=> z \in Base(a) \/ \E i \in S : z \in t(i)))
+
+LEMMA UnionOfList ==
+  ASSUME NEW Eq(_, _), NEW In(_, _), NEW F(_, _), NEW Base(_), NEW Next(_, _), NEW Pick(_), NEW t(_),
+         NEW Size(_), NEW Item(_, _), NEW Rest(_), NEW d, NEW a, NEW q
+  PROVE  (\A b : \A r : Eq(b, r)) =>
+          ((\A b, r : In(b, r) /\ Size(r) \in Nat /\ Eq(b, r) =>
+              /\ Size(r) = 0 => F(b, r) = Base(b)
+              /\ Size(r) # 0 =>
+                   /\ (d = 1 /\ Pick(r) = Item(r, 1)) \/ (d = 0 /\ Pick(r) = Item(r, Size(r)))
+                   /\ Size(Rest(r)) = Size(r) - 1
+                   /\ \A i \in 1 .. Size(r) - 1 : Item(Rest(r), i) = Item(r, i + d)
+                   /\ In(Next(b, r), Rest(r))
+                   /\ \A z : \A u \in BOOLEAN : (z \in F(Next(b, r), Rest(r)) <=> z \in Base(Next(b, r)) \/ u)
+                        => (z \in F(b, r) <=> z \in Base(b) \/ z \in t(Pick(r)) \/ u))
+           => (In(a, q) /\ Size(q) \in Nat
+               => \A z : z \in F(a, q) <=> z \in Base(a) \/ \E i \in 1 .. Size(q) : z \in t(Item(q, i))))
+
+LEMMA UnionConcatenated ==
+  ASSUME NEW t(_), NEW q, NEW r
+  PROVE  q \in Seq({q[i] : i \in DOMAIN q}) /\ r \in Seq({r[i] : i \in DOMAIN r}) =>
+           \A z : (\E i \in 1 .. Len(q \o r) : z \in t((q \o r)[i]))
+                    <=> (\E i \in 1 .. Len(q) : z \in t(q[i])) \/ (\E i \in 1 .. Len(r) : z \in t(r[i]))
+
+-----------------------------------------------------------------------------
+(* One sum. *)
+LEMMA SumBounds ==
+  ASSUME NEW t(_), NEW v, NEW a, NEW S
+  PROVE  IsSum(v, a, [i \in S |-> t(i)], S) =>
+           /\ v \in Int
+           /\ (\A i \in S : t(i) >= 0) => v >= a /\ \A i \in S : a + t(i) <= v
+           /\ (\A i \in S : t(i) = 0) => v = a
+
+LEMMA SumOfEquals ==
+  ASSUME NEW t(_), NEW v, NEW a, NEW S, NEW c
+  PROVE  IsSum(v, a, [i \in S |-> t(i)], S) =>
+           (c \in Int /\ (\A i \in S : t(i) = c) => v = a + c * Cardinality(S))
+
+(* Two sums that differ at most at x and y. *)
+LEMMA SumChanged ==
+  ASSUME NEW t(_), NEW u(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T, NEW x, NEW y
+  PROVE  IsSum(v, a, [i \in S |-> t(i)], S) => (IsSum(w, b, [i \in T |-> u(i)], T) =>
+           ((\A i \in S \cup T : i = x \/ i = y \/ (i \in S /\ i \in T /\ t(i) = u(i))) =>
+              /\ v \in Int /\ w \in Int
+              /\ w + a + (IF x \in S THEN t(x) ELSE 0) + (IF y \in S /\ y # x THEN t(y) ELSE 0)
+                   = v + b + (IF x \in T THEN u(x) ELSE 0) + (IF y \in T /\ y # x THEN u(y) ELSE 0)))
+
+(* The second sum has more summands, or larger ones. *)
+LEMMA SumDominated ==
+  ASSUME NEW t(_), NEW u(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T
+  PROVE  IsSum(v, a, [i \in S |-> t(i)], S) => (IsSum(w, b, [i \in T |-> u(i)], T) =>
+           ((\A i \in S : i \in T /\ t(i) <= u(i)) /\ (\A i \in T : i \in S \/ u(i) >= 0) =>
+              v \in Int /\ w \in Int /\ v + b <= w + a))
+
+(* The third sum has the summands of the other two. *)
+LEMMA SumDivided ==
+  ASSUME NEW t(_), NEW u(_), NEW s(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T, NEW z, NEW c, NEW U
+  PROVE  IsSum(v, a, [i \in S |-> t(i)], S) => (IsSum(w, b, [i \in T |-> u(i)], T) =>
+           (IsSum(z, c, [i \in U |-> s(i)], U) =>
+             (/\ \A i \in S : i \in U /\ i \notin T /\ t(i) = s(i)
+              /\ \A i \in T : i \in U /\ u(i) = s(i)
+              /\ \A i \in U : i \in S \/ i \in T
+              => v \in Int /\ w \in Int /\ z = v + w + c - a - b)))
+
+LEMMA SumConcatenated ==
+  ASSUME NEW t(_), NEW u(_), NEW s(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T, NEW z, NEW c, NEW U,
+         NEW m, NEW n, NEW k
+  PROVE  IsSum(v, a, [i \in S |-> t(i)], S) => (IsSum(w, b, [i \in T |-> u(i)], T) =>
+           (IsSum(z, c, [i \in U |-> s(i)], U) =>
+             (/\ m \in Nat /\ n \in Nat /\ k = m + n /\ S = 1 .. m /\ T = 1 .. n /\ U = 1 .. k
+              /\ \A i \in S : t(i) = s(i)
+              /\ \A i \in T : u(i) = s(i + m)
+              => v \in Int /\ w \in Int /\ z = v + w + c - a - b)))
+=============================================================================
