@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from functools import lru_cache
 
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof, Draft, DraftStep, StepsProof
 from tlaverify.check.proofs.edit import ModuleEditor
@@ -14,23 +13,19 @@ from tlaverify.language.syntax import ast
 
 def template_units(template: str, names: Mapping[str, str]) -> tuple[ModuleUnit, ...]:
     """The units of the text, with other names for some identifiers."""
-    return _cached_units(template, tuple(names.items()))
+    return tuple(
+        read_units(ModuleEditor(f"---- MODULE Template ----\n{renamed_text(template, names)}\n===="))
+    )
 
 
-@lru_cache(16)  # a search writes the same units into hundreds of trial proofs
-def _cached_units(template: str, names: tuple[tuple[str, str], ...]) -> tuple[ModuleUnit, ...]:
-    return tuple(_read_units(template, dict(names)))
-
-
-def _read_units(template: str, names: Mapping[str, str]) -> Iterator[ModuleUnit]:
-    editor = ModuleEditor(f"---- MODULE Template ----\n{renamed_text(template, names)}\n====")
+def read_units(editor: ModuleEditor) -> Iterator[ModuleUnit]:
+    """The definitions and theorems of a module."""
     for unit in editor.tree.units:
         if isinstance(unit, ast.Theorem):
             yield ModuleUnit(
                 unit.keyword, unit.name or "", editor.source(unit.statement), _draft(editor, unit.proof)
             )
-        else:
-            assert isinstance(unit, ast.OpDef)
+        elif isinstance(unit, ast.OpDef):
             yield ModuleUnit("", editor.source(unit).partition(" ==")[0], editor.source(unit.body))
 
 

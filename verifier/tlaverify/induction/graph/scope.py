@@ -16,8 +16,8 @@ from tlaverify.induction.graph.assumption_units import (
     write_unnamed_assumption,
 )
 from tlaverify.induction.graph.cells import AuxiliaryUnits, CellPlan, deduplicate
-from tlaverify.induction.graph.facts.finite_sets import write_corollaries
 from tlaverify.induction.graph.facts.helpers import find_large_helpers, state_defining_equation
+from tlaverify.induction.graph.facts.laws import read_laws
 from tlaverify.induction.graph.facts.operators import OPERATORS
 from tlaverify.induction.graph.facts.selections import SELECT_SEQ, write_selection_units
 from tlaverify.induction.graph.graph import ProofGraph
@@ -152,9 +152,10 @@ class ProofScope:
         return self.add_theorem(preferred, self.print_block(fact), proof)
 
     def add_set_fact(self, fact: str) -> str:
-        """Make a theorem of FiniteSetTheorems or one of our corollaries available, and return its name."""
-        if corollary := write_corollaries(self.taken).get(fact):
-            fact = self.add_theorem(fact, *corollary)
+        """Make a theorem of FiniteSetTheorems or of Counting available, and return its name."""
+        if fact in (counting := read_laws("Counting")).units:
+            unit = counting.copy_unit(fact, {fact: pick_unused_name(fact, self.taken)}, self.taken)
+            fact, self.outline.above[unit.name] = unit.name, unit
         self.outline.libraries[fact] = ("FiniteSetTheorems",)
         return fact
 

@@ -4,25 +4,23 @@ Before: ``BY ReadersFinite``
 After:  ``BY ReadersFinite, EqualSizes, SubsetSizes``
 
 Our encodings compare the sets that a step counts. tlapm does not, and it applies a theorem about
-``S \cup {x}`` only if that term occurs. The lemmas in ``counting_proof.txt`` speak of elements instead.
+``S \cup {x}`` only if that term occurs. The lemmas in ``laws/Counting.tla`` speak of elements instead.
 """
 
 from __future__ import annotations
 
 from dataclasses import replace
-from importlib.resources import files
 from typing import Final
 
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import ByProof
-from tlaverify.check.proofs.template import template_units
 from tlaverify.induction.engine.effort import ALL_PASSES, FIRST_PASSES
+from tlaverify.induction.graph.facts.laws import read_laws
 from tlaverify.induction.graph.outline import Outline
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.writer import replace_leaves, write_proof
 from tlaverify.induction.graph.written import WrittenGraph
 from tlaverify.induction.problem.counting import counts_state
-from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.kernel.mentions import mentions_next, symbols_in
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Term, conjunction
@@ -69,10 +67,10 @@ def _add_lemmas(graph: WrittenGraph, outline: Outline) -> list[str]:
     """Add the two lemmas, and return their names."""
     names = {name: outline.take_name(name) for name in ("EqualSizes", "SubsetSizes")}
     declared = {*outline.declared, *graph.rows, *outline.above, *outline.below}
-    variables = {name: pick_unused_name(name, declared) for name in "STUxy"}
-    template = (files(__package__) / "counting_proof.txt").read_text(encoding="utf-8")
-    for unit in template_units(template, names | variables):
-        outline.above[unit.name] = replace(unit, comment=Comment.COUNTING)
+    for old, new in names.items():
+        outline.above[new] = replace(
+            read_laws("Counting").copy_unit(old, names, declared), comment=Comment.COUNTING
+        )
     # Our encodings know the basic facts, so no step may have cited this module yet.
     outline.libraries.update(
         dict.fromkeys((*names.values(), "FS_EmptySet", "FS_Interval"), ("FiniteSetTheorems",))

@@ -27,7 +27,7 @@ TRIGGERS: Final[tuple[tuple[Callable[[Term, TransitionSystem], bool], tuple[str,
     (_says_finite, ("FS_EmptySet", "FS_AddElement", "FS_RemoveElement", "FS_Subset")),
     (_says_finite, ("FS_EmptySet", "FS_Singleton", "FS_Union", "FS_Difference")),
 )
-"""Names without ``FS_`` are corollaries, which the proof states and proves (``write_corollaries``)."""
+"""Names without ``FS_`` are theorems of ``laws/Counting.tla``, of which the proof gets a copy."""
 
 
 def list_triggered_facts(formulas: Iterable[Term], system: TransitionSystem) -> list[tuple[str, ...]]:

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterable, Iterator
-from importlib.resources import files
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.check.proofs.module import ModuleUnit
-from tlaverify.check.proofs.template import template_units
+from tlaverify.induction.graph.facts.laws import read_laws
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.kernel.binders import abstract_subterms
 from tlaverify.kernel.mentions import reached, symbols_in
@@ -20,20 +19,6 @@ from tlaverify.obligations.expand import Expander
 
 SELECT_SEQ: Final = "Sequences", "SelectSeq"
 """The module and the name of the operator."""
-_NAMES: Final = (
-    "SelectionMap",
-    "SelectedIndices",
-    "SelectSeqPositions",
-    "Add",
-    "Maps",
-    "Selects",
-    "Test",
-    "seq",
-    "sel",
-    "pos",
-    *"QSfijkn",
-)
-"""The names that ``selection_proof.txt`` defines or binds."""
 
 _STATEMENT: Final = r"""ASSUME {variables}, {s} \in Seq({{{s}[{k}] : {k} \in DOMAIN {s}}})
 PROVE
@@ -58,33 +43,27 @@ def write_selection_units(
     taken  the names that the module has.
     write  prints a term in one line.
     """
-    names = {name: pick_unused_name(name, taken) for name in _NAMES}
+    operators = {canonical(found): found for found in _find_selections(system, formulas)}
+    if not operators:
+        return [], []
+    laws, rules = read_laws("Selections"), pick_unused_name("InductionRules", taken)
+    names = {name: pick_unused_name(name, taken) for name in laws.units} | laws.cite_through(rules)
+    general = [ModuleUnit("", rules, "INSTANCE NaturalsInduction", instance_of="NaturalsInduction")]
+    general += (laws.copy_unit(name, names, taken) for name in laws.units)
     proof = ByProof((names["SelectSeqPositions"],), (names["SelectionMap"],))
-    statements = _state_theorems(system, formulas, names["SelectedIndices"], taken, write)
+    statements = _state_theorems(operators.values(), names["SelectedIndices"], taken, write)
     own = [
         ModuleUnit("THEOREM", pick_unused_name(f"Selection{i}", taken), s, proof)
         for i, s in enumerate(statements, 1)
     ]
-    if not own:
-        return [], []
-    rules = pick_unused_name("InductionRules", taken)  # EXTENDS could clash with the user's names
-    template = (files(__package__) / "selection_proof.txt").read_text(encoding="utf-8")
-    general = template_units(template, names | {"NatInduction": f"{rules}!NatInduction"})
-    return [
-        ModuleUnit("", rules, "INSTANCE NaturalsInduction", instance_of="NaturalsInduction"),
-        *general,
-    ], own
+    return general, own
 
 
 def _state_theorems(
-    system: TransitionSystem,
-    formulas: Iterable[Term],
-    indices: str,
-    taken: Container[str],
-    write: Callable[[Term], str],
+    operators: Iterable[Lambda], indices: str, taken: Container[str], write: Callable[[Term], str]
 ) -> Iterator[str]:
     """Yield a statement for each test, for all sequences and parameters."""
-    for operator in {canonical(found): found for found in _find_selections(system, formulas)}.values():
+    for operator in operators:
         names = {n: free_name(n, taken.__contains__, first=2) for n in ("s", "r", "at", "i", "k")}
         values = [free_name(f"v{n}", taken.__contains__, "_") for n in range(1, len(operator.params))]
         call = beta(operator, tuple(map(_make_placeholder, (names["s"], *values))))

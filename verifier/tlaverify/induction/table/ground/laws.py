@@ -1,4 +1,4 @@
-"""Choose instances of laws for the counts, sums and sequences in a proof.
+"""Choose instances of laws for the counts and sequences in a proof.
 
 Each law is valid by itself, for example: if S is a subset of a finite T, it is no larger.  The solver then
 decides about elements which premises hold, and by arithmetic which thresholds are large enough.

@@ -2,21 +2,18 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from functools import cached_property
-from typing import Final, TypeAlias
+from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.check.proofs.module import ModuleUnit
-from tlaverify.check.proofs.template import template_units
 from tlaverify.induction.finite.constants import interpret_instance
 from tlaverify.induction.graph.builder import CellBuilder
-from tlaverify.induction.graph.facts.writer import read_template
+from tlaverify.induction.graph.facts.laws import read_laws
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.premises.missing_assumptions import IS_FINITE
 from tlaverify.induction.problem.finiteness import CARDINALITY
-from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.table.ground.forms import Forms
 from tlaverify.induction.table.ground.notation import Notation
 from tlaverify.induction.table.ground.sets import SetNames
@@ -28,13 +25,6 @@ from tlaverify.models.evaluate.evaluate import evaluate
 from tlaverify.models.evaluate.show import tabulate
 from tlaverify.models.evaluate.values import Undefined
 from tlaverify.models.states.instance import Instance
-
-_VARIABLES: Final = "PSTUVabcdixyz"
-"""The names that the texts of the laws bind."""
-_HEAD: Final = re.compile(r"^(?:THEOREM )?(\w+)(?:\(.*?\))? ==", re.MULTILINE)
-_SUM: Final = "Total(T) == CALL\nTerm(i) == SUMMAND\n"
-
-Laws: TypeAlias = Mapping[str, Symbol]
 
 
 class Theory:
@@ -49,9 +39,6 @@ class Theory:
         self.supersets: Final = Supersets(self.notation, self.names)
         self.forms: Final = Forms(self.notation, self.names)
         self.citations: Final[dict[Symbol, ByProof]] = {}
-        self._variables: Final = {name: pick_unused_name(name, builder.scope.taken) for name in _VARIABLES}
-        for symbol in (CARDINALITY, IS_FINITE):  # the module may know them only through a named instance
-            self._variables.update((symbol.name, name) for name in builder.scope.name_symbols([symbol]))
 
     @property
     def folded(self) -> set[Symbol]:
@@ -82,22 +69,18 @@ class Theory:
         return add_variant_lemmas(self.notation)
 
     @cached_property
-    def size_laws(self) -> Laws:
-        text = read_template("size_laws")
-        names = self._take_names(text, "")
-        units = template_units(text, names | self._variables)
-        self.notation.add_units(units, "Integers", "FiniteSets")
-        return self._declare_laws(units, names, ())
-
-    def _take_names(self, text: str, prefix: str) -> dict[str, str]:
-        return {name: self.notation.take_name(prefix + name) for name in _HEAD.findall(text)}
-
-    def _declare_laws(
-        self, units: Iterable[ModuleUnit], names: Mapping[str, str], helpers: Sequence[str]
-    ) -> Laws:
-        arities, laws = {unit.identifier: unit.name.count(",") + 1 for unit in units}, {}
-        for law, name in names.items():
-            if theorem := names.get(f"{law}Law"):
-                laws[law] = self.notation.declare(name, arities[name])
-                self.citations[laws[law]] = ByProof((theorem,), (name, *helpers))
+    def size_laws(self) -> Mapping[str, Symbol]:
+        """The predicates of the module Counting.  The theorem for ``Sized`` is ``SizedLaw``, and so on."""
+        notation, counting = self.notation, read_laws("Counting")
+        scope, rules = notation.builder.scope, notation.take_name("SizeRules")
+        own = [name for law in counting.arities for name in (law, f"{law}Law")]
+        names = {name: notation.take_name(name) for name in own} | counting.cite_through(rules)
+        for symbol in (CARDINALITY, IS_FINITE):  # the module may know them only through a named instance
+            names.update((symbol.name, name) for name in scope.name_symbols([symbol]))
+        units = [ModuleUnit("", rules, "INSTANCE FiniteSetTheorems", instance_of="FiniteSetTheorems")]
+        units += (counting.copy_unit(name, names, scope.taken) for name in own)
+        notation.add_units(units, "Integers", "FiniteSets")
+        laws = {law: notation.declare(names[law], arity) for law, arity in counting.arities.items()}
+        for law, symbol in laws.items():
+            self.citations[symbol] = ByProof((names[f"{law}Law"],), (symbol.name,))
         return laws

@@ -1,3 +1,8 @@
+----------------------------- MODULE Selections -----------------------------
+(* Where the elements of SelectSeq(seq, Test) come from.  The standard       *)
+(* library lacks this theorem, so a proof module gets a copy.                *)
+EXTENDS NaturalsInduction, Sequences
+
 SelectionMap(seq, Test(_), sel, n, pos) ==
   /\ \A i \in 1..Len(sel) : pos[i] \in i..n /\ sel[i] = seq[pos[i]] /\ Test(sel[i])
   /\ \A i, j \in 1..Len(sel) : i < j => pos[i] < pos[j]
@@ -62,3 +67,4 @@ THEOREM SelectSeqPositions ==
     BY <1>7 DEF Selects
   <1> QED
     BY <1>9, <1>10 DEF Maps
+=============================================================================
