@@ -15,7 +15,7 @@ from tlaverify.induction.graph.attempts import LONGER, UNTYPED
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import CellPlan
 from tlaverify.induction.graph.minimise import find_needed_assumptions
-from tlaverify.induction.graph.trials import CellTrials, is_cut_short, list_obligations
+from tlaverify.induction.graph.trials import CellTrials, is_cut_short
 from tlaverify.induction.graph.writer import write_fact
 from tlaverify.induction.problem.finiteness import find_cardinality
 from tlaverify.induction.table.lemmas import is_keyword
@@ -190,12 +190,17 @@ class Notation:
 
     def read_lemma(self, name: str) -> list[Obligation]:
         """The obligations of one lemma; none if its text has an error."""
-        module = write_fact(self.builder.graph, self.builder.outline, name)
-        units = (unit if unit.name == name else replace(unit, proof=None) for unit in module.units)
-        snapshot = self._trials.read(replace(module, units=tuple(units)).text())
+        # Without the other proofs, the module also loses all that only they cite.
+        outline = self.builder.outline
+        stated = {
+            key: unit if key == name else replace(unit, proof=None) for key, unit in outline.above.items()
+        }
+        module = write_fact(self.builder.graph, replace(outline, above=stated), name)
+        snapshot = self._trials.read(module.text())
         if snapshot.diagnostics:
             return []
-        return [o for o in list_obligations(snapshot) if o.step.split("!")[1] == name]
+        theorems = (t for t in snapshot.theorems.values() if t.id == f"{outline.name}!{name}")
+        return [obligation for theorem in theorems for obligation in theorem.obligations]
 
     def check(
         self, obligation: Obligation, efforts: Sequence[Effort] = BRIEF_EFFORTS
