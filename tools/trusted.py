@@ -98,7 +98,7 @@ FOR_HOLDS = (
     "solvers/sat",
     "solvers/incremental",
     "induction/finite/*",
-    "induction/premises/free_choices",
+    "induction/assumptions/free_choices",
     *(f"induction/table/{name}" for name in ("columns", "conjuncts", "fixed_cells", "run", "start")),
 )
 """What the result *holds* rests on besides the language, as patterns of files."""

@@ -9,6 +9,7 @@ from functools import cached_property, partial
 from itertools import islice
 
 from tlaverify.encodings.finite.environment import TermDependencies
+from tlaverify.induction.assumptions.free_choices import HOISTING_HINT, hoist_free_choices
 from tlaverify.induction.finite.constants import assume_initialiser, find_unknowns
 from tlaverify.induction.finite.last_check import UNTESTED, LastCheck, list_last_checks, make_trace
 from tlaverify.induction.finite.problem import AS_IN_TLC, FixedSystem, list_tlc_operators
@@ -21,7 +22,6 @@ from tlaverify.induction.finite.unroll import (
     UnrollTask,
     unroll,
 )
-from tlaverify.induction.premises.free_choices import HOISTING_HINT, hoist_free_choices
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.term import Level, Term, builtin, is_builtin
 from tlaverify.kernel.words import plural

@@ -89,7 +89,7 @@ Rest == \A s \in Shelf : count[s] + Cardinality({b \in Book : <<b, s>> \notin on
 
 
 @pytest.mark.slow
-def test_two_goals_share_the_laws_of_their_ground_proofs(tmp_path: Path) -> None:
+def test_two_goals_share_the_laws_of_their_structured_proofs(tmp_path: Path) -> None:
     module, written = tmp_path / "Shelves.tla", tmp_path / "ShelvesProof.tla"
     module.write_text(SHELVES % "1", encoding="utf-8")
     (tmp_path / "Shelves.cfg").write_text(f"{MODEL} INVARIANTS Exact Rest", encoding="utf-8")
@@ -103,7 +103,7 @@ def test_two_goals_share_the_laws_of_their_ground_proofs(tmp_path: Path) -> None
 
 
 @pytest.mark.slow
-def test_a_ground_proof_lists_its_switch(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_structured_proof_lists_its_switch(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     text = (SHELVES % "(IF Careful THEN 1 ELSE 0)").replace("Book, Shelf", "Book, Shelf, Careful")
     (tmp_path / "Shelves.tla").write_text(text, encoding="utf-8")
     (tmp_path / "Shelves.cfg").write_text(f"{MODEL} Careful = TRUE INVARIANT Exact", encoding="utf-8")
@@ -112,7 +112,7 @@ def test_a_ground_proof_lists_its_switch(tmp_path: Path, capsys: pytest.CaptureF
 
 
 @pytest.mark.slow
-def test_a_ground_proof_serves_an_action_property(tmp_path: Path) -> None:
+def test_a_structured_proof_serves_an_action_property(tmp_path: Path) -> None:
     text = (SHELVES % "1").partition("Rest ==")[0].replace("Put(b, s) ==", r"Put(b, s) == count[s] < 2 /\ ")
     positive = r"Positive == [][\A s \in Shelf : count'[s] >= 0]_count"
     (tmp_path / "Shelves.tla").write_text(f"{text}{positive}\n====\n", encoding="utf-8")

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from named_problems import read_problem
 
-from tlaverify.induction.premises.types_from_states import read_typing
+from tlaverify.induction.assumptions.types_from_states import read_typing
 from tlaverify.induction.problem.types import find_typing
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import show

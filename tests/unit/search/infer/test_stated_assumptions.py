@@ -8,8 +8,8 @@ import pytest
 
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.frontends.cli.start import run
-from tlaverify.induction.premises.model_assumptions import generalise_constants
-from tlaverify.induction.premises.stated import StatedConstants
+from tlaverify.induction.assumptions.model_assumptions import generalise_constants
+from tlaverify.induction.assumptions.stated import StatedConstants
 from tlaverify.induction.question.subject import Question, read_subject
 from tlaverify.kernel.term import builtin
 from tlaverify.language.semantics.printing import show

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from named_problems import read_problem
 
-from tlaverify.induction.premises.missing_assumptions import guess_assumptions
+from tlaverify.induction.assumptions.missing_assumptions import guess_assumptions
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import show
 

@@ -49,7 +49,7 @@ class Depth(IntEnum):
     """The whole budget, and a search for a counterexample."""
 
 
-GroundWriter: TypeAlias = Callable[[CellBuilder, CellKey, CellPlan], CellPlan | None]
+StructuredWriter: TypeAlias = Callable[[CellBuilder, CellKey, CellPlan], CellPlan | None]
 """Proves a lemma for the cell from the plan's premises, and returns a plan that cites it."""
 
 
@@ -57,14 +57,14 @@ GroundWriter: TypeAlias = Callable[[CellBuilder, CellKey, CellPlan], CellPlan | 
 class OpenCell:
     """A cell for which ``plan`` has failed.  ``is_cut_short``: whether the solver ran out of resources.
 
-    ground  None for a table, which has tactics for ground proofs.
+    structured  None for a table, which has tactics for structured proofs.
     """
 
     builder: CellBuilder
     key: CellKey
     plan: CellPlan
     is_cut_short: bool
-    ground: GroundWriter | None = None
+    structured: StructuredWriter | None = None
 
     @cached_property
     def quorum_facts(self) -> int:
@@ -132,7 +132,7 @@ def _try_other_encodings(cell: OpenCell) -> Iterator[CellPlan]:
     if any(find_choices((term,), builder.problem.system) for term in terms):
         yield replace(plan, facts=(OPERATORS,), effort=replace(UNTYPED, factor=MOST_PASSES.factor))
     # If the typed encoding gives up at once, the untyped one is quick, too.
-    will_be_split = cell.ground and builder.can_split(cell.key)
+    will_be_split = cell.structured and builder.can_split(cell.key)
     if not (cell.is_cut_short or plan.quorums or will_be_split):
         yield replace(plan, effort=UNTYPED)
     # Theorems about quorums yield new members without end, unless the encoding has a horizon.
@@ -151,17 +151,17 @@ def cite_triggered_facts(cell: OpenCell) -> Iterator[CellPlan]:
         yield replace(cell.plan, facts=facts, effort=FIRST_PASSES)
 
 
-def _write_ground_proof(cell: OpenCell) -> Iterator[CellPlan]:
+def _write_structured_proof(cell: OpenCell) -> Iterator[CellPlan]:
     builder = cell.builder
     goal = unfold_head(builder.graph.rows[cell.key.conjunct].formula, builder.problem.system.own)
     if cell.is_cut_short and is_builtin(goal, "/\\"):  # its quantifiers would stay, and with them the loop
         return
     counts = builder.sizes.are_counted_in(builder.list_terms(cell.key, cell.plan))
     if (
-        cell.ground
+        cell.structured
         and counts
         and not cell.quorum_facts
-        and (plan := cell.ground(builder, cell.key, cell.plan))
+        and (plan := cell.structured(builder, cell.key, cell.plan))
     ):
         yield replace(plan, effort=FIRST_PASSES)
 
@@ -173,7 +173,7 @@ def try_harder(cell: OpenCell) -> Iterator[CellPlan]:
         whole = replace(cell, plan=cell.with_all_premises())
         yield whole.plan
         yield from _toggle_operator_facts(whole)
-        yield from _write_ground_proof(whole)
+        yield from _write_structured_proof(whole)
 
 
 def vary_plan(cell: OpenCell, depth: Depth) -> Iterator[CellPlan]:
@@ -182,8 +182,8 @@ def vary_plan(cell: OpenCell, depth: Depth) -> Iterator[CellPlan]:
     if depth >= Depth.BRIEF:
         yield from _try_other_encodings(cell)
         yield from cite_triggered_facts(cell) if depth >= Depth.PATIENT else ()
-        # A guessed lemma is often false, so it gets a ground proof only when single queries have failed.
-        yield from _write_ground_proof(cell)
+        # A guessed lemma is often false, so it gets a structured proof only when single queries have failed.
+        yield from _write_structured_proof(cell)
     if depth >= Depth.PATIENT:
         yield from try_harder(cell)
     if depth >= Depth.THOROUGH:

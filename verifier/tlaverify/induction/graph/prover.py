@@ -22,8 +22,8 @@ from tlaverify.induction.engine.turns import note_progress
 from tlaverify.induction.graph.attempts import (
     MOST_PASSES,
     Depth,
-    GroundWriter,
     OpenCell,
+    StructuredWriter,
     add_assumptions,
     choose_first_effort,
     vary_plan,
@@ -61,13 +61,13 @@ class CellProver:
     successes  the plans that have proved each cell.  One serves every graph that has its premises.
     failures   the attempts that need not be repeated.
     blame      how often each cell has ended a proof.  The same few actions fail for most conjuncts.
-    ground     writes the ground proofs of a search.
+    structured  writes the structured proofs of a search.
     with_operators  for an action, the last plan that has needed their facts.  Other rows need the same.
     has_slow_rows  whether a whole row has been slow to fail.
     """
 
     trials: CellTrials
-    ground: GroundWriter | None = None
+    structured: StructuredWriter | None = None
     successes: dict[CellKey, list[CellPlan]] = field(default_factory=dict)
     failures: dict[tuple[CellProof, Effort | None], CellFailure] = field(default_factory=dict)
     blame: Counter[CellKey] = field(default_factory=Counter)
@@ -193,7 +193,7 @@ class _Rounds:
                 if plan := self._choose_plan(key):
                     batch[key] = plan
                 elif self._should_split(key) or (
-                    self._builder.can_split(key) and self._deserves_ground_proof(key)
+                    self._builder.can_split(key) and self._deserves_structured_proof(key)
                 ):
                     queue[:0] = self._split(key)
                 elif self._exhaustive:
@@ -253,9 +253,9 @@ class _Rounds:
         is_useful |= self._builder.sizes.matter and is_large(self._graph.system)
         return is_useful and self._depth > Depth.GLANCE and self._builder.can_split(key)
 
-    def _deserves_ground_proof(self, key: CellKey) -> bool:
+    def _deserves_structured_proof(self, key: CellKey) -> bool:
         """Nothing else helps with a conjunct that counts under a quantifier, so that gets one sooner."""
-        if self._prover.ground is None or self._depth < Depth.BRIEF:
+        if self._prover.structured is None or self._depth < Depth.BRIEF:
             return False
         sizes, terms = self._builder.sizes, self._builder.list_terms(key, self._graph.plans[key])
         if self._depth is Depth.BRIEF:
@@ -297,8 +297,8 @@ class _Rounds:
         plan = add_assumptions(builder, key, plan)
         yield plan
         if not self._should_split(key):
-            ground = self._prover.ground if self._deserves_ground_proof(key) else None
-            cell = OpenCell(builder, key, plan, failures[key].is_cut_short, ground)
+            structured = self._prover.structured if self._deserves_structured_proof(key) else None
+            cell = OpenCell(builder, key, plan, failures[key].is_cut_short, structured)
             yield from vary_plan(cell, self._depth)
 
     def _complete_plan(self, key: CellKey) -> CellPlan:

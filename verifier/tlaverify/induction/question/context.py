@@ -14,11 +14,11 @@ from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.vacuity.consistency import ask_quickly
+from tlaverify.induction.assumptions.constants import ModelConstants
+from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
+from tlaverify.induction.assumptions.model_assumptions import locate_instantiated_assumptions
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.graph.trials import CellTrials
-from tlaverify.induction.premises.constants import ModelConstants
-from tlaverify.induction.premises.missing_assumptions import IS_FINITE
-from tlaverify.induction.premises.model_assumptions import locate_instantiated_assumptions
 from tlaverify.induction.problem.additions import IMPLIED, Additions, add_assumptions, open_module
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import Typing

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from tlaverify.induction.premises.assumptions import require_instance
-from tlaverify.induction.premises.types_from_states import mentions_strings, read_typing
+from tlaverify.induction.assumptions.assumptions import require_instance
+from tlaverify.induction.assumptions.types_from_states import mentions_strings, read_typing
 from tlaverify.induction.problem.additions import Additions
 from tlaverify.induction.problem.counting import eliminate_counting
 from tlaverify.induction.problem.frozen import list_frozen_facts

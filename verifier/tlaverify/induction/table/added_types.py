@@ -6,11 +6,11 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property
 
+from tlaverify.induction.assumptions.annotations import TypeAnnotations, list_strings
+from tlaverify.induction.assumptions.shapes import find_domain, list_assigned, list_typed, read_shape
+from tlaverify.induction.assumptions.types_from_states import read_typing
 from tlaverify.induction.finite.decider import CellDecider, CellDecision
 from tlaverify.induction.graph.cells import WHOLE, CellKey
-from tlaverify.induction.premises.annotations import TypeAnnotations, list_strings
-from tlaverify.induction.premises.shapes import find_domain, list_assigned, list_typed, read_shape
-from tlaverify.induction.premises.types_from_states import read_typing
 from tlaverify.induction.problem.types import INDICES, widen
 from tlaverify.induction.question.subject import Subject, list_state_predicates
 from tlaverify.kernel.diagnostic import DiagnosticError

@@ -13,8 +13,8 @@ import re
 from collections.abc import Container, Iterator, Sequence
 from dataclasses import dataclass
 
+from tlaverify.induction.assumptions.shapes import list_typed
 from tlaverify.induction.graph.graph import Conjunct
-from tlaverify.induction.premises.shapes import list_typed
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.kernel.binders import bind, open_bind
 from tlaverify.kernel.rewrite import conjuncts, expand_call, subterms

@@ -8,12 +8,12 @@ from functools import cached_property, partial
 from typing import Final
 
 from tlaverify.explain.refute import Refutation
+from tlaverify.induction.assumptions.shapes import list_typed
 from tlaverify.induction.finite.cells import ConfirmedStep, FiniteAnswer, FiniteResult
 from tlaverify.induction.finite.constants import FixedConstants, choose_constants, list_threshold_instances
 from tlaverify.induction.finite.decider import CellDecider, CellDecision
 from tlaverify.induction.finite.problem import list_tlc_operators
 from tlaverify.induction.graph.cells import CellKey
-from tlaverify.induction.premises.shapes import list_typed
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.table.columns import with_finer_actions
 from tlaverify.induction.table.counterexamples import CounterexampleSearch, Scopes

@@ -84,7 +84,7 @@ class CellLoop:
         joined = {key: tactics.join_cells(table, key) for key in columns if key not in self._graph.proved}
         table.prover.try_plans(table.builder, joined)
         if any(plan.units for plan in self._graph.plans.values()):
-            table.ground.shorten_lemmas()
+            table.structured.shorten_lemmas()
 
     def _prove_cheaply(self) -> None:
         """Prove whole columns, or else single cells.  A cell that resists is decided for fixed constants."""

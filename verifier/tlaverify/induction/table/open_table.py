@@ -26,7 +26,7 @@ from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import unfold_head
 
 if TYPE_CHECKING:
-    from tlaverify.induction.table.ground.search import GroundSearch
+    from tlaverify.induction.table.structured.search import StructuredSearch
 
 _UNSORTED: Final = {*STANDARD_MODULE, "REC", "RECSET", "Cardinality"}
 
@@ -99,7 +99,9 @@ class OpenTable:
         return bool(self.graph.families)
 
     @cached_property
-    def ground(self) -> GroundSearch:
-        from tlaverify.induction.table.ground.search import GroundSearch  # imported late: few tables need it
+    def structured(self) -> StructuredSearch:
+        from tlaverify.induction.table.structured.search import (
+            StructuredSearch,  # imported late: few tables need it
+        )
 
-        return GroundSearch(self.builder, self.prover.trials, self.fixed, self.typed)
+        return StructuredSearch(self.builder, self.prover.trials, self.fixed, self.typed)

@@ -10,8 +10,8 @@ from pathlib import Path
 
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
-from tlaverify.induction.premises.free_choices import HOISTING_HINT, hoist_free_choices
-from tlaverify.induction.premises.shapes import list_typed
+from tlaverify.induction.assumptions.free_choices import HOISTING_HINT, hoist_free_choices
+from tlaverify.induction.assumptions.shapes import list_typed
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.subject import (
     Question,

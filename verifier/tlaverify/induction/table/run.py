@@ -16,6 +16,9 @@ from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.vacuity.check import VacuityCheck
 from tlaverify.check.session.vacuity.consistency import possibly_vacuous
+from tlaverify.induction.assumptions.consistency import require_consistent
+from tlaverify.induction.assumptions.missing_assumptions import guess_assumptions
+from tlaverify.induction.assumptions.shapes import list_assigned, list_typed
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.engine.effort import ALL_PASSES
 from tlaverify.induction.finite.constants import FixedConstants
@@ -25,9 +28,6 @@ from tlaverify.induction.graph.cells import INIT, CellKey, CellPlan
 from tlaverify.induction.graph.graph import Conjunct, ProofGraph, Role
 from tlaverify.induction.graph.prover import UNREADABLE, CellProver
 from tlaverify.induction.graph.trials import explain_failure
-from tlaverify.induction.premises.consistency import require_consistent
-from tlaverify.induction.premises.missing_assumptions import guess_assumptions
-from tlaverify.induction.premises.shapes import list_assigned, list_typed
 from tlaverify.induction.problem.additions import list_missing_modules
 from tlaverify.induction.problem.problem import Problem, list_guesses
 from tlaverify.induction.problem.types import Typing, extract_typing

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from itertools import takewhile
 
-from tlaverify.induction.premises.shapes import list_assigned, list_typed
+from tlaverify.induction.assumptions.shapes import list_assigned, list_typed
 from tlaverify.induction.question.subject import Subject
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.diagnostic import Diagnostic

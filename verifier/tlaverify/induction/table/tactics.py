@@ -110,17 +110,17 @@ def instantiate_from_models(table: OpenTable, key: CellKey) -> Iterator[CellPlan
 def derive_in_one_state(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """A conjunct that others imply needs one proof, and none for each action."""
     if not table.options.only:
-        yield from table.ground.derive_in_one_state(key)
+        yield from table.structured.derive_in_one_state(key)
 
 
 def prove_by_stability(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """No solver finds an induction, and most recursive predicates in invariants just stay true."""
-    return table.ground.prove_by_stability(key)
+    return table.structured.prove_by_stability(key)
 
 
 def instantiate_at_constants(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """Counts, sums and queues are easy once a proof has named its processes, and chosen instances."""
-    return table.ground.instantiate_at_constants(key)
+    return table.structured.instantiate_at_constants(key)
 
 
 def cite_theorems(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
@@ -130,7 +130,7 @@ def cite_theorems(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
 
 def keep_quantifiers(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """An argument about quorums follows a chain of messages, whose numbers no trigger matches."""
-    return table.ground.keep_quantifiers(key)
+    return table.structured.keep_quantifiers(key)
 
 
 def assume_next_state(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
@@ -138,7 +138,7 @@ def assume_next_state(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     finished = tuple(table.graph.list_finished(key))
     if key.column != INIT and not set(finished) <= set(table.typed):
         yield add_assumptions(table.builder, key, CellPlan(primed=finished))
-        yield from table.ground.assume_next_state(key)
+        yield from table.structured.assume_next_state(key)
 
 
 def wait_longer(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from tlaverify.explain.refute import Refutation
-from tlaverify.induction.premises.assumptions import state_disjoint
-from tlaverify.induction.premises.missing_assumptions import guess_assumptions
+from tlaverify.induction.assumptions.assumptions import state_disjoint
+from tlaverify.induction.assumptions.missing_assumptions import guess_assumptions
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Refuted

@@ -9,7 +9,7 @@ from typing import Final
 from tlaverify.check.session.vacuity.consistency import fact_label
 from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.trace_text import path_lines
-from tlaverify.induction.premises.model_assumptions import list_instantiated_assumptions
+from tlaverify.induction.assumptions.model_assumptions import list_instantiated_assumptions
 from tlaverify.induction.problem.problem import Problem, list_guesses
 from tlaverify.kernel.term import Term, builtin, is_builtin
 from tlaverify.kernel.verdict import Refuted, Unknown

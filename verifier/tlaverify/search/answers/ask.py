@@ -11,9 +11,9 @@ from typing import Final
 
 from tlaverify.check.session.vacuity.consistency import possibly_vacuous
 from tlaverify.explain.refute import Refutation
+from tlaverify.induction.assumptions.constants import Strength
 from tlaverify.induction.engine.turns import BudgetSpent
 from tlaverify.induction.finite.problem import TOO_LARGE
-from tlaverify.induction.premises.constants import Strength
 from tlaverify.induction.problem.problem import ModelStates, NotSearched, Problem
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.goals import SafetyGoal, make_goal

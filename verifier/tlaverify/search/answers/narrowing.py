@@ -8,8 +8,8 @@ from dataclasses import replace
 from itertools import permutations
 from typing import Final
 
+from tlaverify.induction.assumptions.constants import Strength
 from tlaverify.induction.engine.turns import limit_seconds
-from tlaverify.induction.premises.constants import Strength
 from tlaverify.kernel.term import Term
 from tlaverify.models.evaluate.values import Boolean
 from tlaverify.models.modelcheck.instances import check_small_instances

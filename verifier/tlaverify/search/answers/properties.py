@@ -8,12 +8,12 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from typing import Final
 
+from tlaverify.induction.assumptions.consistency import require_consistent
+from tlaverify.induction.assumptions.constants import Strength
+from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
+from tlaverify.induction.assumptions.model_assumptions import locate_instantiated_assumptions
 from tlaverify.induction.engine.turns import BudgetSpent, Cost, note_progress, pause
 from tlaverify.induction.finite.problem import TOO_LARGE
-from tlaverify.induction.premises.consistency import require_consistent
-from tlaverify.induction.premises.constants import Strength
-from tlaverify.induction.premises.missing_assumptions import IS_FINITE
-from tlaverify.induction.premises.model_assumptions import locate_instantiated_assumptions
 from tlaverify.induction.problem.problem import NotSearched, Problem
 from tlaverify.induction.question.context import NO_GOAL
 from tlaverify.induction.question.goals import SafetyGoal

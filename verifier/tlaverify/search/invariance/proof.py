@@ -28,7 +28,7 @@ from tlaverify.search.invariance.model_graph import Condition, ModelGraph
 from tlaverify.search.shortening.names import name_lemma
 
 if TYPE_CHECKING:
-    from tlaverify.induction.table.ground.search import GroundLemmas
+    from tlaverify.induction.table.structured.search import StructuredLemmas
 
 
 class InvariantProof(CellBuilder):
@@ -175,8 +175,8 @@ class GraphView:
     def __init__(self, problem: Problem, trials: CellTrials, whole: ModelGraph | None = None) -> None:
         self.whole: Final = whole or ModelGraph(problem.system)
         self.whole.taken.update(problem.system.module.scope.names)
-        self.prover: Final = CellProver(trials, self._write_ground_proof)
-        self._ground: GroundLemmas | None = None
+        self.prover: Final = CellProver(trials, self._write_structured_proof)
+        self._structured: StructuredLemmas | None = None
         self._system: Final = problem.system
         self._given: Final = frozenset[Condition]((*problem.from_model, *problem.additions.extends))
         self.lemmas: Final[list[Lemma]] = []
@@ -188,11 +188,13 @@ class GraphView:
     def rows(self) -> dict[str, GraphRow]:
         return {name: row for name, row in self.whole.graph.rows.items() if self._sees(name)}
 
-    def _write_ground_proof(self, builder: CellBuilder, key: CellKey, plan: CellPlan) -> CellPlan | None:
-        from tlaverify.induction.table.ground.search import GroundLemmas  # imported late: few models need it
+    def _write_structured_proof(self, builder: CellBuilder, key: CellKey, plan: CellPlan) -> CellPlan | None:
+        from tlaverify.induction.table.structured.search import (
+            StructuredLemmas,  # imported late: few models need it
+        )
 
-        self._ground = self._ground or GroundLemmas(builder, self.prover.trials, self.whole.taken)
-        return self._ground.prove(builder, key, plan)
+        self._structured = self._structured or StructuredLemmas(builder, self.prover.trials, self.whole.taken)
+        return self._structured.prove(builder, key, plan)
 
     def _refresh(self) -> None:
         """Running searches hold these lists, so they change in place."""

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
 
+from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
 from tlaverify.induction.graph.cells import deduplicate
 from tlaverify.induction.graph.facts.writer import FactWriter, OperatorFacts
-from tlaverify.induction.premises.missing_assumptions import IS_FINITE
 from tlaverify.induction.problem.choices import ChoiceOperator, choose_extremum
 from tlaverify.induction.problem.finiteness import find_cardinality, is_known_finite
 from tlaverify.induction.problem.problem import Problem

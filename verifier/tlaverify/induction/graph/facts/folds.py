@@ -15,8 +15,8 @@ from functools import partial
 from itertools import islice
 from typing import Final, TypeAlias
 
+from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
 from tlaverify.induction.graph.facts.writer import FactWriter, OperatorFacts
-from tlaverify.induction.premises.missing_assumptions import IS_FINITE
 from tlaverify.induction.problem.folds import ELEMENT, FOLD_LEFT, VALUE, FoldCall
 from tlaverify.kernel.binders import exists, forall, fresh
 from tlaverify.kernel.mentions import reached, symbols_in, variables_in

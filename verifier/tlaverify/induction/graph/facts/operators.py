@@ -28,7 +28,7 @@ Use = FoldCall | ChoiceOperator | Bind
 
 @lru_cache(512)  # each cell asks for its action and its premises
 def find_uses(formula: Term, system: TransitionSystem) -> dict[Site, Use]:
-    """The sites in a formula that solvers cannot unfold.  A count gets no facts, but a ground proof."""
+    """The sites in a formula that solvers cannot unfold.  A count gets no facts, but a structured proof."""
 
     def read_count(term: Term) -> Bind | None:
         if not isinstance(term, Apply) or term.op != find_cardinality(system):

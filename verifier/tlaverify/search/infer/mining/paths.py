@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
-from tlaverify.induction.premises.types_from_states import ConstantSets, Seen, infer_type
+from tlaverify.induction.assumptions.types_from_states import ConstantSets, Seen, infer_type
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.problem.types import widen
 from tlaverify.kernel.binders import bind, forall, fresh

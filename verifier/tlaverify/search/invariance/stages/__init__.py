@@ -14,10 +14,10 @@ from dataclasses import replace
 from itertools import chain
 from typing import Final
 
+from tlaverify.induction.assumptions.assumptions import require_instance, suggest_assumptions
+from tlaverify.induction.assumptions.consistency import require_consistent
 from tlaverify.induction.engine.turns import BudgetSpent, Cost, pause
 from tlaverify.induction.graph.trials import CellTrials
-from tlaverify.induction.premises.assumptions import require_instance, suggest_assumptions
-from tlaverify.induction.premises.consistency import require_consistent
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.results import Check, CheckKind

@@ -6,10 +6,10 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Final
 
+from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
 from tlaverify.induction.engine.turns import Cost, get_seconds_spent, pause, suspend_checkpoints
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.graph.facts.operators import find_uses
-from tlaverify.induction.premises.missing_assumptions import IS_FINITE
 from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.folds import find_folds

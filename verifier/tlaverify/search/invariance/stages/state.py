@@ -7,11 +7,11 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Final
 
+from tlaverify.induction.assumptions.types_from_states import read_typing
 from tlaverify.induction.evidence.instances import gather_evidence
 from tlaverify.induction.graph.facts.helpers import find_large_helpers, is_large
 from tlaverify.induction.graph.facts.operators import find_uses
 from tlaverify.induction.graph.trials import CellTrials
-from tlaverify.induction.premises.types_from_states import read_typing
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import Typing

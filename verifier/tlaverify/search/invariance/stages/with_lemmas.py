@@ -10,9 +10,9 @@ from typing import Final
 
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.explain.refute import Refutation
+from tlaverify.induction.assumptions.assumptions import refute_without_assumptions
 from tlaverify.induction.engine.turns import Cost, get_seconds_spent, get_share_left, note_progress, pause
 from tlaverify.induction.graph.attempts import Depth
-from tlaverify.induction.premises.assumptions import refute_without_assumptions
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.families import guess_family_facts, guess_family_operator_facts
 from tlaverify.induction.problem.problem import NotSearched, Problem, widen_types

@@ -3,7 +3,7 @@
 (* copy of those that it cites, so SANY and tlapm can read it as it is.      *)
 EXTENDS FiniteSetTheorems, Integers
 
-(* A ground proof states each predicate for a few sets, and cites its law.   *)
+(* A cell states each predicate for a few sets, and cites its law.           *)
 (* The premises speak of elements, so no intersection has to be guessed.     *)
 Sized(S) ==
   IsFiniteSet(S) => Cardinality(S) \in Nat

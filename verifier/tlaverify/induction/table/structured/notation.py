@@ -1,4 +1,4 @@
-"""The definitions and lemmas that ground proofs add to the module of a graph."""
+"""The definitions and lemmas that structured proofs add to the module of a graph."""
 
 from __future__ import annotations
 

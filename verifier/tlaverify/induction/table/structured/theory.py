@@ -1,4 +1,4 @@
-"""The theorems that the ground proofs of one system share.  Each is added when a proof first needs it."""
+"""The theorems that the structured proofs of one system share.  Each is added when a proof first needs it."""
 
 from __future__ import annotations
 
@@ -8,17 +8,17 @@ from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
 from tlaverify.induction.finite.constants import interpret_instance
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.facts.laws import read_laws
 from tlaverify.induction.graph.trials import CellTrials
-from tlaverify.induction.premises.missing_assumptions import IS_FINITE
 from tlaverify.induction.problem.finiteness import CARDINALITY
-from tlaverify.induction.table.ground.forms import Forms
-from tlaverify.induction.table.ground.notation import Notation
-from tlaverify.induction.table.ground.sets import SetNames
-from tlaverify.induction.table.ground.supersets import Supersets
-from tlaverify.induction.table.ground.variants import add_variant_lemmas, list_variant_symbols
+from tlaverify.induction.table.structured.forms import Forms
+from tlaverify.induction.table.structured.notation import Notation
+from tlaverify.induction.table.structured.sets import SetNames
+from tlaverify.induction.table.structured.supersets import Supersets
+from tlaverify.induction.table.structured.variants import add_variant_lemmas, list_variant_symbols
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Level, Symbol, Term, is_builtin
 from tlaverify.models.evaluate.evaluate import evaluate

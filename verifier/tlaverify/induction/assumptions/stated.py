@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
-from tlaverify.induction.premises.model_assumptions import holds_in_model
+from tlaverify.induction.assumptions.model_assumptions import holds_in_model
 from tlaverify.kernel.mentions import reached, reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.term import (

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from tlaverify.induction.premises.types_from_states import ConstantSets, infer_type
+from tlaverify.induction.assumptions.types_from_states import ConstantSets, infer_type
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import children, map_children, subterms
 from tlaverify.kernel.term import (

@@ -15,8 +15,8 @@ from tlaverify.check.proofs.template import template_units
 from tlaverify.induction.graph.cells import AND, INIT, CellKey, CellPlan, deduplicate
 from tlaverify.induction.graph.facts.writer import read_template
 from tlaverify.induction.problem.sites import Site, find_sites
-from tlaverify.induction.table.ground.notation import Notation
-from tlaverify.induction.table.ground.variants import is_explicit_function
+from tlaverify.induction.table.structured.notation import Notation
+from tlaverify.induction.table.structured.variants import is_explicit_function
 from tlaverify.kernel.binders import instantiate, lambda_, open_bind, open_lambda
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.rewrite import children, map_children

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Final
 
-from tlaverify.induction.premises.model_assumptions import holds_in_model
+from tlaverify.induction.assumptions.model_assumptions import holds_in_model
 from tlaverify.induction.problem.types import build_typing
 from tlaverify.kernel.binders import forall, fresh, open_bind
 from tlaverify.kernel.mentions import symbols_in

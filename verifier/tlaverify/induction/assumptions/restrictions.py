@@ -14,11 +14,11 @@ from itertools import islice
 from pathlib import Path
 from typing import Final
 
-from tlaverify.induction.premises.constant_types import list_domains
-from tlaverify.induction.premises.guards import ConstantGuard, list_constant_guards
-from tlaverify.induction.premises.missing_assumptions import IS_FINITE
-from tlaverify.induction.premises.model_assumptions import holds_in_model, list_instantiated_assumptions
-from tlaverify.induction.premises.stated import StatedConstants
+from tlaverify.induction.assumptions.constant_types import list_domains
+from tlaverify.induction.assumptions.guards import ConstantGuard, list_constant_guards
+from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
+from tlaverify.induction.assumptions.model_assumptions import holds_in_model, list_instantiated_assumptions
+from tlaverify.induction.assumptions.stated import StatedConstants
 from tlaverify.induction.problem.additions import as_parsed
 from tlaverify.induction.problem.families import state_majority
 from tlaverify.kernel.binders import map_body

@@ -10,13 +10,13 @@ from enum import Enum, auto
 from itertools import pairwise, permutations
 from typing import Final
 
-from tlaverify.induction.premises.missing_assumptions import IS_FINITE, guess_assumptions
-from tlaverify.induction.premises.model_assumptions import (
+from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE, guess_assumptions
+from tlaverify.induction.assumptions.model_assumptions import (
     generalise_constants,
     holds_in_model,
     state_nonempty,
 )
-from tlaverify.induction.premises.restrictions import AssumptionFilter
+from tlaverify.induction.assumptions.restrictions import AssumptionFilter
 from tlaverify.induction.problem.additions import as_parsed
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.diagnostic import Diagnostic

@@ -10,8 +10,8 @@ from collections.abc import Iterable, Iterator, Mapping
 from itertools import combinations, islice, product
 from pathlib import Path
 
-from tlaverify.induction.premises.constant_types import read_constant_type
-from tlaverify.induction.premises.missing_assumptions import IS_FINITE
+from tlaverify.induction.assumptions.constant_types import read_constant_type
+from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
 from tlaverify.induction.problem.additions import STANDARD_HOMES, as_parsed
 from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.families import state_pairwise_intersection

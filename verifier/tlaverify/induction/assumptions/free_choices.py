@@ -14,9 +14,9 @@ from functools import partial, reduce
 from itertools import chain
 from typing import Final
 
-from tlaverify.induction.premises.annotations import TypeAnnotations
-from tlaverify.induction.premises.missing_assumptions import IS_FINITE
-from tlaverify.induction.premises.shapes import find_domain
+from tlaverify.induction.assumptions.annotations import TypeAnnotations
+from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
+from tlaverify.induction.assumptions.shapes import find_domain
 from tlaverify.induction.problem.finiteness import CARDINALITY
 from tlaverify.kernel.binders import bind, exists, fresh, inline_first, open_bind, open_first
 from tlaverify.kernel.rewrite import expand_call, substitute, subterms

@@ -7,8 +7,8 @@ from dataclasses import replace
 from itertools import combinations
 from typing import Final
 
-from tlaverify.induction.premises.missing_assumptions import guess_assumptions
-from tlaverify.induction.premises.model_assumptions import list_instantiated_assumptions
+from tlaverify.induction.assumptions.missing_assumptions import guess_assumptions
+from tlaverify.induction.assumptions.model_assumptions import list_instantiated_assumptions
 from tlaverify.induction.problem.families import state_pairwise_intersection
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError

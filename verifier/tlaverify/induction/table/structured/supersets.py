@@ -12,11 +12,11 @@ from itertools import chain, permutations
 from typing import Final, TypeAlias
 
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof, DraftStep, StepsProof
-from tlaverify.induction.premises.missing_assumptions import IS_FINITE
+from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
 from tlaverify.induction.problem.finiteness import CARDINALITY, find_finite_sets, list_finiteness_premises
-from tlaverify.induction.table.ground.notation import Notation
-from tlaverify.induction.table.ground.sets import SetNames, is_size
-from tlaverify.induction.table.ground.variants import (
+from tlaverify.induction.table.structured.notation import Notation
+from tlaverify.induction.table.structured.sets import SetNames, is_size
+from tlaverify.induction.table.structured.variants import (
     is_explicit_function,
     list_variant_symbols,
     read_generated,

@@ -1,4 +1,4 @@
-"""Try ground proofs for open cells.  ``table/loop.py`` gives the order."""
+"""Try structured proofs for open cells.  ``table/loop.py`` gives the order."""
 
 from __future__ import annotations
 
@@ -17,11 +17,11 @@ from tlaverify.induction.graph.cells import INIT, NEXT, CellKey, CellPlan
 from tlaverify.induction.graph.graph import Role
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.table.fixed_cells import FixedCells
-from tlaverify.induction.table.ground.claim import CellClaim, InstanceReach
-from tlaverify.induction.table.ground.laws import Breadth
-from tlaverify.induction.table.ground.proof import GroundProof, Tactic
-from tlaverify.induction.table.ground.recursion import prove_by_stability
-from tlaverify.induction.table.ground.theory import Theory
+from tlaverify.induction.table.structured.claim import CellClaim, InstanceReach
+from tlaverify.induction.table.structured.laws import Breadth
+from tlaverify.induction.table.structured.proof import StructuredProof, Tactic
+from tlaverify.induction.table.structured.recursion import prove_by_stability
+from tlaverify.induction.table.structured.theory import Theory
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Symbol
 
@@ -48,7 +48,7 @@ _FEW_ROWS: Final = 6
 """So small an invariant is assumed as a whole, as a core for short queues may lack a conjunct."""
 
 
-class GroundSearch:
+class StructuredSearch:
     """Each public method yields a plan that cites a new lemma, if it can prove one for the cell.
 
     typed  the conjuncts that give variables their types.
@@ -59,7 +59,7 @@ class GroundSearch:
     ) -> None:
         self._graph, self._fixed, self._typed = builder.graph, fixed, typed
         self._theory: Final = Theory(builder, trials, fixed.decider.constants.instances, set())
-        self._proofs: Final[dict[CellClaim, GroundProof]] = {}
+        self._proofs: Final[dict[CellClaim, StructuredProof]] = {}
         self._consequences: Final[dict[str, CellPlan | None]] = {}
 
     def derive_in_one_state(self, key: CellKey) -> Iterator[CellPlan]:
@@ -145,13 +145,13 @@ class GroundSearch:
         if claim.column == self._graph.stuttering_column:
             return
         if claim not in self._proofs:
-            self._proofs[claim] = GroundProof(self._theory, claim, self._typed)
+            self._proofs[claim] = StructuredProof(self._theory, claim, self._typed)
         if self._proofs[claim].prove(tactics, by_cases):
             yield self._proofs[claim].make_plan()
 
 
-class GroundLemmas:
-    """Writes ground proofs for the graphs that a search proposes.  They share one theory.
+class StructuredLemmas:
+    """Writes structured proofs for the graphs that a search proposes.  They share one theory.
 
     reserved  as in ``Notation``.
     """
@@ -161,7 +161,7 @@ class GroundLemmas:
         self._plans: Final[dict[CellClaim, CellPlan | None]] = {}
 
     def prove(self, builder: CellBuilder, key: CellKey, plan: CellPlan) -> CellPlan | None:
-        """A ``GroundWriter``."""
+        """A ``StructuredWriter``."""
         if key.column != NEXT:
             claim = CellClaim(key.conjunct, plan.premises, key.column)
         elif plan.implied or builder.names_its_action(key):
@@ -173,7 +173,7 @@ class GroundLemmas:
         if claim not in self._plans:
             with suspend_checkpoints():  # or another search may move the theory to its own graph
                 self._theory.notation.move_to(builder)
-                proof = GroundProof(self._theory, claim, builder.graph.select(Role.TYPES))
+                proof = StructuredProof(self._theory, claim, builder.graph.select(Role.TYPES))
                 self._plans[claim] = proof.make_plan() if proof.prove(_FOR_GUESSES) else None
         if (found := self._plans[claim]) is None:
             return None

@@ -19,12 +19,12 @@ from typing import Final
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.induction.engine.effort import Effort
 from tlaverify.induction.graph.cells import CellPlan, deduplicate
-from tlaverify.induction.table.ground.claim import CellClaim, GoalCase, GroundClaim, InstanceReach
-from tlaverify.induction.table.ground.forms import Form
-from tlaverify.induction.table.ground.laws import Breadth, LawChoice, Terms
-from tlaverify.induction.table.ground.sets import is_size
-from tlaverify.induction.table.ground.steps import LemmaSteps
-from tlaverify.induction.table.ground.theory import Theory
+from tlaverify.induction.table.structured.claim import CellClaim, GoalCase, InstanceReach, StructuredClaim
+from tlaverify.induction.table.structured.forms import Form
+from tlaverify.induction.table.structured.laws import Breadth, LawChoice, Terms
+from tlaverify.induction.table.structured.sets import is_size
+from tlaverify.induction.table.structured.steps import LemmaSteps
+from tlaverify.induction.table.structured.theory import Theory
 from tlaverify.kernel.binders import bind
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Binder, Bound, Symbol, Term, builtin, is_builtin, ref
@@ -53,13 +53,13 @@ class Tactic:
     is_general: bool = False
 
 
-class GroundProof:
+class StructuredProof:
     """The attempts at one claim.  ``is_large``: whether a solver has run out of resources in one."""
 
     def __init__(self, theory: Theory, claim: CellClaim, typed: Container[str]) -> None:
         self._theory, self._notation = theory, theory.notation
         self._stated = claim
-        self._claim = GroundClaim(theory, claim, typed)
+        self._claim = StructuredClaim(theory, claim, typed)
         columns = ["Init", *(action.name for action in self._notation.system.actions)]
         suffix = "Follows" if claim.column is None else f"After{columns[claim.column]}"
         self.lemma: Final = LemmaSteps(self._notation, claim.goal + suffix, self._claim.statement)

@@ -1,4 +1,4 @@
-"""What a ground proof shows, with constants for the goal's variables and for the action's parameters."""
+"""What a structured proof shows, with constants for the goal's variables and for the action's parameters."""
 
 from __future__ import annotations
 
@@ -11,10 +11,10 @@ from typing import Final
 
 from tlaverify.induction.graph.cells import INIT, CellKey, CellPlan, CellProof
 from tlaverify.induction.graph.graph import Role
-from tlaverify.induction.table.ground.forms import Form
-from tlaverify.induction.table.ground.instances import Instantiator
-from tlaverify.induction.table.ground.supersets import find_base
-from tlaverify.induction.table.ground.theory import Theory
+from tlaverify.induction.table.structured.forms import Form
+from tlaverify.induction.table.structured.instances import Instantiator
+from tlaverify.induction.table.structured.supersets import find_base
+from tlaverify.induction.table.structured.theory import Theory
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import conjuncts, substitute
 from tlaverify.kernel.term import (
@@ -66,7 +66,7 @@ class GoalCase:
         return substitute(term, dict(self.aliases))
 
 
-class GroundClaim:
+class StructuredClaim:
     """A claim after Skolemisation.
 
     picks     the forms of the action; their variables are the ``parameters``.

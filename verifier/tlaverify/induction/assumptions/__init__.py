@@ -1,4 +1,4 @@
-"""The premises of a proof: the type invariant, and the assumptions about the constants.
+"""What a proof assumes besides its conjuncts: the types of the variables, and facts about the constants.
 
 The functions here infer, repair and check them. Types: ``Typing``, ``ModelConstants``.
 
