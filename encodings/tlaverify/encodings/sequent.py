@@ -85,7 +85,7 @@ class Splitting:
     closed       keep the quantifiers of the goal, so that their witnesses get marks (see ``twins``).
     built        add instances for sets and functions that no term names (see ``built``).
     types_first  begin with the types, so that they simplify all other hypotheses.
-    sums         add the laws of the finite sums in the sequent.
+    sums         add the laws of the finite sums in the sequent.  Without types, they can take megabytes.
     """
 
     by_conjunct: bool = False

@@ -204,6 +204,8 @@ def read_sum(unfolding: Unfolding) -> SumDefinition | None:
         return None
     ((collection, removal),) = removals.items()
     accumulator = next((variable for variable in changed if variable != collection), fresh("b"))
+    if accumulator in removal.element.free:  # the lemmas choose the element by the collection alone
+        return None
     passed = changed.get(accumulator, ref(accumulator))
     if accumulator in changed:  # F(b, S) == IF S = {} THEN b ELSE F(b + x, S \ {x})
         step = substitute(step, {_VALUE: substitute(passed, {accumulator: ref(_VALUE)})})

@@ -41,11 +41,13 @@ def sum_facts(
     statements = (goal, *known)
     definitions = [definition for unfolding in recursive if (definition := read_sum(unfolding))]
     adding = [definition for definition in definitions if not definition.unites]
-    with suppress(NotInstantiable):  # the kernel may refuse an operator that chooses its element by the state
+    # The kernel may refuse an operator that chooses its element by the state.
+    with suppress(NotInstantiable):
         if adding and (sums := _find_sums(adding, statements, lemmas)):
             yield from _relate_sums(sums, statements, lemmas)
-        for definition in definitions:
-            if definition.unites:
+    for definition in definitions:
+        if definition.unites:
+            with suppress(NotInstantiable):
                 yield from _list_union_members(definition, statements, lemmas)
 
 

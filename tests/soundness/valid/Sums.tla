@@ -52,6 +52,10 @@ THEOREM Sms18 == ASSUME NEW c \in Int, f = [x \in S |-> c] PROVE Balance(S) = c 
 THEOREM Sms19 == ASSUME NEW n \in Nat, NEW k \in 0..n, f \in [1..n -> Nat] PROVE Of(f, 1..k) <= Of(f, 1..n) BY DEF Of
 THEOREM Sms20 == ASSUME s \in Seq(S), NEW j \in S, f \in [S -> Int], \A t \in S : f[t] = Jobs(s, t), s' = Append(s, j), f' = [f EXCEPT ![j] = @ + 1]
                  PROVE s' \in Seq(S) /\ \A t \in S : f'[t] = Jobs(s', t) BY DEF Jobs
+\* a choice that depends on the result so far
+RECURSIVE Counted(_, _)
+Counted(r, T) == IF T = {} THEN r ELSE LET x == CHOOSE x \in T : x = r \/ r \notin T IN Counted(r + 1, T \ {x})
+THEOREM Sms24 == Counted(0, {}) = 0 BY DEF Counted
 \* unions
 THEOREM Sms21 == ASSUME NEW R, NEW x \in S PROVE United(f, R, S) = United(f, R, S \ {x}) \cup f[x] BY Fin DEF United
 THEOREM Sms22 == ASSUME NEW q \in Seq(S), NEW x PROVE Items(Append(q, x)) = Items(q) \cup {x} BY DEF Items
