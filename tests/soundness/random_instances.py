@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import operator
 import random
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
@@ -28,6 +28,7 @@ from tlaverify.models.evaluate.values import (
     boolean,
     function,
 )
+from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.obligations.replace import symbols_of
 
 __all__ = ["Claim", "claims", "meanings"]
@@ -120,9 +121,12 @@ def meanings(
         found: Interpretation | None = Interpretation(
             {}, definitions=definitions, descending=rng.random() < 0.5, steps=STEPS
         )
-        for element in claim.given:
+        for number, element in enumerate(claim.given):
             assert found is not None
-            found = _drawn(element, found, rng) if isinstance(element, New) else _kept(element, found)
+            if isinstance(element, New):
+                found = _drawn(element, found, rng)
+            else:
+                found = _kept(element, found) or _solved(claim.given[: number + 1], found)
             if found is None:
                 break
         if found is not None:
@@ -131,6 +135,19 @@ def meanings(
 
 def _kept(fact: Term, meaning: Interpretation) -> Interpretation | None:
     return meaning if truth(fact, meaning) is True else None
+
+
+def _solved(given: Sequence[New | Term], meaning: Interpretation) -> Interpretation | None:
+    """The last fact may say ``v = e``, which a random v seldom satisfies.  Then v gets the value of e."""
+    free: dict[Term, Symbol] = {ref(new.symbol): new.symbol for new in given if isinstance(new, New)}
+    facts = [fact for fact in given if isinstance(fact, Term)]
+    parts = all_conjuncts(facts[-1], meaning.definitions)
+    equations = [part.args for part in parts if is_builtin(part, "=") and part.args[0] in free]
+    for symbol, term in equations:
+        if isinstance(value := evaluate(term, meaning), PLAIN):
+            meaning = replace(meaning, constants={**meaning.constants, free[symbol]: value})
+    facts += (builtin("\\in", ref(n.symbol), n.domain) for n in given if isinstance(n, New) and n.domain)
+    return meaning if equations and all(truth(fact, meaning) is True for fact in facts) else None
 
 
 def _drawn(new: New, meaning: Interpretation, rng: random.Random) -> Interpretation | None:
