@@ -101,7 +101,7 @@ def _take_turn(run: InferenceRun, search: SupportSearch, is_second_round: bool) 
         if _has_hard_types(run, search):
             yield from _propose_with_few_types(run, search, is_second_round)
     run.shared.note_waste(CELLS, get_seconds_spent() - search.preparation - began)
-    if is_second_round and run.holding is None:
+    if is_second_round:
         yield from _read_backwards(run, search)
 
 
@@ -168,7 +168,8 @@ def _list_own_types(mine: Mine, variables: Collection[Symbol]) -> Iterator[Term]
 
 
 def _revise_until_proved(run: InferenceRun, search: SupportSearch, source: Source) -> Proposals[None]:
-    while run.shared.wasted.get(CELLS, 0.0) < _MAX_WASTE * run.budget:
+    account = _BACKWARDS if source is Source.PREDECESSORS else CELLS
+    while run.shared.wasted.get(account, 0.0) < _MAX_WASTE * run.budget:
         model, typing = run.shared.proved, run.shared.typing or _choose_types(run, search)
         goals = [run.problem.searched, typing.formula]
         if not search.banned.isdisjoint(goals):
@@ -178,7 +179,7 @@ def _revise_until_proved(run: InferenceRun, search: SupportSearch, source: Sourc
             return
         if rejected := (yield from _propose(run, search, typing, support)):
             search.banned.add(rejected)
-            run.shared.note_waste(CELLS, _MAX_WASTE / 2)  # the next choice is mostly as hard to prove
+            run.shared.note_waste(account, _MAX_WASTE / 2)  # the next choice is mostly as hard to prove
 
 
 def find_search(run: InferenceRun) -> SupportSearch | None:
