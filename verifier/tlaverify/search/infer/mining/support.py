@@ -51,7 +51,7 @@ Support = dict[Term, list[Term]]
 """For each row, the other conjuncts that it assumes."""
 
 
-class Source(Enum):
+class Supply(Enum):
     """What supplies the candidates if no conjecture excludes a counterexample."""
 
     NOTHING = auto()
@@ -88,8 +88,8 @@ class SupportSearch:
         self.deadline = self.preparation = 0.0
         self._premises: dict[Term, None] = {}
         self._counterexamples: dict[Term, list[Spliced]] = {}
-        self._hopeless: dict[Source, set[Term]] = {source: set() for source in Source}
-        self._source = Source.NOTHING
+        self._hopeless: dict[Supply, set[Term]] = {supply: set() for supply in Supply}
+        self._supply = Supply.NOTHING
         self._tests = mine.evidence
         self._reached: list[Spliced] = []
         """Reachable states that the walks have missed."""
@@ -113,9 +113,9 @@ class SupportSearch:
         self.circuits.append(_Instance(walks, steps, -guard.fails))
         return True
 
-    def find_support(self, goals: Sequence[Term], proved: Sequence[Term], source: Source) -> Support | None:
+    def find_support(self, goals: Sequence[Term], proved: Sequence[Term], supply: Supply) -> Support | None:
         """The rows of an invariant with these goals, apart from the proved ones; None if there is none."""
-        self._source, support = source, Support()
+        self._supply, support = supply, Support()
         proved = list(filter(self._admit, proved))
         failures = 0
         self._check_deadline()
@@ -127,7 +127,7 @@ class SupportSearch:
             if (premises := self._choose_premises(target, [*proved, *rows])) is not None:
                 support[target] = premises
                 continue
-            self._hopeless[source].add(target)
+            self._hopeless[supply].add(target)
             failures += self._is_true(target)  # a false one has only shown a gap in the walks
             if target in goals or failures > _MAX_FAILURES:
                 return None
@@ -182,10 +182,10 @@ class SupportSearch:
         yield [formula for formula in near if not _counts(formula)]
         yield near
         yield conjectures
-        if self._source is Source.PREDECESSORS:
+        if self._supply is Supply.PREDECESSORS:
             yield self._read_backwards(state, target, breaking[:1] or actions)
-        elif self._source is Source.CLAUSES:
-            useless = self.banned | self._hopeless[self._source]
+        elif self._supply is Supply.CLAUSES:
+            useless = self.banned | self._hopeless[self._supply]
             yield mine.clauses.find_excluding([(state.walks, state.state)], causes, useless, is_exact=True)
 
     def _read_backwards(self, state: Spliced, target: Term, actions: Sequence[int]) -> list[Term]:
@@ -202,8 +202,8 @@ class SupportSearch:
                 else:  # the target is false after the next step, and so are many guesses like it
                     successors = reachable.walks.list_successors(reachable.state, action) or ()
                     self._reached += (Spliced(reachable.walks, successor) for successor in successors)
-        for source in (Source.NOTHING, Source.CLAUSES):  # such a lemma needs more of its kind
-            self._hopeless[source].update(clause for clause in found if clause not in self._premises)
+        for supply in (Supply.NOTHING, Supply.CLAUSES):  # such a lemma needs more of its kind
+            self._hopeless[supply].update(clause for clause in found if clause not in self._premises)
         return found
 
     def _find_refuting(self, formula: Term) -> Spliced | None:
@@ -228,7 +228,7 @@ class SupportSearch:
 
     def is_allowed(self, formula: Term) -> bool:
         """Whether the formula may still become a row."""
-        return formula not in self.banned and formula not in self._hopeless[self._source]
+        return formula not in self.banned and formula not in self._hopeless[self._supply]
 
     def _admit(self, formula: Term) -> bool:
         try:

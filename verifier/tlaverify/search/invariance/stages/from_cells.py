@@ -28,7 +28,7 @@ from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.strengthening import add_positions
-from tlaverify.search.infer.mining.support import OutOfTime, Source, Support, SupportSearch
+from tlaverify.search.infer.mining.support import OutOfTime, Supply, Support, SupportSearch
 from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals
 from tlaverify.search.invariance.stages.conjectured import should_conjecture_first
 from tlaverify.search.invariance.stages.mined import has_own_lemmas, prove_domains
@@ -96,8 +96,8 @@ def _take_turn(run: InferenceRun, search: SupportSearch, is_second_round: bool) 
     search.deadline = began + _SECONDS
     with suppress(OutOfTime):
         if not _has_hard_types(run, search):
-            source = Source.CLAUSES if is_second_round else Source.NOTHING
-            yield from _revise_until_proved(run, search, source)
+            supply = Supply.CLAUSES if is_second_round else Supply.NOTHING
+            yield from _revise_until_proved(run, search, supply)
         if _has_hard_types(run, search):
             yield from _propose_with_few_types(run, search, is_second_round)
     run.shared.note_waste(CELLS, get_seconds_spent() - search.preparation - began)
@@ -112,7 +112,7 @@ def _read_backwards(run: InferenceRun, search: SupportSearch) -> Proposals[None]
     search.deadline = began - search.preparation + seconds
     with suppress(OutOfTime):
         if not _has_hard_types(run, search):
-            yield from _revise_until_proved(run, search, Source.PREDECESSORS)
+            yield from _revise_until_proved(run, search, Supply.PREDECESSORS)
     run.shared.note_waste(_BACKWARDS, get_seconds_spent() - began)
 
 
@@ -141,7 +141,7 @@ def _propose_with_few_types(
     if goal == problem.typing.formula or len(own) == len(problem.system.variables):
         return
     if is_second_round:  # lemmas seldom do without types, so they are left to quick mining
-        support = search.find_support([goal], run.shared.proved.statements, Source.NOTHING) or {}
+        support = search.find_support([goal], run.shared.proved.statements, Supply.NOTHING) or {}
         lemmas = [lemma for lemma in dict.fromkeys(chain(*support.values())) if lemma != goal]
         # Bounds on counts often fit together only because the instance is small.
         run.supporting = [] if any(list_counted_sets(conjunction(lemmas), {})) else lemmas
@@ -167,15 +167,15 @@ def _list_own_types(mine: Mine, variables: Collection[Symbol]) -> Iterator[Term]
             yield from (shape for shape in shapes if any(is_builtin(t, "Seq") for t in subterms(shape)))
 
 
-def _revise_until_proved(run: InferenceRun, search: SupportSearch, source: Source) -> Proposals[None]:
-    account = _BACKWARDS if source is Source.PREDECESSORS else CELLS
+def _revise_until_proved(run: InferenceRun, search: SupportSearch, supply: Supply) -> Proposals[None]:
+    account = _BACKWARDS if supply is Supply.PREDECESSORS else CELLS
     while run.shared.wasted.get(account, 0.0) < _MAX_WASTE * run.budget:
         model, typing = run.shared.proved, run.shared.typing or _choose_types(run, search)
         goals = [run.problem.searched, typing.formula]
         if not search.banned.isdisjoint(goals):
             return
         proved = [*filter(model.find, [typing.formula]), *model.statements]
-        if (support := search.find_support(goals, proved, source)) is None:
+        if (support := search.find_support(goals, proved, supply)) is None:
             return
         if rejected := (yield from _propose(run, search, typing, support)):
             search.banned.add(rejected)
