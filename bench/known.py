@@ -148,7 +148,14 @@ def run_mypyvy(name: str, folder: Path, limit: float, python: str) -> tuple[bool
     """Whether mypyvy proves its example of this name within ``limit`` CPU seconds, and the time."""
     home = folder / "wilcoxjay+mypyvy"
     example = min(home.glob(f"examples/**/{name}"), key=lambda path: len(path.parts))
-    command = ["prlimit", f"--cpu={math.ceil(limit)}", python, home / "src/mypyvy.py", "verify", example]
+    command = [
+        "prlimit",
+        f"--cpu={math.ceil(limit)}",
+        python,
+        f"{home}/src/mypyvy.py",
+        "verify",
+        str(example),
+    ]
     with tempfile.TemporaryDirectory() as scratch:
         process = subprocess.Popen(command, cwd=scratch, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         _, status, usage = os.wait4(process.pid, 0)
