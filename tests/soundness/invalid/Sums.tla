@@ -85,4 +85,9 @@ THEOREM Sums31 == ASSUME NEW q, NEW x PROVE x \in Items(Append(q, x)) BY DEF Ite
 THEOREM Sums32 == ASSUME NEW q \in Seq(S), NEW x \in S PROVE x \in Forgets({}, Append(q, x)) BY DEF Forgets
 \* what an element adds may also come from others
 THEOREM Sums33 == ASSUME NEW R, NEW x \in S PROVE United(f, R, S \ {x}) = United(f, R, S) \ f[x] BY Fin DEF United
+\* both ends of a joined sequence count, and both operands must be sequences
+THEOREM Sums34 == ASSUME NEW q \in Seq(Int), NEW r \in Seq(Int), q # <<>> PROVE Turns(0, q \o r) = Turns(0, Tail(q) \o r) BY DEF Turns
+THEOREM Sums35 == ASSUME NEW q \in Seq(Int), NEW x \in Int PROVE Turns(0, Append(q, x)) = Turns(0, q) + x BY DEF Turns
+THEOREM Sums36 == ASSUME NEW q \in Seq(S), NEW r \in Seq(S) PROVE Items(q \o r) \subseteq Items(q) BY DEF Items
+THEOREM Sums37 == ASSUME NEW q, NEW r \in Seq(S), NEW i \in 1..Len(r) PROVE r[i] \in Items(q \o r) BY DEF Items
 ====
