@@ -98,7 +98,7 @@ def _find_differences(
     written: Sequence[ast.Unit], source: Source, located: Located
 ) -> tuple[Translation, list[Difference]]:
     """Most actions have the very text that we would write, so they need not be parsed again."""
-    from tlaverify.language.syntax.pluscal.compare import differences, is_same_text
+    from tlaverify.language.syntax.pluscal.compare import INLINED, differences, is_same_text
     from tlaverify.language.syntax.pluscal.translate import translate
 
     lines, same = source.text.split("\n"), set[str]()
@@ -106,6 +106,8 @@ def _find_differences(
     spans = {unit.name: unit.span for unit in definitions if unit.span.column == 1}
 
     def is_written(name: str, definition: TextBox) -> bool:
+        if INLINED in definition.text:
+            return False
         span = spans.get(name)
         if span and is_same_text(definition.text, "\n".join(lines[span.line - 1 : span.end_line])):
             same.add(name)

@@ -19,6 +19,8 @@ _JUNCTIONS: Final = ("/\\", "\\/")
 _PROCESSES: Final = (ast.BindGroup(("self",), ast.OpApp((ast.Name("ProcSet"),))),)
 _TRUE: Final = ast.OpApp((ast.Name("TRUE"),))
 _ASSERTION: Final = re.compile(r"Failure of assertion at line \d+, column \d+.*")
+INLINED: Final = "Terminating"
+"""Old translators have no such definition, so it is compared only where it is used."""
 _NAMES_AT_END: Final = re.compile(r"<< \w+(?:,\s+\w+)* >>$", re.MULTILINE)
 
 
@@ -94,10 +96,10 @@ def _junction(op: str, items: Iterable[ast.Expr], span: ast.Span) -> ast.Expr:
 
 def _meanings(units: Sequence[ast.Unit]) -> dict[str, ast.Node]:
     named = dict(_named(flatten(tuple(units))))
-    terminating, inlined = named.get("Terminating"), {}
+    terminating, inlined = named.get(INLINED), {}
     if isinstance(terminating, ast.OpDef) and not terminating.params:
-        inlined["Terminating"] = terminating.body
-        del named["Terminating"]
+        inlined[INLINED] = terminating.body
+        del named[INLINED]
     return {name: _normalise(node, inlined) for name, node in named.items()}
 
 
