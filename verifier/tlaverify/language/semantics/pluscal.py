@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.language.semantics.program import ModuleInfo
-from tlaverify.language.semantics.redefinitions import find_redefinitions
+from tlaverify.language.semantics.redefinitions import list_redefinitions
 from tlaverify.language.semantics.translations import point_into_algorithm
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.pluscal.locate import algorithm_of, only_quotes, written_translation
@@ -55,7 +55,7 @@ def _refuse_captures(module: ModuleInfo, translation: Sequence[ast.Unit]) -> Mod
     spans = {unit.span for unit in translation}
     note = "in the translation of an algorithm, it would capture the uses of that name"
     for own in module.with_nested:
-        for unit, scope in own.scopes:
-            if unit.span in spans and (errors := find_redefinitions(unit, scope)):
-                raise DiagnosticError([replace(errors[0], notes=(note,))])
+        for unit, error in list_redefinitions(own):
+            if unit.span in spans:
+                raise DiagnosticError([replace(error, notes=(note,))])
     return module

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from functools import lru_cache
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.language.semantics.operands import Binding, binds
+from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.scope import Scope, place_of
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import children
@@ -13,11 +15,15 @@ from tlaverify.language.syntax.walk import children
 _Bound = Mapping[str, ast.Span]
 
 
-def find_redefinitions(unit: ast.Unit, scope: Scope) -> list[Diagnostic]:
-    """An error for each such name in the unit.  ``scope`` has the names before the unit."""
-    finder = _Hiding(scope)
-    finder.visit(unit, {})
-    return finder.errors
+@lru_cache(maxsize=4)  # the check of a translation and the warnings both ask
+def list_redefinitions(module: ModuleInfo) -> list[tuple[ast.Unit, Diagnostic]]:
+    """An error for each such name in the module's own units, with its unit."""
+    found = []
+    for unit, scope in module.scopes:
+        finder = _Hiding(scope)
+        finder.visit(unit, {})
+        found += [(unit, error) for error in finder.errors]
+    return found
 
 
 class _Hiding:
@@ -33,9 +39,9 @@ class _Hiding:
     def visit(self, node: ast.Node, bound: _Bound) -> _Bound:
         """Search the node.  Returns the names that are bound for the nodes after it."""
         match node:
-            case ast.OpApp(path=(ast.Name(args=args),)):  # most nodes: this case only saves time
+            case ast.OpApp(path=(ast.Name(args=args),)):  # most nodes: these two cases only save time
                 self._in_order(args, bound)
-            case ast.OpApp():
+            case ast.FnApp() | ast.Field() | ast.Junction() | ast.Paren() | ast.OpApp():
                 self._in_order(children(node), bound)
             case ast.Module():
                 pass

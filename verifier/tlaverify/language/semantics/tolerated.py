@@ -15,7 +15,7 @@ from tlaverify.language.semantics.clashes import TWO_MEANINGS
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.name_errors import ambiguous_name
 from tlaverify.language.semantics.program import ModuleInfo, Program
-from tlaverify.language.semantics.redefinitions import find_redefinitions
+from tlaverify.language.semantics.redefinitions import list_redefinitions
 from tlaverify.language.semantics.scope import Ambiguous
 from tlaverify.language.syntax.blank import appended_modules, blank
 
@@ -39,9 +39,8 @@ def tolerated_text(program: Program) -> Iterator[Diagnostic]:
             (error,) = ambiguous_name(entry, program.main.place).diagnostics
             yield replace(error, severity="warning", notes=("the name cannot be used in this module",))
     for module in program.main.in_file:
-        for unit, scope in module.scopes:
-            for error in find_redefinitions(unit, scope):
-                yield replace(error, severity="warning", notes=_SANY)
+        for _, error in list_redefinitions(module):
+            yield replace(error, severity="warning", notes=_SANY)
         yield from _mixed_levels(module)
     yield from _theorems_after_the_end(program.main)
 

@@ -26,14 +26,14 @@ TAB = 8
 
 _HEADER = re.compile(r"-{4,}[ \t]*MODULE\b")
 _TOKEN = re.compile(
-    r'(?=["\\(=-])(?:'  # this skips most characters at once
-    r'(?P<string>"(?:[^"\\\n]|\\[^\n])*")'
-    r"|(?P<quote>\")"
-    r"|(?P<line>\\\*[^\n]*)"
-    r"|(?P<block>\(\*)"
-    r"|(?P<header>-{4,}[ \t\n]*MODULE\b)"
-    r"|(?P<end>={4,}))"
+    r'"(?P<string>(?:[^"\\\n]|\\[^\n])*")'
+    r'|"(?P<quote>)'
+    r"|\\(?P<line>\*[^\n]*)"
+    r"|\((?P<block>\*)"
+    r"|-(?P<header>-{3,}[ \t\n]*MODULE\b)"
+    r"|=(?P<end>={3,})"
 )
+"""The first characters stand outside the groups, so that ``re`` skips all others at once."""
 _COMMENT_EDGE = re.compile(r"\(\*|\*\)")
 # SANY counts columns in UTF-16 units, so a character such as an emoji takes two.
 _WIDE = re.compile("[\t\U00010000-\U0010ffff]")

@@ -22,11 +22,11 @@ MAX_PROOFS: Final = 60
 MAX_LEVEL: Final = 9_999
 
 _LONG_LINE = re.compile(rf"^[^\n]{{{MAX_COLUMN},}}\S", re.MULTILINE)
-_LINE_OR_BULLET = re.compile(r"^ *(?P<first>\S)|(?P<bullet>/\\|\\/|∧|∨)", re.MULTILINE)
+_LINE_OR_BULLET = re.compile(r"\n *+(?P<first>\S)|/\\|\\/|∧|∨")
 _BULLETS: Final = ("/\\", "\\/", "∧", "∨")
 _LAST_WORD = re.compile(r"\w+\Z")
 _OPERAND_ENDS: Final = tuple(")]}>'\"@#+*")
-_STEP = re.compile(r"(?<!<)<(\d+|[*+])>\w*\.*(\s*QED\b)?")
+_STEP = re.compile(r"<(?<!<<)(\d+|[*+])>\w*\.*(\s*QED\b)?")
 
 
 def check_limits(source: Source, blanked: Blanked) -> None:
@@ -43,9 +43,9 @@ def check_limits(source: Source, blanked: Blanked) -> None:
 def _check_lists(source: Source, blanked: Blanked) -> None:
     text, columns, line_start = blanked.text, list[int](), 0
     for match in _LINE_OR_BULLET.finditer(text):
-        at = match.start("bullet")
-        if at < 0:
-            line_start, at = match.start(), match.start("first")
+        at = match.start()
+        if match["first"]:
+            line_start, at = at + 1, match.start("first")
         column = at - line_start
         bullet = text.startswith(_BULLETS, at)
         while columns and (columns[-1] > column or (columns[-1] == column and not bullet)):

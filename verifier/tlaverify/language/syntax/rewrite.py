@@ -21,16 +21,15 @@ _SYMBOLS = "|".join(
     re.escape(symbol) + (r"(?![A-Za-z])" if symbol[-1].isalpha() else "")
     for symbol in sorted(CANONICAL.keys() - KEYWORD_OPERATORS - {"<>"}, key=len, reverse=True)
 )
+# Each pattern begins with a fixed character, because ``re`` then skips the rest of a large text at once.
 # An operator of an instance that is named but not applied: no arguments and no further ! follow.
-_INSTANCE_SYMBOL = re.compile(
-    rf"(?<=[A-Za-z0-9_)@:>⟩]!)(?:{_SYMBOLS}|-\.)(?=\s*(?:[,)\]}}]|\n|<\d+>|<[*+]>))"
-)
+_INSTANCE_SYMBOL = re.compile(rf"!(?<=[A-Za-z0-9_)@:>⟩]!)({_SYMBOLS}|-\.)(?=\s*(?:[,)\]}}]|\n|<\d+>|<[*+]>))")
 _AT = re.compile(r"@(?=\s*(?:==|≜)(?!=))")
 _BOXED = re.compile(r"(?:\[\]|□)(ASSUME|PROVE)\b")
-USE_ONLY = re.compile(r"\bUSE\s+(ONLY)\b")
+USE_ONLY = re.compile(r"USE(?<!\wUSE)\s+(ONLY)\b")
 """``USE ONLY``, which the grammar does not support; group 1 is the ONLY."""
 # SANY's UnnumberedStepLexeme: a level, then * or - in place of a name, then dots.
-_NAMELESS_STEP = re.compile(r"(?<!<)(<(?:\d+|[*+])>)([*-]\.*)")
+_NAMELESS_STEP = re.compile(r"(<(?<!<<)(?:\d+|[*+])>)([*-]\.*)")
 _LITERALS = "TRUE|FALSE|BOOLEAN|STRING|Nat|Int|Real|ℕ|ℤ|ℝ"
 # The first field of a record may be a keyword.  In a record set, only a keyword that names a value is
 # allowed.
@@ -49,7 +48,7 @@ def rewrite(text: str) -> str:
     text = USE_ONLY.sub(lambda match: match[0][:-4] + "    ", text)
     text = _NAMELESS_STEP.sub(lambda match: match[1] + " " * len(match[2]), text)
     text = _FIRST_FIELD.sub(_hide_field, text)
-    return _INSTANCE_SYMBOL.sub(lambda match: "z" * len(match[0]), text)
+    return _INSTANCE_SYMBOL.sub(lambda match: "!" + "z" * len(match[1]), text)
 
 
 def _hide_field(match: re.Match[str]) -> str:

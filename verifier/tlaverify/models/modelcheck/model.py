@@ -370,7 +370,8 @@ class TlcModel:
                 from tlaverify.language.syntax.pluscal.insert import translated_source
 
                 source = translated_source(source)
-            words = dict.fromkeys(_WORD.findall(blank(source).text))
+            code = " ".join(blank(source).text.split())  # a generated module is mostly blanks
+            words = dict.fromkeys(_WORD.findall(code))
             yield from (word for word in words if word[0] != '"')
 
     def _require_no_merged_comparison(self) -> None:

@@ -8,7 +8,7 @@ A == /\\ x
 from __future__ import annotations
 
 import textwrap
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Final, TypeAlias
@@ -39,9 +39,9 @@ class TextBox:
         _lay_out(self, lines, 0, NOWHERE)
         return lines
 
-    @property
+    @cached_property
     def text(self) -> str:
-        return "\n".join("".join(text for text, _ in line).rstrip() for line in self.lines)
+        return "\n".join("".join([text for text, _ in line]).rstrip() for line in self.lines)
 
     def at(self, origin: Span) -> TextBox:
         """Give this origin to the pieces that have none."""
@@ -99,22 +99,19 @@ def _lay_out(part: Part, lines: list[_Line], column: int, origin: Span) -> int:
                 lines.append([(" " * column, origin)])
                 end = column
             end = _lay_out(inner, lines, end, origin)
-        return end
-    for number, line in enumerate(_list_lines(part)):
-        if number:
-            lines.append([(" " * column, origin)])
-        lines[-1] += ((text, own if own.line else origin) for text, own in line)
-        end = column + sum(len(text) for text, _ in line)
+    elif isinstance(part, str):
+        for number, text in enumerate(part.split("\n")):
+            if number:
+                lines.append([(" " * column, origin)])
+            lines[-1].append((text, origin))
+            end = column + len(text)
+    else:
+        for number, tokens in enumerate(part.lines):
+            if number:
+                lines.append([(" " * column, origin)])
+            end, previous = column, 0
+            for token in tokens:
+                text = " " * (token.column - previous) + token.text
+                lines[-1].append((text, token.origin if token.origin.line else origin))
+                end, previous = end + len(text), token.end
     return end
-
-
-def _list_lines(part: Expression | str) -> Iterator[_Line]:
-    if isinstance(part, str):
-        yield from ([(line, NOWHERE)] for line in part.split("\n"))
-        return
-    for line in part.lines:
-        pieces, end = [], 0
-        for token in line:
-            pieces.append((" " * (token.column - end) + token.text, token.origin))
-            end = token.end
-        yield pieces

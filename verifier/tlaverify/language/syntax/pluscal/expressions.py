@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from itertools import takewhile
 from typing import Final
@@ -74,10 +74,12 @@ class Expression:
         self.anchors += other.anchors[1:]
         self._follow_anchors()
 
-    def named(self, names: Iterable[str]) -> set[Token]:
+    def named(self, names: Collection[str]) -> set[Token]:
         """The tokens with one of these names, except names of fields."""
         every = [token for line in self.lines for token in line]
-        found, at = set(), 0
+        found, at = set[Token](), 0
+        if {token.text for token in every}.isdisjoint(names):
+            return found
         while at < len(every):
             text = every[at].text
             if text == ".":

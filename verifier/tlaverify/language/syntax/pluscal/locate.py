@@ -19,9 +19,9 @@ _HEAD: Final = re.compile(
 """What follows the word in an algorithm, but hardly in a sentence about one."""
 _BEGIN: Final = re.compile(r"^(?:[^\w\n]*|.*\*\)[ \t]*\\\*+ *)BEGIN +TRANSLATION", re.MULTILINE)
 _END: Final = re.compile(r"^[^\w\n]*END +TRANSLATION", re.MULTILINE)
-_MARKER: Final = re.compile(r"(BEGIN|END) +TRANSLATION")
-_TRANSLATED: Final = re.compile(r"^vars *(?:==|≜).*^Init *(?:==|≜)", re.MULTILINE | re.DOTALL)
-_OPTIONS: Final = re.compile(r"\bPlusCal\s+options\s*\(([^)]*)\)")
+_MARKER: Final = re.compile(r"BEGIN +TRANSLATION|END +TRANSLATION")
+_TRANSLATED: Final = re.compile(r"^vars *(?:==|≜).*?^Init *(?:==|≜)", re.MULTILINE | re.DOTALL)
+_OPTIONS: Final = re.compile(r"PlusCal(?<!\wPlusCal)\s+options\s*\(([^)]*)\)")
 _FAIRNESS: Final = ("wf", "sf", "wfNext", "nof")
 _SWITCHES: Final = (*_FAIRNESS, "termination", "label", "noDoneDisjunct", "nocfg")
 _VALUES: Final = {"labelRoot": r"\w+", "version": r"1\.\d+", "lineWidth": r"\d+"}
@@ -117,7 +117,7 @@ def _span(match: re.Match[str]) -> Span:
 def _markers(text: str) -> tuple[re.Match[str] | None, re.Match[str] | None]:
     """The official translator accepts them anywhere in a line.  We do so only around a translation."""
     for first, second in pairwise(_MARKER.finditer(text)):
-        is_pair = (first[1], second[1]) == ("BEGIN", "END")
+        is_pair = first[0].startswith("BEGIN") and second[0].startswith("END")
         translation = _TRANSLATED.search(text, first.end(), second.start()) if is_pair else None
         if translation and not _comment_end(text, translation.start()):
             return first, second

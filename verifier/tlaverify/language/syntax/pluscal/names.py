@@ -123,9 +123,9 @@ class _Names:
         self._rename_in(declaration.value, context)
 
     def _rename_in(self, expression: Expression, context: str) -> None:
-        found = {token.text for line in expression.lines for token in line}
-        new = {name: self._variable(context, name) for name in found}
-        expression.replace({name: expression_of(other) for name, other in new.items() if name != other})
+        new = {name: self._variable(context, name) for name in set(expression.words)}
+        if given := {name: expression_of(other) for name, other in new.items() if name != other}:
+            expression.replace(given)
 
     def rename_block(self, block: Block, context: str) -> None:
         """Rename everything in these statements."""

@@ -22,9 +22,9 @@ _SYMBOLS: Final = (
 """The multi-character tokens."""
 
 _TOKEN: Final = re.compile(
-    r'"(?:\\.|[^"\\])*"|\\[bBoOhH]\d+|\\[A-Za-z]+|[WS]F_|\w+|'
+    r'(?=\S)(?:"(?:\\.|[^"\\])*"|\\[bBoOhH]\d+|\\[A-Za-z]+|[WS]F_|\w+|'
     + "|".join(re.escape(symbol) for symbol in sorted(_SYMBOLS, key=len, reverse=True))
-    + r"|\S"
+    + r"|\S)"
 )
 _BESIDE: Final = re.compile(r'"(?:\\.|[^"\\\n])*"|\\\*[^\n]*|\(\*|\*\)')
 _INSIDE: Final = re.compile(r"\(\*|\*\)")
@@ -52,17 +52,19 @@ def tokens(text: str) -> list[Token]:
     """The tokens of the text, up to the end of the enclosing comment."""
     found, written = [], text.split("\n")
     for number, line in enumerate(_without_comments(text.expandtabs()).split("\n")):
-        for match in _TOKEN.finditer(line):
-            start, end = (_source_column(written[number], column) for column in match.span())
-            found.append(Token(match[0], match.start(), number, Span(number + 1, start, number + 1, end)))
+        has_tabs = "\t" in written[number]
+        for match in _TOKEN.finditer(line, len(line) - len(line.lstrip())):
+            start, end = match.span()
+            if has_tabs:
+                start, end = (_count_characters(written[number], column) for column in (start, end))
+            origin = Span(number + 1, start + 1, number + 1, end + 1)
+            found.append(Token(match[0], match.start(), number, origin))
     return found
 
 
-def _source_column(line: str, expanded: int) -> int:
-    """The column, from 1, of the character that is at offset ``expanded`` once tabs are expanded."""
-    if "\t" not in line:
-        return expanded + 1
-    return bisect_left(range(len(line)), expanded, key=lambda n: len(line[:n].expandtabs())) + 1
+def _count_characters(line: str, expanded: int) -> int:
+    """The number of characters before the one that is at offset ``expanded`` once tabs are expanded."""
+    return bisect_left(range(len(line)), expanded, key=lambda n: len(line[:n].expandtabs()))
 
 
 def _without_comments(text: str) -> str:

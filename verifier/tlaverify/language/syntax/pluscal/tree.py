@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field
-from itertools import pairwise
+from itertools import chain, pairwise
 
 from tlaverify.language.syntax.ast import NOWHERE, Span
 from tlaverify.language.syntax.pluscal.expressions import Expression
@@ -134,10 +134,14 @@ class Algorithm:
 
 def statements_in(*blocks: Block) -> Iterator[Statement]:
     """The statements of the blocks at all depths, in the order of the text."""
-    for block in blocks:
-        for statement in block:
+    # With recursion, each statement would pass through a generator for each block around it.
+    entered = [chain(*blocks)]
+    while entered:
+        if (statement := next(entered[-1], None)) is None:
+            entered.pop()
+        else:
             yield statement
-            yield from statements_in(*statement.blocks)
+            entered.append(chain(*statement.blocks))
 
 
 def before_label(block: Block) -> int:

@@ -26,7 +26,7 @@ def only_shows_texts(terms: Iterable[Term], definitions: Mapping[Symbol, Definit
     """Whether the terms call ToString and ToJson only inside output, which they do not read back."""
     terms = [*terms]
     used = _find_overrides(terms, definitions, _MESSAGES)
-    if Effect.INPUT not in used.values():
+    if Effect.INPUT not in used.values() and not used.keys().isdisjoint(TEXTS):
         used = _find_overrides(terms, definitions, _MESSAGES | _CONTENTS)
     return used.keys().isdisjoint(TEXTS)
 
