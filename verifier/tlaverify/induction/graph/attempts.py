@@ -132,7 +132,7 @@ def _try_other_encodings(cell: OpenCell) -> Iterator[CellPlan]:
     if any(find_choices((term,), builder.problem.system) for term in terms):
         yield replace(plan, facts=(OPERATORS,), effort=replace(UNTYPED, factor=MOST_PASSES.factor))
     # If the typed encoding gives up at once, the untyped one is quick, too.
-    will_be_split = cell.structured and builder.can_split(cell.key)
+    will_be_split = builder.sizes.matter and builder.can_split(cell.key)
     if not (cell.is_cut_short or plan.quorums or will_be_split):
         yield replace(plan, effort=UNTYPED)
     # Theorems about quorums yield new members without end, unless the encoding has a horizon.
@@ -166,6 +166,13 @@ def _write_structured_proof(cell: OpenCell) -> Iterator[CellPlan]:
         yield replace(plan, effort=FIRST_PASSES)
 
 
+def _count_under_quantifiers(cell: OpenCell) -> Iterator[CellPlan]:
+    """The encoder states no law about such a count, so no single query can succeed."""
+    _, *conjuncts = cell.builder.list_terms(cell.key, cell.plan)
+    if cell.builder.sizes.are_quantified_in(conjuncts):
+        yield from _write_structured_proof(cell)
+
+
 def try_harder(cell: OpenCell) -> Iterator[CellPlan]:
     if cell.is_cut_short and not cell.plan.quorums:
         yield replace(cell.plan, effort=LONGER)
@@ -181,10 +188,10 @@ def vary_plan(cell: OpenCell, depth: Depth) -> Iterator[CellPlan]:
     yield from _cite_other_facts(cell)
     if depth >= Depth.BRIEF:
         yield from _try_other_encodings(cell)
-        yield from cite_triggered_facts(cell) if depth >= Depth.PATIENT else ()
-        # A guessed lemma is often false, so it gets a structured proof only when single queries have failed.
-        yield from _write_structured_proof(cell)
+        yield from _count_under_quantifiers(cell)
     if depth >= Depth.PATIENT:
+        yield from cite_triggered_facts(cell)
+        yield from _write_structured_proof(cell)
         yield from try_harder(cell)
     if depth >= Depth.THOROUGH:
         yield replace(cell.plan, effort=MOST_PASSES)

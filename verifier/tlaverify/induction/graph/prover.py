@@ -192,9 +192,7 @@ class _Rounds:
                 key = queue.pop(0)
                 if plan := self._choose_plan(key):
                     batch[key] = plan
-                elif self._should_split(key) or (
-                    self._builder.can_split(key) and self._deserves_structured_proof(key)
-                ):
+                elif self._should_split(key, has_failed=True):
                     queue[:0] = self._split(key)
                 elif self._exhaustive:
                     failed.append(key)
@@ -246,22 +244,15 @@ class _Rounds:
                 return plan
         return None
 
-    def _should_split(self, key: CellKey) -> bool:
-        """A cell for one action is often fifty times faster than its row.  A refuted row stays refuted."""
-        is_useful = self._locate or self._graph.failures[key].is_cut_short
-        # A large row leaves out the attempts for sizes and operators.
-        is_useful |= self._builder.sizes.matter and is_large(self._graph.system)
-        return is_useful and self._depth > Depth.GLANCE and self._builder.can_split(key)
+    def _should_split(self, key: CellKey, has_failed: bool = False) -> bool:
+        """A cell for one action is often fifty times faster than its row.  A refuted row stays refuted.
 
-    def _deserves_structured_proof(self, key: CellKey) -> bool:
-        """Nothing else helps with a conjunct that counts under a quantifier, so that gets one sooner."""
-        if self._prover.structured is None or self._depth < Depth.BRIEF:
-            return False
-        sizes, terms = self._builder.sizes, self._builder.list_terms(key, self._graph.plans[key])
-        if self._depth is Depth.BRIEF:
-            return sizes.are_quantified_in(terms[1:])
-        rows = (row.formula for row in self._graph.rows.values())  # a later attempt assumes them all
-        return sizes.are_counted_in(terms) or sizes.are_quantified_in(rows)
+        has_failed  whether the row has had all its attempts.
+        """
+        is_useful = self._locate or self._graph.failures[key].is_cut_short
+        # A row gets no structured proof, and a large one no attempts for sizes and operators either.
+        is_useful |= self._builder.sizes.matter and (has_failed or is_large(self._graph.system))
+        return is_useful and self._depth > Depth.GLANCE and self._builder.can_split(key)
 
     def _list_cases(self, row: CellKey) -> list[CellKey]:
         return [row._replace(column=column) for column in range(1, self._graph.stuttering_column)]
@@ -297,8 +288,7 @@ class _Rounds:
         plan = add_assumptions(builder, key, plan)
         yield plan
         if not self._should_split(key):
-            structured = self._prover.structured if self._deserves_structured_proof(key) else None
-            cell = OpenCell(builder, key, plan, failures[key].is_cut_short, structured)
+            cell = OpenCell(builder, key, plan, failures[key].is_cut_short, self._prover.structured)
             yield from vary_plan(cell, self._depth)
 
     def _complete_plan(self, key: CellKey) -> CellPlan:

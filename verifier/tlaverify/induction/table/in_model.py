@@ -33,10 +33,10 @@ from tlaverify.models.modelcheck.results import (
 )
 from tlaverify.models.states.tlc.record import NO_OVERRIDES
 
-_BRIEF_SECONDS: Final = 0.25
+_BRIEF_SECONDS: Final = 0.15
 """The nominal seconds for finding errors in a model whose checks are all proved.
 
-The user runs this command after each edit.
+The user runs this command after each edit, and the last step may take twice as long as planned.
 """
 _FEW_STATES: Final = 20
 """A check that quantifies over all numbers can take a twentieth of a second in each state."""

@@ -87,6 +87,11 @@ class OpenTable:
         return not any(s.name in _UNSORTED for s in symbols_in(whole, system.definitions))
 
     @cached_property
+    def has_queues(self) -> bool:
+        system = self.graph.system
+        return any(symbol.name == "Tail" for symbol in symbols_in(system.next, system.definitions))
+
+    @cached_property
     def has_quorums(self) -> bool:
         """Whether facts about quorums that hold in small instances are proved.  They mention no variable."""
         problem = self.builder.problem

@@ -101,7 +101,8 @@ def assume_core(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
 def instantiate_from_models(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     r"""Triggers drown in a chain of ``\A \E`` through quorums and logs."""
     core = table.graph.plans[key]
-    if not table.builder.sizes.are_counted_in(table.builder.list_terms(key, core)):
+    has_counts = table.builder.sizes.are_counted_in(table.builder.list_terms(key, core))
+    if not (has_counts or table.has_queues):  # for these, the next tactics fail sooner and prove more
         # Without an answer for fixed constants, nothing tells which conjuncts the cell needs.
         for names in (core.premises, ()) if table.fixed.is_unrefuted(key) else ((), table.graph.rows):
             yield _make_plain_plan(table, key, [*names], _SHORT_SEARCH)
