@@ -11,8 +11,8 @@ from hypothesis import strategies as st
 
 from tlaverify.check.ledger.coverage import ConfiguredModel
 from tlaverify.check.session.modules.workspace import Workspace
-from tlaverify.induction.finite.errors import excludes_errors
 from tlaverify.kernel.term import ref
+from tlaverify.search.answers.errors import excludes_errors
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
 

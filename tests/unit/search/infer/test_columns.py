@@ -6,11 +6,11 @@ from pathlib import Path
 
 from named_problems import read_problem
 
-from tlaverify.induction.problem.atoms import Atom
 from tlaverify.kernel.term import Bind, Binder, Bound, Kind, Num, Symbol, Term, builtin, ref
 from tlaverify.language.semantics.load import load_module
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.synthesis import Synthesis
+from tlaverify.search.infer.samples.atoms import Atom
 from tlaverify.search.infer.samples.columns import Columns
 from tlaverify.search.infer.samples.sample import Sample
 

@@ -10,7 +10,6 @@ from infer_orders import reordered
 from named_problems import read_goal, read_problem
 
 from tlaverify.frontends.cli.start import run
-from tlaverify.induction.problem.atoms import Atom
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import INDICES
 from tlaverify.language.semantics.load import load_module
@@ -22,6 +21,7 @@ from tlaverify.search.infer.clauses.lemma import Lemma, Literal
 from tlaverify.search.infer.grammar.conjuncts import propose_guards
 from tlaverify.search.infer.grammar.from_types import propose_from_types
 from tlaverify.search.infer.grammar.units import AbstractTypes
+from tlaverify.search.infer.samples.atoms import Atom
 from tlaverify.search.infer.samples.sample import Sample
 
 pytestmark = pytest.mark.mostly_slow(7)

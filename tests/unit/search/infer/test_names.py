@@ -9,15 +9,15 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from tlaverify.induction.problem.atoms import Atom
-from tlaverify.induction.problem.simplify import simplify_lemma
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.term import Bind, Symbol, Term
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.search.infer.clauses.lemma import Guard, Lemma, Literal
 from tlaverify.search.infer.clauses.statement import state_lemma
+from tlaverify.search.infer.samples.atoms import Atom
 from tlaverify.search.shortening.names import name_lemma
+from tlaverify.search.shortening.simplify import simplify_lemma
 
 MODULE = r"""---- MODULE M ----
 EXTENDS Naturals

@@ -7,13 +7,13 @@ from pathlib import Path
 import pytest
 
 from tlaverify.induction.graph.nesting import nest_quantifiers
-from tlaverify.induction.problem.simplify import simplify_lemma
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.search.shortening.guards import add_guard, find_common_guard
 from tlaverify.search.shortening.names import suggest_titles
+from tlaverify.search.shortening.simplify import simplify_lemma
 
 MODULE = r"""---- MODULE M ----
 EXTENDS Naturals, Sequences

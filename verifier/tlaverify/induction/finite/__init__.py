@@ -7,6 +7,5 @@
 ``cells``     whether an action preserves a conjunct.
 ``holds``     the only function that creates that result.
 ``last_check``  the model checker's test of an answer that passes, with states from ``draw``.
-``errors``    whether the proved invariants exclude evaluation errors.
 ``unroll``    bounded model checking.
 """

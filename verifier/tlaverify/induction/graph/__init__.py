@@ -13,7 +13,7 @@ Nothing here is trusted: the text that the writer returns is checked and certifi
     prover        ``prove_cells``, which tries the plans of each cell
     writer        the module for a graph and an outline
     trials        the obligations of a text, and their results
-    minimise      the premises and citations that each step needs
+    minimise      the assumptions that a step needs
     nesting       quantifiers in the form that tlapm can instantiate
     facts/        the auxiliary theorems that cells cite
 """

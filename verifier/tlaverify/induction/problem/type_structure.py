@@ -3,10 +3,10 @@ r"""Find the parts of a state from its types: ``owner[x]`` for ``owner \in [Lock
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
 from itertools import count, product
 from typing import Final
 
-from tlaverify.induction.problem.atoms import Template
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.operators import BUILDERS
@@ -29,6 +29,17 @@ from tlaverify.kernel.term import (
 from tlaverify.models.systems.unfold import unfold_head
 
 _BASIC: Final = ("..", "Nat", "Int", "SUBSET")
+
+
+@dataclass(frozen=True, slots=True)
+class Template:
+    r"""A state predicate whose parameters range over constant sets, called sorts.
+
+    <<a, b>> \in votes     for a \in Node, b \in Node
+    """
+
+    term: Term
+    parameters: tuple[Bound, ...] = ()
 
 
 class TypeStructure:

@@ -17,13 +17,12 @@ from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.check.proofs.rename import cite_as, words_in
 from tlaverify.induction.graph.cells import CellProof, deduplicate
 from tlaverify.induction.graph.graph import Conjunct, Role, print_formula
-from tlaverify.induction.graph.minimise import check_edits
 from tlaverify.induction.graph.nesting import nest_quantifiers
 from tlaverify.induction.graph.outline import THEOREMS, InductionLemmas, Outline, StepLemma
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.writer import list_words
 from tlaverify.induction.graph.written import WrittenGraph, WrittenRow
-from tlaverify.induction.problem.simplify import NUMBERS, simplify_lemma
+from tlaverify.induction.problem.clauses import NUMBERS
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import canonical, subterms
 from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin, is_builtin_of
@@ -33,6 +32,8 @@ from tlaverify.search.answers.joined_names import JoinedNames, NameClash, find_f
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.invariance.proof import InvariantProof
 from tlaverify.search.properties.proof.module import build_abbreviated_proof, build_property_proof
+from tlaverify.search.shortening.simplify import simplify_lemma
+from tlaverify.search.shortening.steps import check_edits
 
 
 def collect_proofs(

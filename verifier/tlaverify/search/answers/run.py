@@ -303,7 +303,7 @@ class _Session:
         self._explore(self._max_states, _SMALL_MODEL_SECONDS)
         if self._exploration is None or not self._paced.is_unfinished():
             return False
-        from tlaverify.induction.finite.errors import excludes_errors
+        from tlaverify.search.answers.errors import excludes_errors
 
         rows = (row for check in checks for row in self._attempts[check].checked.proof.graph.rows.values())
         proved, formulas = (

@@ -16,7 +16,6 @@ from tlaverify.induction.graph.prover import CellProver
 from tlaverify.induction.graph.scope import AT_MOST_ONE
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.problem.problem import Problem
-from tlaverify.induction.problem.simplify import simplify_lemma
 from tlaverify.induction.problem.types import build_typing
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import canonical
@@ -26,6 +25,7 @@ from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.invariance.model_graph import Condition, ModelGraph
 from tlaverify.search.shortening.names import name_lemma
+from tlaverify.search.shortening.simplify import simplify_lemma
 
 if TYPE_CHECKING:
     from tlaverify.induction.table.structured.search import StructuredLemmas

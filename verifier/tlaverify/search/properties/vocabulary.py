@@ -8,8 +8,7 @@ from functools import cached_property
 from itertools import permutations, product
 from typing import Final
 
-from tlaverify.induction.problem.atoms import Template, normalise
-from tlaverify.induction.problem.type_structure import TypeStructure
+from tlaverify.induction.problem.type_structure import Template, TypeStructure
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.rewrite import replace_terms, substitute, subterms
@@ -19,6 +18,7 @@ from tlaverify.models.systems.numerals import numerals_in
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.grammar.from_types import describe_part, propose_from_text
+from tlaverify.search.infer.samples.atoms import normalise
 from tlaverify.search.properties.graphs import StepTable
 from tlaverify.search.properties.parts import Variables, for_some
 

@@ -16,7 +16,6 @@ from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.graph.attempts import MOST_PASSES
-from tlaverify.induction.graph.minimise import drop_unreached_definitions, minimise_steps
 from tlaverify.induction.graph.outline import Outline
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.writer import write_proof
@@ -37,6 +36,7 @@ from tlaverify.search.shortening.consequences import derive_goals, drop_implied_
 from tlaverify.search.shortening.counting import cite_counting_lemmas
 from tlaverify.search.shortening.guards import use_common_guard
 from tlaverify.search.shortening.reasons import explain_lemmas
+from tlaverify.search.shortening.steps import drop_unreached_definitions, minimise_steps
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,5 +1,7 @@
 """Make a proof that a search has found shorter and easier to read.  The result is checked again.
 
+steps         the premises and citations that each step needs
+simplify      the form of a lemma
 names         the names of lemmas
 consequences  the conjuncts that others imply
 guards        lemmas under the condition that other lemmas have

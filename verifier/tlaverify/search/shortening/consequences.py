@@ -12,11 +12,11 @@ from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.rename import words_in
 from tlaverify.induction.graph.cells import CellProof
 from tlaverify.induction.graph.graph import Role
-from tlaverify.induction.graph.minimise import check_edits
 from tlaverify.induction.graph.outline import InductionLemmas, Outline
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.writer import list_members, list_words
 from tlaverify.induction.graph.written import WrittenGraph
+from tlaverify.search.shortening.steps import check_edits
 from tlaverify.solvers.minimal import minimal
 
 _MAX_CONJUNCTS: Final = 20

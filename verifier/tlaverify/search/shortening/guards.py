@@ -17,17 +17,18 @@ from itertools import compress
 from typing import Final
 
 from tlaverify.induction.graph.graph import print_formula
-from tlaverify.induction.graph.minimise import check_edits
 from tlaverify.induction.graph.outline import Outline
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.written import WrittenGraph
-from tlaverify.induction.problem.simplify import negate, split_clause
+from tlaverify.induction.problem.clauses import split_clause
 from tlaverify.kernel.binders import exists, forall, open_bind, placeholder
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import conjuncts, substitute
 from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, conjunction, ref
 from tlaverify.search.shortening.consequences import can_change_premise, has_overlapping_lemmas
 from tlaverify.search.shortening.names import name_lemma, suggest_titles
+from tlaverify.search.shortening.simplify import negate
+from tlaverify.search.shortening.steps import check_edits
 
 _ELEMENT: Final = placeholder("element")
 

@@ -7,9 +7,9 @@ from collections.abc import Container, Iterator
 from itertools import combinations
 from typing import Final
 
+from tlaverify.induction.problem.clauses import split_clause
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.problem.nouns import take_first_words, to_camel_case
-from tlaverify.induction.problem.simplify import ORDERS, split_clause
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import (
@@ -25,6 +25,7 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     negation,
 )
+from tlaverify.search.shortening.simplify import ORDERS
 
 _MAX_LENGTH: Final = 32
 """Three such names fit into one line of a step."""

@@ -14,12 +14,12 @@ from typing import Final
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.induction.graph.cells import CellProof
 from tlaverify.induction.graph.graph import Role
-from tlaverify.induction.graph.minimise import check_edits
 from tlaverify.induction.graph.outline import Outline
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.written import WrittenGraph
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.kernel.mentions import variables_in
+from tlaverify.search.shortening.steps import check_edits
 
 _MAX_TRIALS: Final = 30
 """Each trial reads the module again.  The comments of further lemmas name no action."""

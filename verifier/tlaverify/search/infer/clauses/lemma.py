@@ -8,9 +8,9 @@ from functools import cached_property
 from itertools import permutations, product
 from typing import Any, Final, NamedTuple
 
-from tlaverify.induction.problem.atoms import Atom
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Symbol, Term, builtin, ref
+from tlaverify.search.infer.samples.atoms import Atom
 from tlaverify.search.infer.samples.columns import make_tuple_getter
 from tlaverify.search.infer.samples.sample import Sample, list_ones
 

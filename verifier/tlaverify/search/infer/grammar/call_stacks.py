@@ -14,10 +14,9 @@ from contextlib import suppress
 from itertools import product
 from typing import Final
 
-from tlaverify.induction.problem.atoms import Template
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.problem.problem import Problem
-from tlaverify.induction.problem.type_structure import TypeStructure
+from tlaverify.induction.problem.type_structure import Template, TypeStructure
 from tlaverify.kernel.binders import forall, fresh
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import substitute, subterms

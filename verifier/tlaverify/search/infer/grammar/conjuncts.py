@@ -10,8 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
-from tlaverify.induction.problem.atoms import Template, read_off
-from tlaverify.induction.problem.type_structure import TypeStructure
+from tlaverify.induction.problem.type_structure import Template, TypeStructure
 from tlaverify.kernel.binders import bind, open_bind
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.sequent import Definition
@@ -19,6 +18,7 @@ from tlaverify.kernel.term import Bind, Binder, Symbol, Term, is_builtin, ref
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.grammar.variants import insert_parameters
+from tlaverify.search.infer.samples.atoms import read_off
 
 
 def propose_guards(system: TransitionSystem, types: Mapping[Symbol, Term]) -> Iterator[Template]:

@@ -8,8 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Final
 
-from tlaverify.induction.problem.atoms import Template
-from tlaverify.induction.problem.type_structure import TypeStructure
+from tlaverify.induction.problem.type_structure import Template, TypeStructure
 from tlaverify.kernel.term import Symbol, Term, builtin, conjunction, is_builtin
 from tlaverify.search.infer.grammar.from_types import describe_part
 

@@ -7,8 +7,7 @@ from contextlib import suppress
 from itertools import combinations_with_replacement
 from typing import Final
 
-from tlaverify.induction.problem.atoms import Template, read_off
-from tlaverify.induction.problem.type_structure import TypeStructure
+from tlaverify.induction.problem.type_structure import Template, TypeStructure
 from tlaverify.induction.problem.walk import walk
 from tlaverify.kernel.mentions import mentions_next, reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.operators import RELATIONS
@@ -30,6 +29,7 @@ from tlaverify.language.semantics.unfold import CannotUnfold, without_let
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.infer.grammar.members import Members
 from tlaverify.search.infer.grammar.variants import insert_parameters, insert_parts
+from tlaverify.search.infer.samples.atoms import read_off
 
 _CONNECTIVES: Final = ("/\\", "\\/", "~", "=>", "<=>", "IF", "[]_")
 

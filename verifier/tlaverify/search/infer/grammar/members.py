@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from tlaverify.induction.problem.atoms import Template, read_off
-from tlaverify.induction.problem.type_structure import TypeStructure
+from tlaverify.induction.problem.type_structure import Template, TypeStructure
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import replace_terms, subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Num, Str, Symbol, Term, is_builtin
+from tlaverify.search.infer.samples.atoms import read_off
 
 
 class Members:

@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
-from tlaverify.induction.problem.atoms import Template
-from tlaverify.induction.problem.type_structure import TypeStructure
+from tlaverify.induction.problem.type_structure import Template, TypeStructure
 from tlaverify.kernel.term import Num, Symbol, Term, builtin, is_builtin
 from tlaverify.models.systems.system import TransitionSystem
 

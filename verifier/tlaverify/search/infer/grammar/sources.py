@@ -6,10 +6,9 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import Final, TypeAlias
 
-from tlaverify.induction.problem.atoms import Template
 from tlaverify.induction.problem.families import find_declared_families, find_families, propose_quorum_members
 from tlaverify.induction.problem.problem import Problem
-from tlaverify.induction.problem.type_structure import TypeStructure
+from tlaverify.induction.problem.type_structure import Template, TypeStructure
 from tlaverify.induction.problem.types import INDICES
 from tlaverify.kernel.term import Term, is_builtin_of
 from tlaverify.models.states.instance import Instance

@@ -10,10 +10,11 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import combinations, product
 from typing import Final
 
-from tlaverify.induction.problem.atoms import Atom, Template
+from tlaverify.induction.problem.type_structure import Template
 from tlaverify.kernel.binders import bind, fresh, placeholder
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Term, builtin, is_builtin, ref
+from tlaverify.search.infer.samples.atoms import Atom
 
 _MAX_PARAMETERS: Final = 3
 """The number of an atom's ground instances grows exponentially with its parameters."""

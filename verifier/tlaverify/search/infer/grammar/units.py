@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Final
 
-from tlaverify.induction.problem.atoms import Template
 from tlaverify.induction.problem.problem import Problem
+from tlaverify.induction.problem.type_structure import Template
 from tlaverify.induction.problem.types import INDICES
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Bound, Num, Symbol, Term, builtin, is_builtin, ref

@@ -10,8 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 
-from tlaverify.induction.problem.atoms import Template
-from tlaverify.induction.problem.type_structure import TypeStructure
+from tlaverify.induction.problem.type_structure import Template, TypeStructure
 from tlaverify.kernel.rewrite import replace_terms, substitute, subterms
 from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, is_builtin, is_builtin_of
 

@@ -7,12 +7,13 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any, Final
 
-from tlaverify.induction.problem.atoms import Atom, Template, normalise
+from tlaverify.induction.problem.type_structure import Template
 from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.term import Apply, Bind, Term, builtin, conjunction, is_builtin, is_builtin_of
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.problems import UNDEFINED, NotExplored
 from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.search.infer.samples.atoms import Atom, normalise
 from tlaverify.search.infer.samples.columns import Columns
 from tlaverify.search.infer.samples.sample import Sample
 

@@ -10,10 +10,10 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 
-from tlaverify.induction.problem.atoms import Atom
 from tlaverify.kernel.term import Apply, Kind, Str, Term, builtin, is_builtin
 from tlaverify.search.infer.clauses.lemma import Lemma, Literal
 from tlaverify.search.infer.grammar.vocabulary import AtomTable
+from tlaverify.search.infer.samples.atoms import Atom
 
 
 def widen_labels(lemma: Lemma, table: AtomTable, holds: Callable[[Lemma], bool]) -> Lemma:

@@ -14,7 +14,6 @@ from itertools import combinations
 from typing import Any, Final
 
 from tlaverify.encodings.finite.circuit import Lit
-from tlaverify.induction.problem.atoms import Atom
 from tlaverify.kernel.term import Apply, is_builtin
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.clauses.lemma import Lemma
@@ -22,6 +21,7 @@ from tlaverify.search.infer.cti.oracle import CTI, CtiOracle
 from tlaverify.search.infer.learn.generalise import Generaliser
 from tlaverify.search.infer.learn.learner import SynthesisState
 from tlaverify.search.infer.learn.set_cover import SetCover
+from tlaverify.search.infer.samples.atoms import Atom
 from tlaverify.search.infer.samples.sample import Sample, list_ones
 
 _TRIES: Final = 2

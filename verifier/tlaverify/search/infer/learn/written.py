@@ -7,7 +7,6 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Final
 
-from tlaverify.induction.problem.atoms import Atom
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.term import (
@@ -26,6 +25,7 @@ from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.search.infer.clauses.lemma import Lemma, Literal
 from tlaverify.search.infer.grammar.vocabulary import AtomTable
+from tlaverify.search.infer.samples.atoms import Atom
 from tlaverify.search.infer.samples.instances import Instances
 from tlaverify.search.infer.samples.sample import Sample
 

@@ -14,7 +14,6 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import islice
 from typing import Final, NamedTuple
 
-from tlaverify.induction.problem.simplify import simplify_lemma
 from tlaverify.kernel.binders import forall, fresh, open_bind
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.rewrite import map_children, replace_terms, subterms
@@ -35,6 +34,7 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.models.systems.system import Action, TransitionSystem
 from tlaverify.models.systems.unfold import components, unfold_head
+from tlaverify.search.shortening.simplify import simplify_lemma
 
 _MAX_CUBES: Final = 32
 """The cases of an action, and of a formula after it.  Their number can grow exponentially."""

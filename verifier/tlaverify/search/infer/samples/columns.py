@@ -15,7 +15,6 @@ from math import prod
 from operator import itemgetter
 from typing import Any, Final, TypeVar
 
-from tlaverify.induction.problem.atoms import Atom
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.meter import Operation, charge
@@ -25,6 +24,7 @@ from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import UNDEFINED, NotExplored
 from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.search.infer.samples.atoms import Atom
 
 Elements = tuple[Any, ...]
 Bits = tuple[int, int]

@@ -8,7 +8,6 @@ from math import prod
 from operator import itemgetter
 from typing import Any, Final
 
-from tlaverify.induction.problem.atoms import Atom
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Symbol, Term, is_builtin_of
@@ -16,6 +15,7 @@ from tlaverify.models.states.bounds import StateBounds
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import UNDEFINED
+from tlaverify.search.infer.samples.atoms import Atom
 from tlaverify.search.infer.samples.columns import Columns, append_columns
 
 Ground = tuple[Atom, tuple[Any, ...]]

@@ -14,7 +14,7 @@ from dataclasses import replace
 from itertools import chain
 from typing import Final
 
-from tlaverify.induction.assumptions.assumptions import require_instance, suggest_assumptions
+from tlaverify.induction.assumptions.assumptions import require_instance
 from tlaverify.induction.assumptions.consistency import require_consistent
 from tlaverify.induction.engine.turns import BudgetSpent, Cost, pause
 from tlaverify.induction.graph.trials import CellTrials
@@ -23,6 +23,7 @@ from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.traces.trace import Violated
+from tlaverify.search.invariance.assumptions import suggest_assumptions
 from tlaverify.search.invariance.decide import decide_proposals
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
 from tlaverify.search.invariance.proof import GraphView

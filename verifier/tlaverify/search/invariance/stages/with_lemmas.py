@@ -10,7 +10,6 @@ from typing import Final
 
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.explain.refute import Refutation
-from tlaverify.induction.assumptions.assumptions import refute_without_assumptions
 from tlaverify.induction.engine.turns import Cost, get_seconds_spent, get_share_left, note_progress, pause
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.problem.dependencies import get_dependencies
@@ -29,6 +28,7 @@ from tlaverify.search.infer.learn.proof_graph import LemmaProposal, split_by_act
 from tlaverify.search.infer.learn.reasons import find_reasons
 from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.search.infer.learn.synthesis import Stop, Synthesis
+from tlaverify.search.invariance.assumptions import refute_without_assumptions
 from tlaverify.search.invariance.open_step import open_step
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Synthesised
 from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals

@@ -16,12 +16,12 @@ from tlaverify.check.proofs.draft import ByProof, Draft, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.rename import words_in
 from tlaverify.check.proofs.spelling import instance_of
-from tlaverify.induction.problem.simplify import drop_implied
 from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.rewrite import conjuncts, map_children, subterms
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, conjunction, is_builtin
 from tlaverify.search.properties.proof.titles import find_subject
 from tlaverify.search.properties.ranking.rules import Measure, Position, Ranking
+from tlaverify.search.shortening.simplify import drop_implied
 
 _MIN_SIZE: Final = 5
 """A formula with fewer subterms is as short as a name."""

@@ -14,7 +14,7 @@ from graphlib import TopologicalSorter
 from itertools import chain
 from typing import Final, NamedTuple, TypeVar
 
-from tlaverify.induction.problem.atoms import Template
+from tlaverify.induction.problem.type_structure import Template
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Bound, Num, Term, builtin, conjunction, is_builtin, negation, ref

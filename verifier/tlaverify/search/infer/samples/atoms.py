@@ -5,22 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
+from tlaverify.induction.problem.type_structure import Template
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.rewrite import replace_terms, substitute
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Bind, Bound, Symbol, Term, free_name, ref
-
-
-@dataclass(frozen=True, slots=True)
-class Template:
-    r"""A state predicate whose parameters range over constant sets, called sorts.
-
-    <<a, b>> \in votes     for a \in Node, b \in Node
-    """
-
-    term: Term
-    parameters: tuple[Bound, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, eq=False)

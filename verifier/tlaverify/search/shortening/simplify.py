@@ -11,8 +11,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
+from tlaverify.induction.problem.clauses import NUMBERS, split_clause
 from tlaverify.kernel.binders import bind, fresh, open_bind
-from tlaverify.kernel.rewrite import conjuncts, map_children, substitute, subterms
+from tlaverify.kernel.rewrite import map_children, substitute, subterms
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -32,7 +33,6 @@ from tlaverify.kernel.term import (
 )
 
 ORDERS: Final = ("<", "<=")
-NUMBERS: Final = ("Nat", "Int")
 _TRUE: Final = builtin("TRUE")
 
 
@@ -66,15 +66,6 @@ def _quantify(bounds: list[Bound], body: Term) -> Term:
     inner = [bound for bound in bounds if bound.domain and bound.domain.free & symbols]
     outer = sorted((b for b in bounds if b not in inner), key=lambda bound: domains.index(bound.domain))
     return bind(Binder.FORALL, outer, _quantify(inner, body))
-
-
-def split_clause(lemma: Term) -> tuple[list[Bound], list[Term], list[Term]]:
-    """The variables of the leading quantifiers, the premises, and the formulas one of which they imply."""
-    bounds: list[Bound] = []
-    while isinstance(lemma, Bind) and lemma.binder is Binder.FORALL:
-        own, lemma = open_bind(lemma)
-        bounds += own
-    return bounds, *_split_sides(lemma)
 
 
 def _push_negations(formula: Term) -> Term:
@@ -174,16 +165,6 @@ def negate(formula: Term) -> Term:
     if is_builtin_of(formula, ORDERS):
         return builtin("<" if formula.op.name == "<=" else "<=", *reversed(formula.args))
     return negation(formula)
-
-
-def _split_sides(clause: Term) -> tuple[list[Term], list[Term]]:
-    """The premises, and the formulas one of which they imply."""
-    if is_builtin(clause, "~"):
-        return [*conjuncts(clause.args[0])], []
-    if is_builtin(clause, "=>"):
-        given, shown = _split_sides(clause.args[1])
-        return [*conjuncts(clause.args[0]), *given], shown
-    return [], [*clause.args] if is_builtin(clause, "\\/") else [clause]
 
 
 def _find_decisive_value(bound: Bound, given: list[Term], shown: list[Term]) -> Term | None:
