@@ -168,6 +168,17 @@ def list_claims(module: ModuleInfo, theorems: Iterable[TheoremUnit]) -> list[Cla
     return [claim for claim in claims if claim.specification == claims[0].specification]
 
 
+def list_related(module: ModuleInfo, failing: Container[str]) -> set[str]:
+    """The ids of the module's theorems, without the claims about other specifications than the failing ones.
+
+    failing  has ids without the module's name.
+    """
+    claims = list(read_claims(module))
+    asked = {claim.specification for claim in claims if claim.theorem.id in failing}
+    others = {claim.theorem.id for claim in claims if asked and claim.specification not in asked}
+    return {f"{module.name}!{theorem.id}" for theorem in module.theorems if theorem.id not in others}
+
+
 def diagnose(
     module: ModuleInfo,
     doubtful: Sequence[TheoremUnit],
@@ -190,7 +201,10 @@ def diagnose(
     if (subject := _find_system(module, theorems)) is None:
         return None
     theorem, system = subject
-    if not (steps := _list_steps(system, theorem, obligations)):
+    # A theorem that was never proved may be false, so the table must not assume its invariant.
+    were_proved = {lost.id for lost in doubtful}
+    citing = (obligation for obligation in obligations if _name_theorem(obligation) in were_proved)
+    if not (steps := _list_steps(system, theorem, citing)):
         return None
     rows = [part for step in steps if step.after for part in (*step.before, *step.after)]
     changed = [o for o in obligations if obligation_digest(o) not in causes.proved]
@@ -317,7 +331,7 @@ def _select_columns(
     """The names of the changed actions; none if every cell may be affected."""
 
     def has_changed(symbols: Iterable[Symbol]) -> bool:
-        return any(symbol.name.rpartition("!")[2] in changed for symbol in symbols)
+        return any(symbol.name in changed for symbol in symbols)
 
     def is_stated(action: Term) -> bool:
         cases = (builtin("=>", conjunction([*step.before, action]), step.goal) for step in steps)

@@ -273,3 +273,67 @@ def test_a_trace_that_liveness_excludes_does_not_stop_a_late_pass(flags: list[st
     Path("Job.tla").write_text(JOB, encoding="utf-8")
     record_and_edit("Job.tla", r"Inv == n \in Nat", r"Inv == n \in Int /\ n >= 0", capsys)
     assert run(["ledger", "check", "--jobs", "1", *flags]) == 0
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("file", "old", "new"), [("Core", "x < K", "x <= K"), ("M", "<- 500", "<- 501")])
+def test_a_harmless_edit_hides_no_change_of_an_instance(
+    capsys: Capture, file: str, old: str, new: str
+) -> None:
+    core = r"""CONSTANT K VARIABLE x
+Inc == x < K /\ x' = x + 1"""
+    own = r"""VARIABLES x, y
+C == INSTANCE Core WITH K <- 500
+Init == x = 0 /\ y = 0
+Count == C!Inc /\ y' = y
+Flip == y' = 1 - y /\ x' = x
+Next == Count \/ Flip
+Spec == Init /\ [][Next]_<<x, y>>
+Inv == x \in 0..500 /\ y \in 0..1"""
+    for name, body in (("Core", core), ("M", own)):
+        Path(f"{name}.tla").write_text(f"---- MODULE {name} ----\nEXTENDS Integers\n{body}\n====", "utf-8")
+    assert run(["inductive", "M.tla", "-p", "Inv", "--write", "--jobs", "1"]) == 0
+    record_and_edit(f"{file}.tla", old, new, capsys)
+    edit("M.tla", "y' = 1 - y", "y' = 1")
+    assert run(["ledger", "check", "--jobs", "1", "--budget", "0.2"]) in (10, 13)
+    assert "stale" not in capsys.readouterr().out
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("old", "new", "absent"),
+    [
+        (*LATE_BUG, "stale"),
+        ("Tick == ", "Step == 1\nTick == clock' = clock + Step /\\ level' = level\nOld == ", "bug"),
+    ],
+)
+def test_a_theorem_that_was_never_proved_is_no_premise(
+    capsys: Capture, old: str, new: str, absent: str
+) -> None:
+    unfinished = r"""Early == clock < 100000
+THEOREM Unfinished == Spec => []Early
+<1>1. Init => Early BY DEF Init, Early
+<1>2. Early /\ [Next]_<<level, clock>> => Early' OMITTED
+<1> QED BY <1>1, <1>2, PTL DEF Spec
+===="""
+    Path("Tank.tla").write_text(TANK.replace("====", unfinished), encoding="utf-8")
+    run(["ledger", "update", "--jobs", "1"])
+    edit("Tank.tla", old, new)
+    capsys.readouterr()
+    assert run(["ledger", "check", "--jobs", "1", "--budget", "0.2"]) == 13
+    output = capsys.readouterr().out
+    assert absent not in output and ("no longer preserves Inv" in output or "still preserved" in output)
+
+
+@pytest.mark.slow
+def test_explain_diagnoses_the_specification_that_was_asked_about(capsys: Capture) -> None:
+    other = r"""Idle == Init /\ [][Tick]_<<level, clock>>
+THEOREM Rest == Idle => []Inv
+<1>1. Init => Inv BY Large DEF Init, Inv
+<1>2. Inv /\ [Tick]_<<level, clock>> => Inv' BY DEF Inv, Tick
+<1> QED BY <1>1, <1>2, PTL DEF Idle
+THEOREM Safety"""
+    Path("Tank.tla").write_text(TANK.replace("THEOREM Safety", other), encoding="utf-8")
+    record_and_edit("Tank.tla", *LATE_BUG, capsys)
+    run(["explain", "Tank!Safety", "--jobs", "1", "--budget", "0.2"])
+    assert "Fill no longer preserves Inv" in capsys.readouterr().out

@@ -143,9 +143,10 @@ def test_the_style_of_an_old_translator_is_not_stale(old: str, new: str, stale: 
     assert bool(check_translation(parse_module(source), source)) == stale
 
 
+@pytest.mark.parametrize("step", ["await Terminating", "skip"])
 @pytest.mark.parametrize("written", ["x < 5", "x > 5"])
-def test_a_definition_of_the_user_may_be_called_terminating(written: str) -> None:
-    loop = "a: while (TRUE) { await Terminating; b: x := 1 }"
+def test_a_definition_of_the_user_may_be_called_terminating(written: str, step: str) -> None:
+    loop = f"a: while (TRUE) {{ {step}; b: x := 1 }}"
     algorithm = f"--algorithm A {{ variables x = 0; define {{ Terminating == x < 5 }} {{ {loop} }} }}"
     text = translated(module(algorithm)).text.replace("x < 5", written)
     source = module(algorithm, "", f"\\* BEGIN TRANSLATION\n{text}\\* END TRANSLATION")

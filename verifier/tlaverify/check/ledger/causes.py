@@ -53,7 +53,7 @@ def find_causes(old: Ledger, program: Program) -> Causes:
     assumptions = assumption_records(program.main, program)
     definitions = definition_records(program.main, program)
     places = {record.assumption: place for record, place in assumptions.items()}
-    places.update((name, unit.place) for name, (_, unit) in definitions.items())
+    places.update((name, place) for name, (_, place) in definitions.items())
     new = Ledger(
         old.module, old.path, tuple(assumptions), tuple(record for record, _ in definitions.values())
     )

@@ -77,7 +77,7 @@ def record_model(model: ConfiguredModel, outcomes: Sequence[CheckOutcome], folde
         tuple(sorted(checks.values(), key=lambda c: natural(c.check))),
     )
     return RecordedModel(
-        model, ledger, tuple(outcomes), {n: unit.place for n, (_, unit) in definitions.items()}
+        model, ledger, tuple(outcomes), {name: place for name, (_, place) in definitions.items()}
     )
 
 

@@ -25,6 +25,7 @@ from tlaverify.kernel.sequent import Definition, Obligation, Place
 from tlaverify.kernel.term import Symbol, free_name
 from tlaverify.kernel.verdict import word
 from tlaverify.language.semantics.files import named_path
+from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.meaning import (
     definition_digest,
     obligation_digest,
@@ -94,7 +95,7 @@ def record(
     assumptions = assumption_records(info, program)
     places.update((stated.assumption, place) for stated, place in assumptions.items())
     definitions = definition_records(info, program)
-    places.update((name, unit.place) for name, (_, unit) in definitions.items())
+    places.update((name, place) for name, (_, place) in definitions.items())
     ledger = Ledger(
         module=run.name,
         path=relative_path(Path(run.path), folder),
@@ -221,15 +222,20 @@ def assumption_records(info: ModuleInfo, program: Program) -> dict[AssumptionRec
     return found
 
 
-def definition_records(info: ModuleInfo, program: Program) -> dict[str, tuple[DefinitionRecord, DefinedUnit]]:
-    """The definitions of a module and of those that it extends, by their names in the ledger."""
-    definitions: dict[str, tuple[DefinitionRecord, DefinedUnit]] = {}
-    for module in _own_and_extended(info, program):
-        for unit in module.units:
-            if isinstance(unit, DefinedUnit):
-                name = _make_unique_name(_qualify_name(unit.definition.symbol), definitions)
-                definitions[name] = DefinitionRecord(name, definition_digest(unit.definition)), unit
-    return definitions
+def definition_records(info: ModuleInfo, program: Program) -> dict[str, tuple[DefinitionRecord, Place]]:
+    """The definitions of a module, of those that it extends and of their instances, by their ledger names."""
+    units = (unit for module in _own_and_extended(info, program) for unit in module.units)
+    placed = [(unit.definition, unit.place) for unit in units if isinstance(unit, DefinedUnit)]
+    written, library = {definition.symbol for definition, _ in placed}, library_modules()
+    # An edit of an instantiated module, or of a substitution, changes only these.
+    for symbol, definition in info.definitions.items():
+        if symbol not in written and symbol.scope not in library:
+            placed.append((definition, definition.place or info.place))
+    records: dict[str, tuple[DefinitionRecord, Place]] = {}
+    for definition, place in placed:
+        name = _make_unique_name(_qualify_name(definition.symbol), records)
+        records[name] = DefinitionRecord(name, definition_digest(definition)), place
+    return records
 
 
 def _qualify_name(symbol: Symbol) -> str:

@@ -102,7 +102,8 @@ class AssumptionFilter:
                 yield from list_implied(part)
 
         stepping = list_instances(s for s in symbols_in(system.next, system.own) if s.level is Level.ACTION)
-        defining = list_instances(list_implied(system.init)) & list_instances(list_implied(system.next))
+        actions = (symbol for symbol in list_implied(system.next) if symbol.level is Level.ACTION)
+        defining = list_instances(list_implied(system.init)) & list_instances(actions)
         facts = (*system.module.assumes, *system.module.instantiated_assumes)
 
         def find_instance(fact: FactEntry) -> tuple[str, str] | None:

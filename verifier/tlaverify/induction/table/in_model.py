@@ -33,7 +33,7 @@ from tlaverify.models.modelcheck.results import (
 )
 from tlaverify.models.states.tlc.record import NO_OVERRIDES
 
-_BRIEF_SECONDS: Final = 0.15
+_BRIEF_SECONDS: Final = 0.1
 """The nominal seconds for finding errors in a model whose checks are all proved.
 
 The user runs this command after each edit, and the last step may take twice as long as planned.

@@ -97,13 +97,15 @@ command = with_flags(
 
 def _diagnose(found: ExplainResult, settings: Settings, console: Console) -> None:
     """Say what the gate would say, if a change has broken the proof."""
+    from tlaverify.api.diagnosis import list_related
     from tlaverify.frontends.cli.diagnoses import diagnose_module
 
-    failing = {explanation.obligation.step.partition("!")[0] for explanation in found.explanations}
+    steps = [explanation.obligation.step.split("!") for explanation in found.explanations]
     for module in found.project.modules:
-        if module.name in failing and module.info is not None:
+        failing = {theorem for name, theorem, *_ in steps if name == module.name}
+        if failing and module.info is not None:
             # The theorems that are not selected may be broken, too.
-            every = {f"{module.name}!{theorem.id}" for theorem in module.info.theorems}
+            every = list_related(module.info, failing)
             console.lines(
                 console.rendered(diagnose_module(module.path, every, module.roots, settings, console))
             )
