@@ -227,10 +227,10 @@ def definition_records(info: ModuleInfo, program: Program) -> dict[str, tuple[De
     units = (unit for module in _own_and_extended(info, program) for unit in module.units)
     placed = [(unit.definition, unit.place) for unit in units if isinstance(unit, DefinedUnit)]
     written, library = {definition.symbol for definition, _ in placed}, library_modules()
-    # An edit of an instantiated module, or of a substitution, changes only these.
+    # An edit of an instantiated module, or of a substitution, changes only these.  Named facts have no place.
     for symbol, definition in info.definitions.items():
-        if symbol not in written and symbol.scope not in library:
-            placed.append((definition, definition.place or info.place))
+        if definition.place and symbol not in written and symbol.scope not in library:
+            placed.append((definition, definition.place))
     records: dict[str, tuple[DefinitionRecord, Place]] = {}
     for definition, place in placed:
         name = _make_unique_name(_qualify_name(definition.symbol), records)
