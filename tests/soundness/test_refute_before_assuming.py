@@ -196,7 +196,7 @@ NESTED = ["---- MODULE Inner ----", "CONSTANT N", "ASSUME N > 0", "====", "INSTA
     [
         ([], [f"C == {USE_COUNTER}", "Init == C!Init", "Next == C!Next"], 0),
         ([], [f"C == {USE_COUNTER}", r"Init == x = 0 \/ C!Init", r"Next == x' = x \/ C!Next"], 10),
-        ([], [f"C == {USE_COUNTER}", "Init == C!Init", r"Next == C!Init /\ x' = x"], 10),
+        ([], [f"C == {USE_COUNTER}", "Init == C!Init", r"Next == C!Next /\ x' >= x"], 10),
         ([f"LOCAL {USE_COUNTER}"], ["INSTANCE Helper", ONE], 10),
         ([f"LOCAL {USE_COUNTER}"], ["INSTANCE Helper", ONE, f"Q == {ONE}"], 10),
         (
@@ -213,7 +213,7 @@ NESTED = ["---- MODULE Inner ----", "CONSTANT N", "ASSUME N > 0", "====", "INSTA
     ids=[
         "the-specification",
         "only-mentioned",
-        "only-a-guard",
+        "only-a-conjunct",
         "two-unnamed",
         "merged-copy",
         "named-and-local",

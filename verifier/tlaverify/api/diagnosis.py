@@ -6,7 +6,7 @@ A diagnosis is advice.  It never makes a theorem count as proved.
 from __future__ import annotations
 
 import re
-from collections.abc import Container, Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence, Set
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
@@ -48,6 +48,7 @@ from tlaverify.models.systems.read import claims as read_claims
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.traces.towards import search_towards
 from tlaverify.report.inductive.words import cell_details, cell_headline, command
+from tlaverify.search.repair.statements import collect_names, index_units, reach_names
 
 _TABLE_SECONDS: Final = 15.0
 """Nominal seconds.  The proof has failed already, and the user waits only for the reason."""
@@ -145,10 +146,9 @@ def diagnose_regression(
         old = read_ledger(ledger_file(ledgers, module.name, relative_path(snapshot.path, ledgers)))
     except (LedgerProblem, ValueError):
         return None
-    lost = {line.theorem for line in old.theorems if line.verdict == "proved" and line.theorem in unproved}
     if not (causes := find_causes(old, program)).has_any:
         return None
-    theorems = [theorem for theorem in module.theorems if f"{module.name}!{theorem.id}" in lost]
+    theorems = [theorem for theorem in module.theorems if f"{module.name}!{theorem.id}" in unproved]
     obligations = [o for t in snapshot.theorems.values() if t.id in unproved for o in t.obligations]
     job = replace(job, roots=snapshot.roots)
     found = diagnose(module, theorems, obligations, causes, job, proved=proved, seconds=seconds)
@@ -168,13 +168,16 @@ def list_claims(module: ModuleInfo, theorems: Iterable[TheoremUnit]) -> list[Cla
     return [claim for claim in claims if claim.specification == claims[0].specification]
 
 
-def list_related(module: ModuleInfo, failing: Container[str]) -> set[str]:
+def list_related(module: ModuleInfo, failing: Set[str]) -> set[str]:
     """The ids of the module's theorems, without the claims about other specifications than the failing ones.
 
-    failing  has ids without the module's name.
+    failing  has ids without the module's name.  A claim also fails if it rests on one of them.
     """
-    claims = list(read_claims(module))
-    asked = {claim.specification for claim in claims if claim.theorem.id in failing}
+    claims, units = list(read_claims(module)), index_units(module.node)
+    asked = set()
+    for claim in claims:
+        if not failing.isdisjoint({claim.theorem.id, *reach_names(collect_names(claim.theorem.node), units)}):
+            asked.add(claim.specification)
     others = {claim.theorem.id for claim in claims if asked and claim.specification not in asked}
     return {f"{module.name}!{theorem.id}" for theorem in module.theorems if theorem.id not in others}
 
@@ -191,17 +194,18 @@ def diagnose(
 ) -> Diagnosis | None:
     """None if the proofs cite no step of the form ``Inv /\\ [Next]_v => ...``.  Raises KeyboardInterrupt.
 
-    doubtful     the module's theorems that were proved, and are not now.
+    doubtful     the module's theorems that have a regression.
     obligations  those of all its unproved theorems.
     proved       the names of the theorems of any module that are known to be proved now.
     seconds      nominal seconds for each table.
     """
+    # A theorem that was never proved may be false, so the table must not assume its invariant.
+    doubtful = [theorem for theorem in doubtful if f"{module.name}!{theorem.id}" in causes.theorems]
     claims = list_claims(module, doubtful)
     theorems = [claim.theorem for claim in claims[:1]] or doubtful
     if (subject := _find_system(module, theorems)) is None:
         return None
     theorem, system = subject
-    # A theorem that was never proved may be false, so the table must not assume its invariant.
     were_proved = {lost.id for lost in doubtful}
     citing = (obligation for obligation in obligations if _name_theorem(obligation) in were_proved)
     if not (steps := _list_steps(system, theorem, citing)):

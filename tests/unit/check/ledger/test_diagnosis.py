@@ -276,7 +276,15 @@ def test_a_trace_that_liveness_excludes_does_not_stop_a_late_pass(flags: list[st
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("file", "old", "new"), [("Core", "x < K", "x <= K"), ("M", "<- 500", "<- 501")])
+@pytest.mark.parametrize(
+    ("file", "old", "new"),
+    [
+        ("Core", "x < K", "x <= K"),
+        ("M", "<- 500", "<- 501"),
+        ("M", "C!Inc", "Other!Inc"),
+        ("M", "A!Most", "B!Most"),
+    ],
+)
 def test_a_harmless_edit_hides_no_change_of_an_instance(
     capsys: Capture, file: str, old: str, new: str
 ) -> None:
@@ -284,13 +292,16 @@ def test_a_harmless_edit_hides_no_change_of_an_instance(
 Inc == x < K /\ x' = x + 1"""
     own = r"""VARIABLES x, y
 C == INSTANCE Core WITH K <- 500
+Other == INSTANCE Core WITH K <- 501
+A == INSTANCE One
+B == INSTANCE Two
 Init == x = 0 /\ y = 0
-Count == C!Inc /\ y' = y
+Count == (C!Inc \/ x' = A!Most) /\ y' = y
 Flip == y' = 1 - y /\ x' = x
 Next == Count \/ Flip
 Spec == Init /\ [][Next]_<<x, y>>
 Inv == x \in 0..500 /\ y \in 0..1"""
-    for name, body in (("Core", core), ("M", own)):
+    for name, body in (("Core", core), ("One", "Most == 500"), ("Two", "Most == 501"), ("M", own)):
         Path(f"{name}.tla").write_text(f"---- MODULE {name} ----\nEXTENDS Integers\n{body}\n====", "utf-8")
     assert run(["inductive", "M.tla", "-p", "Inv", "--write", "--jobs", "1"]) == 0
     record_and_edit(f"{file}.tla", old, new, capsys)
@@ -304,6 +315,12 @@ Inv == x \in 0..500 /\ y \in 0..1"""
     ("old", "new", "absent"),
     [
         (*LATE_BUG, "stale"),
+        (
+            "Fill == level < Size /\\ level' = level + 1 /\\ UNCHANGED clock",
+            "Keep == UNCHANGED clock\n"
+            "Fill == (level < Size \\/ clock > 100000) /\\ level' = level + 1 /\\ Keep",
+            "stale",
+        ),
         ("Tick == ", "Step == 1\nTick == clock' = clock + Step /\\ level' = level\nOld == ", "bug"),
     ],
 )
@@ -313,7 +330,9 @@ def test_a_theorem_that_was_never_proved_is_no_premise(
     unfinished = r"""Early == clock < 100000
 THEOREM Unfinished == Spec => []Early
 <1>1. Init => Early BY DEF Init, Early
-<1>2. Early /\ [Next]_<<level, clock>> => Early' OMITTED
+<1>2. Early /\ [Next]_<<level, clock>> => Early'
+  <2>1. Early /\ Fill => Early' BY DEF Early, Fill
+  <2> QED OMITTED
 <1> QED BY <1>1, <1>2, PTL DEF Spec
 ===="""
     Path("Tank.tla").write_text(TANK.replace("====", unfinished), encoding="utf-8")
@@ -326,14 +345,17 @@ THEOREM Unfinished == Spec => []Early
 
 
 @pytest.mark.slow
-def test_explain_diagnoses_the_specification_that_was_asked_about(capsys: Capture) -> None:
+@pytest.mark.parametrize("asked", ["Safety", "Step"])
+def test_explain_diagnoses_the_specification_that_was_asked_about(capsys: Capture, asked: str) -> None:
     other = r"""Idle == Init /\ [][Tick]_<<level, clock>>
 THEOREM Rest == Idle => []Inv
 <1>1. Init => Inv BY Large DEF Init, Inv
 <1>2. Inv /\ [Tick]_<<level, clock>> => Inv' BY DEF Inv, Tick
 <1> QED BY <1>1, <1>2, PTL DEF Idle
+LEMMA Step == Inv /\ [Next]_<<level, clock>> => Inv' BY Large DEF Inv, Next, Fill, Tick
 THEOREM Safety"""
-    Path("Tank.tla").write_text(TANK.replace("THEOREM Safety", other), encoding="utf-8")
+    text = TANK.replace("<1>3, PTL", "<1>3, Step, PTL").replace("THEOREM Safety", other)
+    Path("Tank.tla").write_text(text, encoding="utf-8")
     record_and_edit("Tank.tla", *LATE_BUG, capsys)
-    run(["explain", "Tank!Safety", "--jobs", "1", "--budget", "0.2"])
+    run(["explain", f"Tank!{asked}", "--jobs", "1", "--budget", "0.2"])
     assert "Fill no longer preserves Inv" in capsys.readouterr().out

@@ -143,6 +143,19 @@ def test_the_style_of_an_old_translator_is_not_stale(old: str, new: str, stale: 
     assert bool(check_translation(parse_module(source), source)) == stale
 
 
+@pytest.mark.parametrize(
+    ("terminating", "stale"), [('pc = "Done" /\\ UNCHANGED vars', False), ("UNCHANGED vars", True)]
+)
+def test_an_old_translation_may_only_stutter_at_the_end(terminating: str, stale: bool) -> None:
+    algorithm = "--algorithm A { variables x = 0; { a: while (TRUE) { await x < 2; b: x := x + 1 } } }"
+    text = translated(module(algorithm)).text
+    text = text.replace("Next == ", f"Terminating == {terminating}\nNext == Terminating \\/ ")
+    text = text.replace("Terminating \\/ a \\/ b", "a \\/ b \\/ Terminating")
+    text += 'Termination == <>(pc = "Done")\n'
+    source = module(algorithm, "", f"\\* BEGIN TRANSLATION\n{text}\\* END TRANSLATION")
+    assert bool(check_translation(parse_module(source), source)) == stale
+
+
 @pytest.mark.parametrize("step", ["await Terminating", "skip"])
 @pytest.mark.parametrize("written", ["x < 5", "x > 5"])
 def test_a_definition_of_the_user_may_be_called_terminating(written: str, step: str) -> None:

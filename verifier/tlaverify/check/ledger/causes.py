@@ -17,12 +17,14 @@ from tlaverify.language.semantics.program import Program
 class Causes:
     """``definitions`` and ``assumptions`` have the changed ones by name.  One that is gone has no place.
 
-    proved  the digests of the obligations that the ledger lists as proved.
+    proved    the digests of the obligations that the ledger lists as proved.
+    theorems  the ids of the theorems that it lists as proved.
     """
 
     definitions: Mapping[str, Place] = field(default_factory=dict)
     assumptions: Mapping[str, Place | None] = field(default_factory=dict)
     proved: frozenset[str] = frozenset()
+    theorems: frozenset[str] = frozenset()
 
     @property
     def has_any(self) -> bool:
@@ -43,9 +45,12 @@ def list_causes(
     definitions = {n.partition("!")[2]: places[n] for n in changed_definitions(old, new) if n in places}
     before, now = _list_assumptions(old), _list_assumptions(new)
     changed = (name for name in before | now if before.get(name) != now.get(name))
-    lines = old.obligations if isinstance(old, Ledger) else ()
-    proved = frozenset(line.statement for line in lines if line.verdict == "proved")
-    return Causes(definitions, {name: places.get(name) for name in changed}, proved)
+    assumptions = {name: places.get(name) for name in changed}
+    if isinstance(old, ModelLedger):
+        return Causes(definitions, assumptions)
+    proved = frozenset(line.statement for line in old.obligations if line.verdict == "proved")
+    theorems = frozenset(line.theorem for line in old.theorems if line.verdict == "proved")
+    return Causes(definitions, assumptions, proved, theorems)
 
 
 def find_causes(old: Ledger, program: Program) -> Causes:

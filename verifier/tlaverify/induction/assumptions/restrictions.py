@@ -90,20 +90,16 @@ class AssumptionFilter:
             used = map(system.own.get, symbols)
             return {(d.place.path, d.symbol.name.rpartition("!")[0]) for d in used if d and d.place}
 
-        def list_implied(formula: Term) -> Iterator[Symbol]:
-            """The definitions without parameters that are conjuncts of the formula."""
-            if not isinstance(formula, Apply):
-                return
-            definition = system.own.get(formula.op)
-            if definition and not (formula.args or definition.recursive):
+        def list_aliases(formula: Term) -> Iterator[Symbol]:
+            """The definitions for which the formula is only another name."""
+            while isinstance(formula, Apply) and not formula.args:
+                if not (definition := system.own.get(formula.op)) or definition.recursive:
+                    return
                 yield formula.op
-                yield from list_implied(beta(definition.operator, ()))
-            for part in formula.args if is_builtin(formula, "/\\") else ():
-                yield from list_implied(part)
+                formula = beta(definition.operator, ())
 
         stepping = list_instances(s for s in symbols_in(system.next, system.own) if s.level is Level.ACTION)
-        actions = (symbol for symbol in list_implied(system.next) if symbol.level is Level.ACTION)
-        defining = list_instances(list_implied(system.init)) & list_instances(actions)
+        defining = list_instances(list_aliases(system.init)) & list_instances(list_aliases(system.next))
         facts = (*system.module.assumes, *system.module.instantiated_assumes)
 
         def find_instance(fact: FactEntry) -> tuple[str, str] | None:

@@ -3,6 +3,7 @@ r"""Recognise theorems that state that steps preserve an invariant: ``P /\ [Next
 from __future__ import annotations
 
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Apply, Kind, Level, Term, builtin, is_builtin
@@ -17,17 +18,20 @@ def read_invariant(module: ModuleInfo, theorem: TheoremUnit) -> tuple[Claim, Tra
     For ``Spec => []P``, the theorem names the system.  For ``P /\ [Next]_v => P'``, it is the module's
     specification.
 
-    None for other theorems, and if the module has no specification.
+    None for other theorems, and if the module has no specification with these actions.
     """
     claim = read_claim(module, theorem)
     if claim is not None:
         return claim, read_system(module, theorem.id)
-    kept = _preserved(theorem.statement)
-    if kept is None:
+    if (step := _preserved(theorem.statement)) is None:
         return None
     try:
         system = read_system(module)
     except DiagnosticError:
+        return None
+    kept, premise = step
+    actions = {symbol for symbol in symbols_in(premise) if symbol.level is Level.ACTION}
+    if not actions.issubset(symbols_in(system.next, system.own)):  # it is about another specification
         return None
     return Claim(theorem, system.formula, kept), system
 
@@ -45,8 +49,8 @@ def invariant_to_infer(module: ModuleInfo, theorem: TheoremUnit) -> str:
     return term.op.name if known else ""
 
 
-def _preserved(statement: Term | Sequent) -> Term | None:
-    """The formula P if the statement assumes P and concludes ``P'``."""
+def _preserved(statement: Term | Sequent) -> tuple[Term, Term] | None:
+    """The formula P and the whole premise, if the statement assumes P and concludes ``P'``."""
     given: list[Term] = []
     if isinstance(statement, Sequent):
         given = [e for e in statement.context if isinstance(e, Term)]
@@ -56,5 +60,5 @@ def _preserved(statement: Term | Sequent) -> Term | None:
         statement = statement.args[1]
     if not is_builtin(statement, "'"):
         return None
-    kept = statement.args[0]
-    return kept if kept in conjuncts(builtin("/\\", *given)) else None
+    kept, premise = statement.args[0], builtin("/\\", *given)
+    return (kept, premise) if kept in conjuncts(premise) else None

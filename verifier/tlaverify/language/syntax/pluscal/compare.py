@@ -22,7 +22,6 @@ _ASSERTION: Final = re.compile(r"Failure of assertion at line \d+, column \d+.*"
 INLINED: Final = "Terminating"
 """Old translators write this disjunct of Next without a name."""
 _NAMES_AT_END: Final = re.compile(r"<< \w+(?:,\s+\w+)* >>$", re.MULTILINE)
-_Meanings = dict[str, ast.Node]
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,7 +45,7 @@ def is_same_text(one: str, other: str) -> bool:
 
 def differences(expected: Sequence[ast.Unit], actual: Sequence[ast.Unit]) -> list[Difference]:
     """The names with different meanings in a new translation and in the ``actual`` one."""
-    ours, theirs = _read_both(expected, actual)
+    ours, theirs = _meanings(expected), _meanings(actual)
     found = []
     for name in ours | theirs:
         one, other = ours.get(name), theirs.get(name)
@@ -59,8 +58,8 @@ def differences(expected: Sequence[ast.Unit], actual: Sequence[ast.Unit]) -> lis
 
 def counterpart(span: ast.Span, expected: Sequence[ast.Unit], actual: Sequence[ast.Unit]) -> ast.Span | None:
     """The span in ``expected`` of the smallest node of ``actual`` around ``span``, if they agree there."""
-    (ours, written), found = _read_both(expected, actual), None
-    for name, theirs in written.items():
+    ours, found = _meanings(expected), None
+    for name, theirs in _meanings(actual).items():
         if _contains(theirs.span, span) and ours.get(name) == theirs:
             smallest = theirs.span
             for one, other in zip(nodes(ours[name]), nodes(theirs), strict=True):
@@ -95,18 +94,14 @@ def _junction(op: str, items: Iterable[ast.Expr], span: ast.Span) -> ast.Expr:
     return flat[0] if len(flat) == 1 else ast.Junction(op, tuple(flat), span=span)
 
 
-def _read_both(expected: Sequence[ast.Unit], actual: Sequence[ast.Unit]) -> tuple[_Meanings, _Meanings]:
-    ours, theirs = (dict(_named(flatten(tuple(units)))) for units in (expected, actual))
-    return _normalise_all(ours, theirs), _normalise_all(theirs, ours)
-
-
-def _normalise_all(named: _Meanings, other: _Meanings) -> _Meanings:
-    """Inline ``Terminating`` if it is the translator's, and the other side lacks it.  A user's may matter."""
-    terminating, inlined = named.get(INLINED), {}
-    is_disjunct = "Next" in named and ast.Name(INLINED) in nodes(named["Next"])
-    if isinstance(terminating, ast.OpDef) and is_disjunct and INLINED not in other:
+def _meanings(units: Sequence[ast.Unit]) -> dict[str, ast.Node]:
+    """The translator's ``Terminating`` is the last one, and counts as a part of Next.  A user's stays."""
+    pairs, inlined = list(_named(flatten(tuple(units)))), {}
+    terminating, step = dict(pairs).get(INLINED), dict(pairs).get("Next")
+    if isinstance(terminating, ast.OpDef) and step and ast.Name(INLINED) in nodes(step):
         inlined[INLINED] = terminating.body
-    return {name: _normalise(node, inlined) for name, node in named.items() if name not in inlined}
+        pairs.remove((INLINED, terminating))
+    return {name: _normalise(node, inlined if name == "Next" else {}) for name, node in pairs}
 
 
 def _named(units: Sequence[ast.Unit]) -> Iterator[tuple[str, ast.Node]]:
