@@ -260,6 +260,18 @@ class Comparison:
             states = {after for state in states for _, after in instance.steps(state)}
         return not states
 
+    def meets_error(self) -> bool:
+        """Whether an expression has no value within ``DEPTH`` steps."""
+        instance = self.meanings[0]
+        try:
+            states = {state for state in instance.initial() if self.holds(instance, "Init", state)}
+            for _ in range(DEPTH + 1):
+                safe = [state for state in states if self.holds(instance, "Safe", state)]
+                states = {after for state in safe for _, after in instance.steps(state)}
+        except NotExplored:
+            return True
+        return False
+
     def compare_depths(self) -> Iterator[str]:
         task = UnrollTask(self.fixed, self.system.init, self.system.next, {"": self.terms["Safe"]}, DEPTH)
         events = [event for event in unroll(task) if not isinstance(event, DeadEnd)]

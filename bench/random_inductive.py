@@ -91,6 +91,8 @@ def compare_search(comparison: Comparison, file: Path) -> str:
     if code == 11:
         return "symbolic: exit 11"
     expected = 10 if deeply(comparison.find_depth) <= DEPTH or deeply(comparison.ends_early) else 0
+    if (code, expected) == (10, 0) and deeply(comparison.meets_error):
+        return "symbolic: exit 10, for an expression without a value"
     return f"symbolic: exit {code}" if code == expected else f"WRONG: --symbolic exits with {code}"
 
 

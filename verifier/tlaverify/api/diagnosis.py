@@ -25,6 +25,7 @@ from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.outcome.results import Run, covers
 from tlaverify.explain.layout import enumerated
 from tlaverify.induction.engine.turns import get_seconds_spent
+from tlaverify.induction.graph.minimise import reach_symbols
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.table.columns import list_columns, with_finer_actions
 from tlaverify.induction.table.table import Cell, CellStatus, InductionTable
@@ -219,28 +220,23 @@ def diagnose(
     # If all other steps are as they were proved, the theorems still follow from those that the table decides.
     is_local = all(o.level is Level.ACTION and _name_theorem(o) in auxiliary for o in outside)
     only: tuple[str, ...] = ()
+    further: tuple[str, ...] = ()
     if is_local and causes.proved and not causes.assumptions:
-        only = _select_columns(system, steps, _list_intact(obligations, changed), causes.definitions)
+        columns = _Columns(system, steps, _list_intact(obligations, changed))
+        only = columns.list_changed(causes.definitions)
+        # The names of changed definitions only say where to look first.  They may miss a new meaning.
+        further = tuple(name for name in columns.list_touched(changed, outside) if only and name not in only)
     if not only:
         rows += (part for claim in claims for part in conjuncts(claim.invariant))
     asker = _Asker(
         system, theorem, job, only, [*dict.fromkeys(map(_name_theorem, obligations))], seconds=seconds
     )
     about_steps = [s for s in steps if not s.after and any(covers(s.id, o.step) for o in changed)]
-    titles = []
-    for step in [None, *about_steps] if rows else about_steps:
-        if (table := asker.ask_step(step) if step else asker.ask_invariant(rows)) is None:
-            return Unexplained(theorem.place)
-        if cell := next(table.select_cells(CellStatus.COUNTEREXAMPLE), None):
-            return (
-                _search_trace(system, claims, table, cell) if not step else NotPreserved(table, cell, 0, True)
-            )
-        cells = (cell for cell in table.cells if not step or cell.conjunct == table.invariants[0])
-        if asked := [cell for cell in cells if cell.is_open and (not only or cell.column.name in only)]:
-            return Unexplained(theorem.place, min(asked, key=lambda cell: cell.was_skipped))
-        if table.objection or table.false_names:
-            return Unexplained(theorem.place)
-        titles.append(table.title)
+    titles = asker.ask_all(rows, about_steps, claims)
+    if further and isinstance(titles, list):
+        titles = replace(asker, only=further).ask_all(rows, about_steps, claims)
+    if not isinstance(titles, list):
+        return titles
     settled = {*auxiliary, *(claim.theorem.id for claim in claims)}
     settled.update(t.id for t in module.theorems if _is_initiation(system, t.statement, rows))
     others = dict.fromkeys(name for o in outside if (name := _name_theorem(o)) not in settled)
@@ -329,29 +325,55 @@ def _flatten(formula: Term) -> Term:
     return builtin("=>", conjunction([*conjuncts(sides[0])]), sides[1]) if sides else formula
 
 
-def _select_columns(
-    system: TransitionSystem, steps: Sequence[_Step], intact: Container[Term], changed: Container[str]
-) -> tuple[str, ...]:
-    """The names of the changed actions; none if every cell may be affected."""
+class _Columns:
+    """Selects the actions that a change may affect.  ``intact`` is as ``_list_intact`` returns it."""
 
-    def has_changed(symbols: Iterable[Symbol]) -> bool:
-        return any(symbol.name in changed for symbol in symbols)
+    def __init__(self, system: TransitionSystem, steps: Sequence[_Step], intact: Container[Term]) -> None:
+        self._system = system = with_finer_actions(system, system.definitions)
+        self._steps, self._intact = steps, intact
+        self._actions = {c.name: c.action.closed for c in list_columns(system) if c.action}
+        self._used = {name: symbols_in(action, system.own) for name, action in self._actions.items()}
 
-    def is_stated(action: Term) -> bool:
-        cases = (builtin("=>", conjunction([*step.before, action]), step.goal) for step in steps)
-        return all(canonical(_flatten(case)) in intact for case in cases)
+    def _is_stated(self, name: str) -> bool:
+        """Whether an unchanged step proves the action's case."""
+        cases = (builtin("=>", conjunction([*s.before, self._actions[name]]), s.goal) for s in self._steps)
+        return all(canonical(_flatten(case)) in self._intact for case in cases)
 
-    read = (term for step in steps for term in (*step.before, *step.during, step.goal))
-    shared = conjunction([system.init, system.subscript, *system.assumed, *read])
-    if has_changed(symbols_in(shared, system.own)):
-        return ()
-    system = with_finer_actions(system, system.definitions)
-    actions = {column.name: column.action.closed for column in list_columns(system) if column.action}
-    used = {name: symbols_in(action, system.own) for name, action in actions.items()}
-    # A change of Next itself can add an old action, or give it other arguments.
-    around = set(symbols_in(system.specification, system.own)).difference(*used.values())
-    is_rewired = has_changed((*around, *above_actions(system.next, system.actions, system.definitions)))
-    return tuple(n for n in actions if has_changed(used[n]) or (is_rewired and not is_stated(actions[n])))
+    def list_changed(self, changed: Container[str]) -> tuple[str, ...]:
+        """The actions that use a changed definition; none if every cell may be affected."""
+
+        def has_changed(symbols: Iterable[Symbol]) -> bool:
+            return any(symbol.name in changed for symbol in symbols)
+
+        system, used = self._system, self._used
+        read = (term for step in self._steps for term in (*step.before, *step.during, step.goal))
+        shared = conjunction([system.init, system.subscript, *system.assumed, *read])
+        if has_changed(symbols_in(shared, system.own)):
+            return ()
+        # A change of Next itself can add an old action, or give it other arguments.
+        around = set(symbols_in(system.specification, system.own)).difference(*used.values())
+        is_rewired = has_changed((*around, *above_actions(system.next, system.actions, system.definitions)))
+        return tuple(n for n in used if has_changed(used[n]) or (is_rewired and not self._is_stated(n)))
+
+    def list_touched(self, changed: Sequence[Obligation], lemmas: Sequence[Obligation]) -> list[str]:
+        """The actions whose cases may rest on a changed obligation.  ``lemmas`` are among those."""
+        in_any, in_lemmas = _list_mentioned(changed), _list_mentioned(lemmas)
+        touched = []
+        for name, used in self._used.items():
+            actions = {s for s in used if s.level is Level.ACTION and s in self._system.own}
+            is_mentioned = not actions or not actions.isdisjoint(in_any)
+            if not actions.isdisjoint(in_lemmas) or (is_mentioned and not self._is_stated(name)):
+                touched.append(name)
+        return touched
+
+
+def _list_mentioned(obligations: Iterable[Obligation]) -> set[Symbol]:
+    """The symbols that a solver sees in the obligations."""
+    found: set[Symbol] = set()
+    for obligation in obligations:
+        stated = (h.statement for h in obligation.hypotheses if isinstance(h.statement, Term))
+        found.update(obligation.visible, reach_symbols(obligation, obligation.goal, *stated))
+    return found
 
 
 @dataclass(frozen=True)
@@ -368,6 +390,26 @@ class _Asker:
     only: Sequence[str]
     unproved: Sequence[str]
     seconds: float
+
+    def ask_all(
+        self, rows: Sequence[Term], steps: Sequence[_Step], claims: Sequence[Claim]
+    ) -> list[str] | Diagnosis:
+        """The titles of the tables for the invariant and for the steps, or else why one is not proved."""
+        titles, place = [], self.theorem.place
+        for step in [None, *steps] if rows else steps:
+            if (table := self.ask_step(step) if step else self.ask_invariant(rows)) is None:
+                return Unexplained(place)
+            if cell := next(table.select_cells(CellStatus.COUNTEREXAMPLE), None):
+                if step:
+                    return NotPreserved(table, cell, is_step=True)
+                return _search_trace(self.system, claims, table, cell)
+            cells = (cell for cell in table.cells if not step or cell.conjunct == table.invariants[0])
+            if asked := [c for c in cells if c.is_open and (not self.only or c.column.name in self.only)]:
+                return Unexplained(place, min(asked, key=lambda cell: cell.was_skipped))
+            if table.objection or table.false_names:
+                return Unexplained(place)
+            titles.append(table.title)
+        return titles
 
     def ask_invariant(self, rows: Sequence[Term]) -> InductionTable | None:
         name = self.system.name if self.system.name.isidentifier() else self.theorem.id

@@ -359,3 +359,24 @@ THEOREM Safety"""
     record_and_edit("Tank.tla", *LATE_BUG, capsys)
     run(["explain", f"Tank!{asked}", "--jobs", "1", "--budget", "0.2"])
     assert "Fill no longer preserves Inv" in capsys.readouterr().out
+
+
+@pytest.mark.slow
+def test_a_change_above_an_action_reaches_its_column(capsys: Capture) -> None:
+    text = r"""---- MODULE Steps ----
+EXTENDS Integers, TLAPS
+VARIABLE x
+Up(n) == x < 500 /\ x' = x + n
+Move(k) == \E n \in 1..k : Up(n)
+Next == Move(1) \/ (x < 100 /\ Move(5))
+Spec == x = 0 /\ [][Next]_x
+Inv == x \in 0..500
+THEOREM Safety == Spec => []Inv
+<1>1. x = 0 => Inv BY DEF Inv
+<1>2. Inv /\ [Next]_x => Inv' BY DEF Inv, Next, Move, Up
+<1> QED BY <1>1, <1>2, PTL DEF Spec
+===="""
+    Path("Steps.tla").write_text(text, encoding="utf-8")
+    record_and_edit("Steps.tla", "1..k", "1..(k + 1)", capsys)
+    assert run(["ledger", "check", "--jobs", "1", "--budget", "0.2"]) in (10, 13)
+    assert "stale" not in capsys.readouterr().out

@@ -15,7 +15,6 @@ from collections.abc import Callable, Iterable
 from itertools import zip_longest
 from typing import Final
 
-from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Definition, New, Obligation, Sequent
 from tlaverify.kernel.term import Apply, Bind, Decimal, Kind, Lambda, Let, Num, Str, Symbol, Term
 
@@ -61,10 +60,6 @@ def definition_digest(definition: Definition) -> str:
     """The digest of a definition's own text.  Other definitions in it are represented by their names."""
     writer = _Writer(lambda _: None)
     writer.definition(definition)
-    # After an edit, the same name may stand for the definition of another module or instance.
-    for symbol in symbols_in(definition.body):
-        if symbol.kind is Kind.DEFINED and symbol.scope != definition.symbol.scope:
-            writer.put(f"from {symbol.scope}")
     return writer.digest()
 
 

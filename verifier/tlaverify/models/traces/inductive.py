@@ -30,8 +30,8 @@ def read_invariant(module: ModuleInfo, theorem: TheoremUnit) -> tuple[Claim, Tra
     except DiagnosticError:
         return None
     kept, premise = step
-    actions = {symbol for symbol in symbols_in(premise) if symbol.level is Level.ACTION}
-    if not actions.issubset(symbols_in(system.next, system.own)):  # it is about another specification
+    actions = {symbol for symbol in symbols_in(premise, system.own) if symbol.level is Level.ACTION}
+    if actions and actions.isdisjoint(symbols_in(system.next, system.own)):  # of another specification
         return None
     return Claim(theorem, system.formula, kept), system
 
