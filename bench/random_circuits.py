@@ -280,6 +280,9 @@ class Comparison:
             yield "search: stops, or leaves out steps"
             return
         assert isinstance(last, DepthChecked | ShortestViolation)
+        if isinstance(last, DepthChecked) and any(cut.startswith("no states where") for cut in last.bounds):
+            yield "search: leaves out initial states, and says so"
+            return
         depth = self.find_depth()
         found = DEPTH + 1 if isinstance(last, DepthChecked) else len(last.states) - 1
         yield "search: agrees" if found == depth else f"WRONG: a violation at depth {depth}, not {found}"
