@@ -362,6 +362,22 @@ THEOREM Safety"""
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("has_others", [False, True])
+def test_a_trace_does_not_wait_for_the_proofs_of_other_modules(capsys: Capture, has_others: bool) -> None:
+    # The table comes before the proofs only if many obligations have changed.
+    steps = "".join(f"<1>{n}. Fill => level' = level + 1 BY DEF Fill\n" for n in range(4, 7))
+    text = TANK.replace("=> []Safe", "=> []Inv").replace("<1> QED", f"{steps}<1> QED")
+    Path("Tank.tla").write_text(text, encoding="utf-8")
+    if has_others:
+        Path("Other.tla").write_text("---- MODULE Other ----\nTHEOREM Plain == TRUE OBVIOUS\n====", "utf-8")
+    record_and_edit("Tank.tla", "Fill == level < Size /\\", "Fill ==", capsys)
+    assert run(["ledger", "check", "--jobs", "1"]) == 10
+    printed = capsys.readouterr()
+    assert printed.out.count("is now false") == 1
+    assert ("is now false" in printed.err) == has_others
+
+
+@pytest.mark.slow
 def test_a_change_above_an_action_reaches_its_column(capsys: Capture) -> None:
     text = r"""---- MODULE Steps ----
 EXTENDS Integers, TLAPS

@@ -93,7 +93,9 @@ def run_gate(
     caches = load_caches(gate.cache_dir, options, observer.warn) if gate.cache else None
     job = Job(options, cache=caches.outcomes if caches else None)
     ledgers = [one.ledger for one in listed if one.ledger is not None]
-    known = Triage() if thorough else triage_changes(project, ledgers, gate.ledger_folder, job)
+    known = Triage()
+    if not thorough:
+        known = triage_changes(project, ledgers, gate.ledger_folder, job, observer.on_false)
     observer.on_proving(project)
     with cached_workers(options, caches) as pool:
         run = check_project(

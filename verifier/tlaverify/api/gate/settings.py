@@ -10,6 +10,7 @@ from pathlib import Path
 from tlaverify.check.session.run import Observer
 from tlaverify.check.session.selection.folders import Folders
 from tlaverify.check.session.selection.project import Project
+from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.solvers.schedule.options import Options
 
 
@@ -39,6 +40,9 @@ class GateObserver(Observer):
 
     def on_read(self, project: Project) -> None:
         """The modules have been read."""
+
+    def on_false(self, violation: Diagnostic) -> None:
+        """A property is false, and other modules are still to be checked.  The report will repeat it."""
 
     def on_proving(self, project: Project) -> None:
         """The proofs are about to be checked."""

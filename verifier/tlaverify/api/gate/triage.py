@@ -5,7 +5,7 @@ If the first passes fail, the table is asked before the other passes.  They are 
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
@@ -19,6 +19,7 @@ from tlaverify.check.session.run import in_dependency_order
 from tlaverify.check.session.selection.cited import in_citation_order
 from tlaverify.check.session.selection.project import Project
 from tlaverify.check.session.usage import usage_problems
+from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.solvers.schedule.result import Result, result_for
 
 if TYPE_CHECKING:
@@ -47,8 +48,14 @@ class Triage:
         return self.diagnoses.get(path) if path in self.false or self.doubtful == {*unproved} else None
 
 
-def triage_changes(project: Project, ledgers: Sequence[Ledger], folder: Path, job: Job) -> Triage:
-    """``folder`` has the ledgers.  Raises KeyboardInterrupt."""
+def triage_changes(
+    project: Project,
+    ledgers: Sequence[Ledger],
+    folder: Path,
+    job: Job,
+    on_false: Callable[[Diagnostic], None],
+) -> Triage:
+    """``folder`` has the ledgers, and ``on_false`` gets each trace at once.  Raises KeyboardInterrupt."""
     options = job.options
     if options.portfolio != "default" or "z3" not in options.solvers or options.encodings is not None:
         return Triage()  # the user may have excluded the first passes
@@ -62,7 +69,7 @@ def triage_changes(project: Project, ledgers: Sequence[Ledger], folder: Path, jo
         below = _list_supports(project)
         broken = {theorem_of(o.id) for o in suspects}
         doubtful = {theorem for theorem, supports in below.items() if supports & broken}
-        diagnoses, false = _diagnose(project, broken, doubtful, folder, job)
+        diagnoses, false = _diagnose(project, broken, doubtful, folder, job, on_false=on_false)
         hopeless = {support for theorem in false.values() for support in below[theorem]}
         results |= {o.id: result_for(o, HOPELESS) for o in suspects if theorem_of(o.id) in hopeless}
         results |= triage((o for o in suspects if o.id not in results), prover)
@@ -81,7 +88,13 @@ def _list_supports(project: Project) -> dict[str, set[str]]:
 
 
 def _diagnose(
-    project: Project, broken: Container[str], doubtful: Container[str], folder: Path, job: Job
+    project: Project,
+    broken: Container[str],
+    doubtful: Container[str],
+    folder: Path,
+    job: Job,
+    *,
+    on_false: Callable[[Diagnostic], None],
 ) -> tuple[dict[Path, Diagnosis], dict[Path, str]]:
     """By the paths of the modules with broken theorems: the diagnoses, and the ids of false theorems."""
     from tlaverify.api import diagnosis as table  # a green run needs none of it
@@ -99,4 +112,7 @@ def _diagnose(
         diagnoses[module.path] = diagnosis
         if isinstance(diagnosis, table.PropertyFalse) and diagnosis.is_certain:
             false[module.path] = f"{module.name}!{diagnosis.theorem.id}"
+            # The other proofs may take minutes.  Without any, the report itself comes soon.
+            if any(other.theorems for other in project.modules if other is not module):
+                on_false(table.report_diagnosis(*found))
     return diagnoses, false

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
@@ -47,6 +48,11 @@ class BriefGateObserver(GateObserver):
         errors = [*_first_errors(project.diagnostics)]
         self.unknown_names = [d for d in errors if self._postpone and d.code == "unknown-identifier"]
         self.warn(d for d in errors if d not in self.unknown_names)
+
+    def on_false(self, violation: Diagnostic) -> None:
+        for text in self._console.rendered([violation], sys.stderr):
+            self._console.progress(text)
+        self._console.progress("checking the other modules; the report follows")
 
     def on_proving(self, project: Project) -> None:
         asked_for(selected_ids(project))
