@@ -222,10 +222,14 @@ def diagnose(
     only: tuple[str, ...] = ()
     further: tuple[str, ...] = ()
     if is_local and causes.proved and not causes.assumptions:
-        columns = _Columns(system, steps, _list_intact(obligations, changed))
+        citing_changed = _list_citing(obligations, changed)
+        columns = _Columns(system, steps, _list_intact(obligations, [*changed, *citing_changed]))
         only = columns.list_changed(causes.definitions)
         # The names of changed definitions only say where to look first.  They may miss a new meaning.
-        further = tuple(name for name in columns.list_touched(changed, outside) if only and name not in only)
+        # A QED step cites all cases, so what it mentions says nothing.
+        cases = [o for o in citing_changed if "QED" not in o.step.rpartition("!")[2]]
+        touched = columns.list_touched([*changed, *cases], outside)
+        further = tuple(name for name in touched if only and name not in only)
     if not only:
         rows += (part for claim in claims for part in conjuncts(claim.invariant))
     asker = _Asker(
@@ -313,6 +317,26 @@ def _without_always(statement: Term | Sequent) -> Term | Sequent:
     return statement
 
 
+def _list_citing(obligations: Sequence[Obligation], changed: Sequence[Obligation]) -> list[Obligation]:
+    """The other obligations that cite a step or a theorem with a changed one, directly or not."""
+    owners: set[str] = set()
+
+    def is_citing(obligation: Obligation) -> bool:
+        # All steps of a proof use its unnamed steps, such as <2>#1.
+        proofs = (owner.rpartition("!")[0] for owner in owners if "#" in owner.rpartition("!")[2])
+        cited = (_find_id(h.name, obligation) for h in obligation.hypotheses if not h.assumed)
+        return not owners.isdisjoint(cited) or any(covers(proof, obligation.step) for proof in proofs)
+
+    found: dict[str, Obligation] = {}
+    known, new = {o.id for o in changed}, changed
+    while new:
+        for path in (o.step.split("!") for o in new):
+            owners.update("!".join(path[:n]) for n in range(2, len(path) + 1))
+        new = [o for o in obligations if o.id not in known and o.id not in found and is_citing(o)]
+        found |= {o.id: o for o in new}
+    return list(found.values())
+
+
 def _list_intact(obligations: Iterable[Obligation], changed: Sequence[Obligation]) -> set[Term]:
     """The cited formulas whose own steps are as they were proved."""
     cited = {_find_id(h.name, o): h.statement for o in obligations for h in o.hypotheses if h.name[:1] == "<"}
@@ -358,10 +382,14 @@ class _Columns:
     def list_touched(self, changed: Sequence[Obligation], lemmas: Sequence[Obligation]) -> list[str]:
         """The actions whose cases may rest on a changed obligation.  ``lemmas`` are among those."""
         in_any, in_lemmas = _list_mentioned(changed), _list_mentioned(lemmas)
+        # A changed fact about no action may serve any case, also without being cited by name.
+        defined = {s for used in self._used.values() for s in used if s.level is Level.ACTION}
+        facts = (o for o in changed if o.level is not Level.ACTION)
+        is_any = any(defined.isdisjoint(_list_mentioned([fact])) for fact in facts)
         touched = []
         for name, used in self._used.items():
             actions = {s for s in used if s.level is Level.ACTION and s in self._system.own}
-            is_mentioned = not actions or not actions.isdisjoint(in_any)
+            is_mentioned = is_any or not actions or not actions.isdisjoint(in_any)
             if not actions.isdisjoint(in_lemmas) or (is_mentioned and not self._is_stated(name)):
                 touched.append(name)
         return touched
@@ -492,14 +520,28 @@ def _search_trace(
     return NotPreserved(table, cell, count)
 
 
+def is_surely_false(outcome: CheckOutcome) -> bool:
+    """Whether the specification surely allows a behaviour that begins with the outcome's trace."""
+    violation = outcome.finding.violation
+    if violation is None or violation.trace.loop is not None:
+        return True
+    return is_fair_only_to_actions_of_next(violation.trace.instance)
+
+
 def report_diagnosis(diagnosis: Diagnosis, causes: Causes, explored: int = 0) -> Diagnostic:
     """An error for a trace or a counterexample, and otherwise a note.  All commands share these words.
 
     explored  the number of states of each small instance in which the caller has found no violation.
     """
     match diagnosis:
-        case PropertyFalse(outcome):
-            return violation_diagnostic(outcome, causes, known=causes.has_any)
+        case PropertyFalse(outcome, _, is_certain):
+            violation = violation_diagnostic(outcome, causes, known=causes.has_any)
+            if is_certain:
+                return violation
+            message = f"a trace violates {outcome.check.name}; this may be a bug"
+            doubt = "it is not known whether the specification's temporal conjuncts allow such a beginning"
+            notes = *violation.notes, doubt
+            return replace(violation, code="ledger-unproved", message=message, notes=notes)
         case NotPreserved():
             return _report_counterexample(diagnosis, causes, explored)
         case Stale(place, formulas, columns, others):

@@ -378,6 +378,34 @@ def test_a_trace_does_not_wait_for_the_proofs_of_other_modules(capsys: Capture, 
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("label", ["<2>0.", "<2>"])
+def test_a_case_that_cites_a_changed_step_is_decided_again(capsys: Capture, label: str) -> None:
+    cases = rf"""
+ <2> SUFFICES ASSUME Inv, [Next]_<<level, clock>> PROVE Inv' OBVIOUS
+ {label} ~Spill BY Large DEF Next, Spill, Fill, Tick, Inv
+ <2>1. Inv /\ Spill => Inv' {"OBVIOUS" if label == "<2>" else "BY <2>0"}
+ <2>2. Inv /\ Fill => Inv' BY Large DEF Inv, Fill
+ <2>3. Inv /\ Tick => Inv' BY Large DEF Inv, Tick
+ <2> QED BY <2>1, <2>2, <2>3 DEF Inv, Next"""
+    spill = r"Spill == level >= Size /\ clock > 100000 /\ level' = level + 1 /\ UNCHANGED clock"
+    text = TANK.replace(" BY Large DEF Inv, Next, Fill, Tick", cases).replace("Next ==", f"{spill}\nNext ==")
+    Path("Tank.tla").write_text(text, encoding="utf-8")
+    record_and_edit("Tank.tla", "Fill \\/ Tick", "Fill \\/ Tick \\/ Spill", capsys)
+    edit("Tank.tla", "clock + 1", "1 + clock")
+    assert run(["ledger", "check", "--jobs", "1", "--budget", "0.2"]) == 13
+    assert "Spill no longer preserves Inv" in capsys.readouterr().out
+
+
+@pytest.mark.slow
+def test_a_trace_that_the_specification_may_exclude_is_no_false_property(capsys: Capture) -> None:
+    text = TANK.replace("[][Next]_<<level, clock>>", r"[][Next]_<<level, clock>> /\ <>[](level <= Size)")
+    Path("Tank.tla").write_text(text, encoding="utf-8")
+    record_and_edit("Tank.tla", "Fill == level < Size /\\", "Fill ==", capsys)
+    assert run(["ledger", "check", "--jobs", "1", "--budget", "0.2"]) == 13
+    assert "a trace violates Safe; this may be a bug" in capsys.readouterr().out
+
+
+@pytest.mark.slow
 def test_a_change_above_an_action_reaches_its_column(capsys: Capture) -> None:
     text = r"""---- MODULE Steps ----
 EXTENDS Integers, TLAPS
