@@ -520,12 +520,15 @@ def _search_trace(
     return NotPreserved(table, cell, count)
 
 
-def is_surely_false(outcome: CheckOutcome) -> bool:
-    """Whether the specification surely allows a behaviour that begins with the outcome's trace."""
-    violation = outcome.finding.violation
+def report_violation(outcome: CheckOutcome, causes: Causes) -> Diagnostic:
+    """A finite trace refutes a theorem only if the specification is machine closed, so a doubt is stated."""
+    found, violation = violation_diagnostic(outcome, causes, known=causes.has_any), outcome.finding.violation
     if violation is None or violation.trace.loop is not None:
-        return True
-    return is_fair_only_to_actions_of_next(violation.trace.instance)
+        return found
+    if is_fair_only_to_actions_of_next(violation.trace.instance):
+        return found
+    doubt = "like TLC, this assumes that the specification's temporal conjuncts exclude no finite trace"
+    return replace(found, notes=(*found.notes, doubt))
 
 
 def report_diagnosis(diagnosis: Diagnosis, causes: Causes, explored: int = 0) -> Diagnostic:
@@ -534,14 +537,8 @@ def report_diagnosis(diagnosis: Diagnosis, causes: Causes, explored: int = 0) ->
     explored  the number of states of each small instance in which the caller has found no violation.
     """
     match diagnosis:
-        case PropertyFalse(outcome, _, is_certain):
-            violation = violation_diagnostic(outcome, causes, known=causes.has_any)
-            if is_certain:
-                return violation
-            message = f"a trace violates {outcome.check.name}; this may be a bug"
-            doubt = "it is not known whether the specification's temporal conjuncts allow such a beginning"
-            notes = *violation.notes, doubt
-            return replace(violation, code="ledger-unproved", message=message, notes=notes)
+        case PropertyFalse(outcome):
+            return report_violation(outcome, causes)
         case NotPreserved():
             return _report_counterexample(diagnosis, causes, explored)
         case Stale(place, formulas, columns, others):

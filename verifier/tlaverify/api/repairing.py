@@ -75,6 +75,6 @@ def has_counterexample(ledgers: Path | None, job: Job, snapshot: Snapshot, unpro
     assert snapshot.program is not None
     job = replace(job, texts=[*job.texts, ModuleText(snapshot.path, snapshot.program.main.source.text)])
     found = diagnose_regression(snapshot, unproved, ledgers, job) if ledgers else None
-    if found and isinstance(found[0], PropertyFalse) and found[0].is_certain:
+    if found and isinstance(found[0], PropertyFalse):
         raise FalseProperty([found[0].outcome])
-    return found is not None and isinstance(found[0], NotPreserved | PropertyFalse)
+    return found is not None and isinstance(found[0], NotPreserved)

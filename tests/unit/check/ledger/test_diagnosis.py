@@ -397,12 +397,12 @@ def test_a_case_that_cites_a_changed_step_is_decided_again(capsys: Capture, labe
 
 
 @pytest.mark.slow
-def test_a_trace_that_the_specification_may_exclude_is_no_false_property(capsys: Capture) -> None:
+def test_a_trace_that_the_specification_may_exclude_says_so(capsys: Capture) -> None:
     text = TANK.replace("[][Next]_<<level, clock>>", r"[][Next]_<<level, clock>> /\ <>[](level <= Size)")
     Path("Tank.tla").write_text(text, encoding="utf-8")
     record_and_edit("Tank.tla", "Fill == level < Size /\\", "Fill ==", capsys)
-    assert run(["ledger", "check", "--jobs", "1", "--budget", "0.2"]) == 13
-    assert "a trace violates Safe; this may be a bug" in capsys.readouterr().out
+    assert run(["ledger", "check", "--jobs", "1", "--budget", "0.2"]) == 10
+    assert "temporal conjuncts exclude no finite trace" in capsys.readouterr().out
 
 
 @pytest.mark.slow

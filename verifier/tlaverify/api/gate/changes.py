@@ -202,11 +202,8 @@ def _explain_module(
     elif isinstance(diagnosis, table.Stale) and outcome is None:
         units = [unit for unit in units if diagnosis.others and all(unit is not c.theorem for c in claims)]
         found.stale.update(() if diagnosis.others else [module.name])
-    outcome = outcome or explore(units, SMALL_STATES)
-    if outcome and not table.is_surely_false(outcome):
-        diagnosis, outcome = table.PropertyFalse(outcome, doubtful[0].unit, is_certain=False), None
-    if outcome:
-        found.violations.append(violation_diagnostic(outcome, causes, known=causes.has_any))
+    if outcome := outcome or explore(units, SMALL_STATES):
+        found.violations.append(table.report_violation(outcome, causes))
         found.false.append(module.name)
     elif diagnosis is not None:
         found.diagnoses[module.name] = table.report_diagnosis(diagnosis, causes, SMALL_STATES)

@@ -158,7 +158,9 @@ class _Follower:
     def _list_candidates(self, version: Version, usage: _Usage, error: Diagnostic) -> dict[str, Entry]:
         """The names that may be the new one, the likeliest first: those that no proof mentions yet."""
         editor, line = version.editor, error.annotations[0].place.line
-        unit = [u for u in editor.tree.units if u.span.line <= line][-1]
+        if not (earlier := [u for u in editor.tree.units if u.span.line <= line]):
+            return {}  # the error is in a PlusCal algorithm, above its translation
+        unit = earlier[-1]
         before = (
             version if version.readable else self._bench.read(f"{editor.text[: editor.start(unit)]}\n====")
         )
