@@ -86,7 +86,7 @@ def copy(case: str) -> None:
         ("empty-init", "inductive M.tla -p Inv", 11, "no state satisfies the initial predicate"),
         ("helper-action", "inductive M.tla", 10, "N = 0"),
         ("borrowed-action", "inductive M.tla", 10, "N = 0"),
-        ("wrapped-instance", "inductive M.tla", 0, "0 < N"),
+        ("wrapped-instance", "inductive M.tla", 10, "add ASSUME 0 < N"),
         ("helper-instance", "inductive M.tla", 10, "N = 0"),
         pytest.param("large-quorum", "check M.tla", 0, "vacuity is not ruled out", marks=pytest.mark.slow),
         ("unused-instance", "inductive M.tla", 11, "it holds for N = 2"),
