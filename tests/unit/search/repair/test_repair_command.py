@@ -209,3 +209,16 @@ def test_kill_9_at_any_system_call_of_the_write_loses_nothing(verify: Verify, tm
         if code != -signal.SIGKILL:
             break
     assert moment > 4 and file.read_text() == repaired
+
+
+def test_an_unknown_name_in_an_algorithm_gets_a_diagnostic(verify: Verify, tmp_path: Path) -> None:
+    text = """---- MODULE Count ----
+(* --algorithm Count { variable x = 0; { a: x := Missing } } *)
+\\* BEGIN TRANSLATION
+\\* END TRANSLATION
+THEOREM Plain == TRUE OBVIOUS
+====
+"""
+    (tmp_path / "Count.tla").write_text(text, encoding="utf-8")
+    done = verify("repair", "Count.tla")
+    assert "not repaired, because it has errors" in done.stdout + done.stderr
