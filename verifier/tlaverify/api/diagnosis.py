@@ -18,8 +18,8 @@ from tlaverify.api.job import Job, Module, ModuleText
 from tlaverify.check.ledger.causes import Causes, find_causes
 from tlaverify.check.ledger.coverage import CheckOutcome
 from tlaverify.check.ledger.files import LedgerProblem, ledger_file, read_ledger
-from tlaverify.check.ledger.record import relative_path
-from tlaverify.check.ledger.violations import first_line, mark_change, violation_diagnostic
+from tlaverify.check.ledger.record import name_theorems, relative_path
+from tlaverify.check.ledger.violations import first_line, is_refutation, mark_change, violation_diagnostic
 from tlaverify.check.proofs.recipe import auxiliary_theorems
 from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.outcome.results import Run, covers
@@ -41,7 +41,6 @@ from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
 from tlaverify.models.modelcheck.instances import evaluate_assumptions
-from tlaverify.models.modelcheck.machine_closure import is_fair_only_to_actions_of_next
 from tlaverify.models.modelcheck.results import Check, CheckKind, Coverage, Finding, Status, Violation
 from tlaverify.models.systems.actions import above_actions
 from tlaverify.models.systems.read import Claim, implication, read_claim, read_system
@@ -60,14 +59,17 @@ _GUIDED_STATES: Final = 2_000
 
 @dataclass(frozen=True, slots=True)
 class PropertyFalse:
-    """A trace violates the invariant of a theorem.
-
-    is_certain  whether the specification's temporal conjuncts surely allow a behaviour that begins so.
-    """
+    """A behaviour violates the invariant of a theorem."""
 
     outcome: CheckOutcome
     theorem: TheoremUnit
-    is_certain: bool
+
+
+@dataclass(frozen=True, slots=True)
+class DoubtfulTrace:
+    """Init and Next allow a trace that violates a property, but the temporal conjuncts may exclude it."""
+
+    outcome: CheckOutcome
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,7 +106,7 @@ class Unexplained:
     cell: Cell | None = None
 
 
-Diagnosis: TypeAlias = PropertyFalse | NotPreserved | Stale | Unexplained
+Diagnosis: TypeAlias = PropertyFalse | DoubtfulTrace | NotPreserved | Stale | Unexplained
 
 
 @dataclass(frozen=True, slots=True)
@@ -201,7 +203,8 @@ def diagnose(
     seconds      nominal seconds for each table.
     """
     # A theorem that was never proved may be false, so the table must not assume its invariant.
-    doubtful = [theorem for theorem in doubtful if f"{module.name}!{theorem.id}" in causes.theorems]
+    names = name_theorems(module)
+    doubtful = [theorem for theorem in doubtful if names[f"{module.name}!{theorem.id}"] in causes.theorems]
     claims = list_claims(module, doubtful)
     theorems = [claim.theorem for claim in claims[:1]] or doubtful
     if (subject := _find_system(module, theorems)) is None:
@@ -249,7 +252,7 @@ def diagnose(
         is_known = cited.name in proved or cited.name in asker.unproved
         if not is_known and _find_premise(cited.statement) == _find_premise(theorem.statement):
             others[cited.name] = None
-    return Stale(theorem.place, tuple(titles), only, tuple(others)) if titles else None
+    return Stale(theorem.place, tuple(titles), (*only, *further), tuple(others)) if titles else None
 
 
 def _find_system(
@@ -498,7 +501,7 @@ VARIABLE {flag}
 
 def _search_trace(
     system: TransitionSystem, doubtful: Sequence[Claim], table: InductionTable, cell: Cell
-) -> PropertyFalse | NotPreserved:
+) -> PropertyFalse | DoubtfulTrace | NotPreserved:
     assert cell.refutation is not None
     found, goal = cell.refutation.counterexample, builtin("/\\", *(claim.invariant for claim in doubtful))
     count, searches = 0, search_towards(system, goal, found.constants, found.state, _GUIDED_STATES)
@@ -516,19 +519,8 @@ def _search_trace(
                 Check(CheckKind.INVARIANT, name, false.invariant),
                 Finding(Status.VIOLATED, Coverage(), violation),
             )
-            return PropertyFalse(outcome, false.theorem, is_fair_only_to_actions_of_next(instance))
+            return PropertyFalse(outcome, false.theorem) if is_refutation(outcome) else DoubtfulTrace(outcome)
     return NotPreserved(table, cell, count)
-
-
-def report_violation(outcome: CheckOutcome, causes: Causes) -> Diagnostic:
-    """A finite trace refutes a theorem only if the specification is machine closed, so a doubt is stated."""
-    found, violation = violation_diagnostic(outcome, causes, known=causes.has_any), outcome.finding.violation
-    if violation is None or violation.trace.loop is not None:
-        return found
-    if is_fair_only_to_actions_of_next(violation.trace.instance):
-        return found
-    doubt = "like TLC, this assumes that the specification's temporal conjuncts exclude no finite trace"
-    return replace(found, notes=(*found.notes, doubt))
 
 
 def report_diagnosis(diagnosis: Diagnosis, causes: Causes, explored: int = 0) -> Diagnostic:
@@ -538,7 +530,12 @@ def report_diagnosis(diagnosis: Diagnosis, causes: Causes, explored: int = 0) ->
     """
     match diagnosis:
         case PropertyFalse(outcome):
-            return report_violation(outcome, causes)
+            return violation_diagnostic(outcome, causes, known=causes.has_any)
+        case DoubtfulTrace(outcome):
+            found = violation_diagnostic(outcome, causes)
+            message = f"the actions now violate {outcome.check.name}; this may be a bug"
+            doubt = "the theorem may still hold, if the specification's temporal conjuncts exclude this trace"
+            return replace(found, code="ledger-unproved", message=message, notes=(*found.notes, doubt))
         case NotPreserved():
             return _report_counterexample(diagnosis, causes, explored)
         case Stale(place, formulas, columns, others):

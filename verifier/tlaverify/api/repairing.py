@@ -70,11 +70,11 @@ def repair(
 
 def has_counterexample(ledgers: Path | None, job: Job, snapshot: Snapshot, unproved: Set[str]) -> bool:
     """Whether the table refutes a cell of these theorems.  Raises FalseProperty if that leads to a trace."""
-    from tlaverify.api.diagnosis import NotPreserved, PropertyFalse, diagnose_regression
+    from tlaverify.api.diagnosis import DoubtfulTrace, NotPreserved, PropertyFalse, diagnose_regression
 
     assert snapshot.program is not None
     job = replace(job, texts=[*job.texts, ModuleText(snapshot.path, snapshot.program.main.source.text)])
     found = diagnose_regression(snapshot, unproved, ledgers, job) if ledgers else None
     if found and isinstance(found[0], PropertyFalse):
         raise FalseProperty([found[0].outcome])
-    return found is not None and isinstance(found[0], NotPreserved)
+    return found is not None and isinstance(found[0], NotPreserved | DoubtfulTrace)

@@ -9,7 +9,7 @@ import re
 import textwrap
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from tlaverify.explain.counterexample.finite_search import Counterexample
@@ -23,6 +23,7 @@ from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
 from tlaverify.models.evaluate.reach import Reach
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.checker import ModelChecker
+from tlaverify.models.modelcheck.fairness import may_exclude
 from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.results import Check, CheckKind, Finding, Status
 from tlaverify.models.states.constants import SIZES, small_instances
@@ -124,6 +125,9 @@ def search_claim(
     (finding,) = check_small_instances(
         system, [check], limit, [*own, *configured], sparingly=True, on_explored=on_explored
     )
+    if finding.violation is not None and may_exclude(trace := finding.violation.trace):
+        trace = replace(trace, given=(*trace.given, "the specification's temporal conjuncts allow it"))
+        finding = replace(finding, violation=replace(finding.violation, trace=trace))
     if finding.unconditional_trace is not None:
         return ClaimSearch(claim, finding)
     if finding.failed and finding.status is Status.TRUE_SO_FAR:  # an error has hidden some states

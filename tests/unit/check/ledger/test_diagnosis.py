@@ -69,10 +69,11 @@ def record_and_edit(name: str, old: str, new: str, capsys: Capture) -> None:
         ("level < 2 * Size", "level < 2 * Size /\\ clock < 100000", 13, "not inductive", "Tick no longer"),
     ],
 )
+@pytest.mark.parametrize("name", ["Safety ==", ""])
 def test_the_gate_names_the_reason(
-    capsys: Capture, old: str, new: str, code: int, outcome: str, words: str
+    capsys: Capture, name: str, old: str, new: str, code: int, outcome: str, words: str
 ) -> None:
-    Path("Tank.tla").write_text(TANK, encoding="utf-8")
+    Path("Tank.tla").write_text(TANK.replace("Safety ==", name), encoding="utf-8")
     record_and_edit("Tank.tla", old, new, capsys)
     assert run(["ledger", "check", "--jobs", "1", "--json", "--budget", "0.2"]) == code
     printed = capsys.readouterr().out
@@ -396,13 +397,41 @@ def test_a_case_that_cites_a_changed_step_is_decided_again(capsys: Capture, labe
     assert "Spill no longer preserves Inv" in capsys.readouterr().out
 
 
-@pytest.mark.slow
-def test_a_trace_that_the_specification_may_exclude_says_so(capsys: Capture) -> None:
-    text = TANK.replace("[][Next]_<<level, clock>>", r"[][Next]_<<level, clock>> /\ <>[](level <= Size)")
-    Path("Tank.tla").write_text(text, encoding="utf-8")
+def break_tank_with(conjunct: str, capsys: Capture, more: str = "") -> None:
+    text = TANK.replace("[][Next]_<<level, clock>>", rf"[][Next]_<<level, clock>> /\ {conjunct}")
+    Path("Tank.tla").write_text(text.replace("====", f"{more}===="), encoding="utf-8")
     record_and_edit("Tank.tla", "Fill == level < Size /\\", "Fill ==", capsys)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "conjunct", ["<>[](level <= Size)", r"WF_level(level > Size /\ level' = 0 /\ UNCHANGED clock)"]
+)
+def test_a_trace_that_the_specification_excludes_refutes_nothing(conjunct: str, capsys: Capture) -> None:
+    break_tank_with(conjunct, capsys)
+    for command in ("ledger check", "ledger update", "check Tank.tla", "repair Tank.tla"):
+        assert run([*command.split(), "--jobs", "1", "--budget", "0.2"]) != 0
+        said = "".join(capsys.readouterr())
+        assert "the actions now violate Safe; this may be a bug" in said
+        assert not any(words in said for words in ("is now false", "Safe is false", "no violation", "stale"))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "conjunct", ["WF_clock(<<Tick>>_clock)", r"WF_level(Next /\ level < 3)", r"SF_level(Fill /\ Tick)"]
+)
+def test_fairness_of_steps_of_next_leaves_a_trace_its_force(conjunct: str, capsys: Capture) -> None:
+    break_tank_with(conjunct, capsys)
     assert run(["ledger", "check", "--jobs", "1", "--budget", "0.2"]) == 10
-    assert "temporal conjuncts exclude no finite trace" in capsys.readouterr().out
+    assert "Safe is now false" in capsys.readouterr().out
+
+
+@pytest.mark.slow
+def test_a_doubtful_trace_hides_no_false_theorem(capsys: Capture) -> None:
+    proof = TANK[TANK.index("<1>1") : TANK.index("====")].replace("DEF Spec", "DEF Plain")
+    more = f"Plain == Init /\\ [][Next]_<<level, clock>>\nTHEOREM Plain => []Safe\n{proof}"
+    break_tank_with("<>[](level <= Size)", capsys, more)
+    assert run(["ledger", "check", "--jobs", "1", "--budget", "0.2"]) == 10
 
 
 @pytest.mark.slow

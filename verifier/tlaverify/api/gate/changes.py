@@ -18,10 +18,12 @@ from tlaverify.check.ledger.files import ledger_files
 from tlaverify.check.ledger.model import Ledger, Recorded
 from tlaverify.check.ledger.models import model_assumptions
 from tlaverify.check.ledger.outcomes import NEEDS_REPAIR, needs_repair
+from tlaverify.check.ledger.record import name_theorems
 from tlaverify.check.ledger.violations import (
     SMALL_STATES,
     describe_false_lemmas,
     find_violation,
+    is_refutation,
     violation_diagnostic,
 )
 from tlaverify.check.session.files import shown_path
@@ -144,6 +146,11 @@ class Explanations:
     diagnoses: dict[str, Diagnostic] = field(default_factory=dict)
     stale: set[str] = field(default_factory=set)
 
+    @property
+    def counterexamples(self) -> dict[str, Diagnostic]:
+        """The diagnoses that may show a bug."""
+        return {module: found for module, found in self.diagnoses.items() if found.severity == "error"}
+
 
 def explain_regressions(work: GateRun, found: Sequence[Change]) -> Explanations:
     """Find the reason of each newly unproved theorem that no model explains.  Raises KeyboardInterrupt."""
@@ -160,7 +167,9 @@ def explain_regressions(work: GateRun, found: Sequence[Change]) -> Explanations:
     false = [m.name for m in work.project.modules if files & {os.path.realpath(f) for f in m.files}]
     explanations = Explanations(shown, false)
     lost = {theorem_of(c.name) for c in found if c.regression}
-    doubtful = [t for t in theorems_of(work.project, work.run) if t.id in lost and t.run.verdict != "proved"]
+    modules = (module.info for module in work.project.modules if lost and module.info is not None)
+    ids = {own for module in modules for own, name in name_theorems(module).items() if name in lost}
+    doubtful = [t for t in theorems_of(work.project, work.run) if t.id in ids and t.run.verdict != "proved"]
     for own in new_ledgers(work) if doubtful else ():
         name, path = own.ledger.module, (work.folder / own.ledger.path).resolve()
         theorems = [t for t in doubtful if Path(t.module.path).resolve() == path]
@@ -179,8 +188,14 @@ def _explain_module(
 
     module, models = doubtful[0].module, [now.model for now in work.models.recorded.values()]
 
+    doubts: list[table.Diagnosis] = []
+
     def explore(units: Iterable[TheoremUnit], states: int) -> CheckOutcome | None:
-        return next(filter(None, (find_violation(module, unit, models, states) for unit in units)), None)
+        for outcome in filter(None, (find_violation(module, unit, models, states) for unit in units)):
+            if is_refutation(outcome):
+                return outcome
+            doubts.append(table.DoubtfulTrace(outcome))
+        return None
 
     units = [theorem.unit for theorem in doubtful]
     claims = table.list_claims(module, units)
@@ -199,13 +214,13 @@ def _explain_module(
         )
     if isinstance(diagnosis, table.PropertyFalse):
         outcome = outcome or diagnosis.outcome
-    elif isinstance(diagnosis, table.Stale) and outcome is None:
+    elif isinstance(diagnosis, table.Stale) and outcome is None and not doubts:
         units = [unit for unit in units if diagnosis.others and all(unit is not c.theorem for c in claims)]
         found.stale.update(() if diagnosis.others else [module.name])
     if outcome := outcome or explore(units, SMALL_STATES):
-        found.violations.append(table.report_violation(outcome, causes))
+        found.violations.append(violation_diagnostic(outcome, causes, known=causes.has_any))
         found.false.append(module.name)
-    elif diagnosis is not None:
+    elif diagnosis := doubts[0] if doubts else diagnosis:
         found.diagnoses[module.name] = table.report_diagnosis(diagnosis, causes, SMALL_STATES)
 
 

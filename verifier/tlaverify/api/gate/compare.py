@@ -66,7 +66,7 @@ def compare_with_ledgers(work: GateRun, strict: bool = False) -> Comparison:
     changes = [] if interrupted else find_changes(work)
     why = Explanations() if interrupted else explain_regressions(work, changes)
     violations, unfinished = why.violations, work.models.unfinished()
-    refuted = {module: found for module, found in why.diagnoses.items() if found.severity == "error"}
+    refuted = why.counterexamples
     notes = find_false_lemmas(work, changes, [*why.false, *why.stale])
     repairs = repair_commands(work)
     for module, found in why.diagnoses.items():

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Final
 from tlaverify.api.job import Job
 from tlaverify.check.ledger.compare import theorem_of
 from tlaverify.check.ledger.model import Ledger
+from tlaverify.check.ledger.record import find_proved_lines
 from tlaverify.check.ledger.triage import HOPELESS, changed_obligations, triage, try_first_passes
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.run import in_dependency_order
@@ -59,7 +60,8 @@ def triage_changes(
     options = job.options
     if options.portfolio != "default" or "z3" not in options.solvers or options.encodings is not None:
         return Triage()  # the user may have excluded the first passes
-    if not (changed := changed_obligations(project.obligations, ledgers)):
+    listed = {own for m in project.modules if m.info for own in find_proved_lines(m.info, ledgers)}
+    if not (changed := changed_obligations(project.obligations, ledgers, listed)):
         return Triage()
     with usage_problems(), Prover(options) as prover:
         results = try_first_passes(changed, prover)
@@ -74,7 +76,6 @@ def triage_changes(
         results |= {o.id: result_for(o, HOPELESS) for o in suspects if theorem_of(o.id) in hopeless}
         results |= triage((o for o in suspects if o.id not in results), prover)
     # It has seen no new theorem, so such an open one needs another diagnosis.
-    listed = {t.theorem for ledger in ledgers for t in ledger.theorems if t.verdict == "proved"}
     return Triage(results, diagnoses, frozenset(false), frozenset(doubtful & listed))
 
 
@@ -110,7 +111,7 @@ def _diagnose(
         if found is None or isinstance(diagnosis := found[0], table.Unexplained):
             continue  # a longer search may know more
         diagnoses[module.path] = diagnosis
-        if isinstance(diagnosis, table.PropertyFalse) and diagnosis.is_certain:
+        if isinstance(diagnosis, table.PropertyFalse):
             false[module.path] = f"{module.name}!{diagnosis.theorem.id}"
             # The other proofs may take minutes.  Without any, the report itself comes soon.
             if any(other.theorems for other in project.modules if other is not module):

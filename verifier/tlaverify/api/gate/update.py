@@ -87,10 +87,11 @@ def plan_update(work: GateRun, accept_regressions: bool = False) -> UpdatePlan:
         return UpdatePlan(work, code, Refusal.UNRELIABLE, explain_regressions(work, ()).violations)
     regressions = find_regressions(work)
     why = explain_regressions(work, () if accept_regressions else regressions)
-    violations, false_modules = why.violations, why.false
+    violations, refuted = why.violations, why.counterexamples
     unfinished = work.models.unfinished()
     if accept_regressions or not (regressions or violations):
         return UpdatePlan(work, code, None, violations, unfinished)
+    losses = condense_changes(regressions, repair_commands(work), [*why.false, *refuted])
     return UpdatePlan(
         work,
         exit=first_of([code, Exit.FAILED if violations else Exit.REGRESSED]),
@@ -98,7 +99,7 @@ def plan_update(work: GateRun, accept_regressions: bool = False) -> UpdatePlan:
         violations=violations,
         unfinished=unfinished,
         regressions=len(regressions),
-        losses=list(condense_changes(regressions, repair_commands(work), false_modules)),
+        losses=[*refuted.values(), *losses],
     )
 
 

@@ -18,7 +18,7 @@ class Causes:
     """``definitions`` and ``assumptions`` have the changed ones by name.  One that is gone has no place.
 
     proved    the digests of the obligations that the ledger lists as proved.
-    theorems  the ids of the theorems that it lists as proved.
+    theorems  the names of the theorems that it lists as proved.
     """
 
     definitions: Mapping[str, Place] = field(default_factory=dict)

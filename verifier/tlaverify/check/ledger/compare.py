@@ -135,7 +135,10 @@ class _Comparison:
             fresh = (t for t in after.values() if t.theorem not in before)
             same = [t.theorem for t in fresh if t.statement == line.statement != ""]
             hint = (f"{same[0]} states the same: renamed?",) if same else ()
-            yield self._bad("ledger-missing", name, f"theorem {name} is gone", hint)
+            # Older ledgers name an unnamed theorem by its meaning.
+            is_renamed = bool(same) and name.endswith(f"!unnamed {line.statement[:8]}")
+            code = "ledger-statement" if is_renamed else "ledger-missing"
+            yield self._bad(code, name, f"theorem {name} is gone", hint)
         for name, line in after.items():
             listed = before.get(name)
             if listed is None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import os
 import re
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Final
 
@@ -32,7 +32,7 @@ from tlaverify.language.semantics.meaning import (
     reached,
     statement_digest,
 )
-from tlaverify.language.semantics.program import AssumedUnit, DefinedUnit, ModuleInfo, Program, TheoremUnit
+from tlaverify.language.semantics.program import AssumedUnit, DefinedUnit, ModuleInfo, Program
 from tlaverify.solvers.schedule.result import Confirmation, Result
 
 _Lookup = Callable[[Symbol], Definition | None]
@@ -56,7 +56,7 @@ def record(
     lookup = {s: d for module in reversed(info.in_file) for s, d in module.definitions.items()}.get
     units = {f"{module.name}!{unit.id}": unit for module in info.in_file for unit in module.theorems}
     digests = {r.id: obligation_digest(obligations[r.id]) for t in run.theorems for r in t.results}
-    names = _stable_names(run, units, lookup, digests)
+    names = _stable_names(run, info, digests)
     roles = _roles(info)
     places: dict[str, Place] = {}
     reasons: dict[str, str] = {}
@@ -165,28 +165,33 @@ def _rests_on(theorem: str, dependencies: Dependencies) -> Iterator[tuple[str, s
         yield state, other, chain
 
 
-def _stable_names(
-    run: ModuleRun, units: Mapping[str, TheoremUnit], lookup: _Lookup, digests: Mapping[str, str]
-) -> dict[str, str]:
-    """The theorems' names in the ledger, by id.
+def name_theorems(info: ModuleInfo) -> dict[str, str]:
+    """The names that a ledger gives to the theorems of a file, by id.
 
-    An unnamed theorem is identified by its statement, ``Module!unnamed 1a2b3c4d``, not by its line.  So
-    adding a comment above it changes nothing.
+    An unnamed theorem is identified by its statement as it is written, ``Module!unnamed 1a2b3c4d``.  So it
+    keeps its name if a comment is added above it, or if a definition changes.
     """
     names: dict[str, str] = {}
-    for theorem in run.theorems:
+    for module in info.in_file:
+        for unit in module.theorems:
+            name = unit.name or f"unnamed {statement_digest(unit.statement, lambda _: None)[:8]}"
+            names[f"{module.name}!{unit.id}"] = _make_unique_name(f"{module.name}!{name}", names.values())
+    return names
+
+
+def find_proved_lines(info: ModuleInfo, ledgers: Iterable[Ledger]) -> dict[str, TheoremLine]:
+    """The entries of the file's theorems that the ledgers list as proved, by id."""
+    lines = {t.theorem: t for ledger in ledgers for t in ledger.theorems if t.verdict == "proved"}
+    return {own: lines[name] for own, name in name_theorems(info).items() if name in lines}
+
+
+def _stable_names(run: ModuleRun, info: ModuleInfo, digests: Mapping[str, str]) -> dict[str, str]:
+    """Like ``name_theorems``, but a USE outside the proofs gets a name, too."""
+    names = name_theorems(info)
+    for theorem in (theorem for theorem in run.theorems if theorem.outline.id not in names):
         own = theorem.outline.id
-        unit = units.get(own)
-        if unit is not None and unit.name is not None:
-            names[own] = own
-            continue
-        digest = (
-            statement_digest(unit.statement, lookup)
-            if unit is not None
-            else hashlib.sha256(" ".join(digests[r.id] for r in theorem.results).encode()).hexdigest()
-        )
-        wanted = f"{own.partition('!')[0]}!{'unnamed' if unit is not None else 'USE'} {digest[:8]}"
-        names[own] = _make_unique_name(wanted, names.values())
+        digest = hashlib.sha256(" ".join(digests[r.id] for r in theorem.results).encode()).hexdigest()
+        names[own] = _make_unique_name(f"{own.partition('!')[0]}!USE {digest[:8]}", names.values())
     return names
 
 

@@ -6,7 +6,7 @@ A new action breaks many steps at once, and each would use up all passes.  The f
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from dataclasses import replace
 from typing import Final
 
@@ -25,10 +25,10 @@ _FEW: Final = 3
 """Fewer changed obligations than this are not worth a round of their own."""
 
 
-def changed_obligations(obligations: Sequence[Obligation], ledgers: Iterable[Ledger]) -> list[Obligation]:
-    """The new and changed obligations of theorems that the ledgers list as proved; none if they are few."""
-    ledgers = list(ledgers)
-    proved = {t.theorem for ledger in ledgers for t in ledger.theorems if t.verdict == "proved"}
+def changed_obligations(
+    obligations: Sequence[Obligation], ledgers: Iterable[Ledger], proved: Container[str]
+) -> list[Obligation]:
+    """The new and changed obligations of the theorems with the ids ``proved``; none if they are few."""
     listed = {o.statement for ledger in ledgers for o in ledger.obligations}
     own = (o for o in obligations if theorem_of(o.id) in proved and not (o.omitted or o.refused))
     ids = Counter(o.id for o in obligations)  # results go by id, which two modules of one name may share

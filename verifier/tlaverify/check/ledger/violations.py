@@ -28,6 +28,7 @@ from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.program import ModuleInfo, Program, TheoremUnit
 from tlaverify.models.modelcheck.exploration import Exploration
+from tlaverify.models.modelcheck.fairness import may_exclude
 from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.model import check_of
 from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources
@@ -49,7 +50,7 @@ _WIDTH: Final = 104
 def find_violation(
     module: ModuleInfo, theorem: TheoremUnit, models: Iterable[ConfiguredModel], states: int = SMALL_STATES
 ) -> CheckOutcome | None:
-    """A behaviour that violates the theorem ``Spec => F``; None if none is found.
+    """A trace that violates F in the theorem ``Spec => F``; None if none is found.  See ``is_refutation``.
 
     models  their constants are tried after those of the small instances.
     states  the number of states to explore in each instance.
@@ -70,6 +71,12 @@ def find_violation(
         check = check_of(module, show(sides[1], ONE_LINE, names=names), sides[1], temporal=True)
     findings = _findings(system, [check], models, states)
     return next((CheckOutcome(check, f) for _, f in findings if f.status is Status.VIOLATED), None)
+
+
+def is_refutation(outcome: CheckOutcome) -> bool:
+    """Whether a violation refutes ``Spec => F``.  A finite trace may not, unless Spec is machine closed."""
+    violation = outcome.finding.violation
+    return violation is None or not may_exclude(violation.trace)
 
 
 def describe_false_lemmas(module: ModuleInfo, models: Iterable[ConfiguredModel]) -> list[str]:
@@ -156,7 +163,8 @@ def find_violations(
     for theorem in doubtful:
         if thorough or not any(m.is_stated(c, module, theorem) for m in models for c in m.checks):
             status(f"looking for a behaviour that violates {theorem.id}")
-            if outcome := find_violation(module, theorem, models, min(states, SMALL_STATES)):
+            outcome = find_violation(module, theorem, models, min(states, SMALL_STATES))
+            if outcome is not None and is_refutation(outcome):
                 return [outcome]
     return []
 

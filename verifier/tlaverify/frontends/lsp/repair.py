@@ -68,6 +68,7 @@ def outcomes_of(
     from tlaverify.api.job import Job, ModuleText
     from tlaverify.check.ledger.causes import find_causes
     from tlaverify.check.ledger.outcomes import NEEDS_REPAIR, RESTATED
+    from tlaverify.check.ledger.record import find_proved_lines
     from tlaverify.check.ledger.violations import (
         SMALL_STATES,
         find_violations,
@@ -76,7 +77,7 @@ def outcomes_of(
     )
 
     module = program.main
-    listed = {t.theorem: t for t in ledger.theorems if t.verdict == "proved"}
+    listed = find_proved_lines(module, [ledger])
     own = [t for t in state.theorems if t.outline.id in listed]
     broken = [t for t in own if any(o.status is EditorStatus.FAILED for s in t.walk() for o in s.obligations)]
     units = {f"{module.name}!{unit.id}": unit for unit in module.theorems}

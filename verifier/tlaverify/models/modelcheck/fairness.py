@@ -35,6 +35,7 @@ from tlaverify.models.states.explore import State, is_huge
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.models.traces.trace import Trace
 
 _FIRST_STATES: Final = 64
 _BRIEF_STATES: Final = 1_000
@@ -128,6 +129,17 @@ def check_fairness(
         return replace(doubt, is_fatal=False) if doubt and doubt.reason in _FAULTS else None
     doubt = doubt or FairnessDoubt("Next does not list each action under WF or SF", is_fatal=False)
     return replace(doubt, reason=f"{_NONE_FOUND}, and {doubt.reason}")
+
+
+def may_exclude(trace: Trace) -> bool:
+    """Whether the specification's temporal conjuncts may allow no behaviour that begins with this trace.
+
+    WF and SF are trusted not to, unless one of their actions is seen to leave Next in a state of the trace.
+    """
+    if trace.loop is not None or is_fair_only_to_actions_of_next(trace.instance):
+        return False
+    states = [tuple(state.values()) for state in trace.states]
+    return _compare_with_next(trace.instance, lambda: states) is not None
 
 
 def _compare_with_next(

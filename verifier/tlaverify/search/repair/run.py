@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Final
 
 from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel, SpecTheorem, theorems_of
-from tlaverify.check.ledger.violations import describe_false_lemmas, find_violations, models_of
+from tlaverify.check.ledger.violations import describe_false_lemmas, find_violations, is_refutation, models_of
 from tlaverify.check.proofs.edit import Edit, ModuleEditor
 from tlaverify.check.proofs.recipe import recipe_of
 from tlaverify.check.session.caching import Caches
@@ -437,7 +437,9 @@ class _ModuleRepairer:
             finding = replace(answer.finding, status=Status.VIOLATED, violation=answer.violation)
             small = answer.violation is not answer.finding.violation
             coverage = replace(finding.coverage, model="") if small else finding.coverage
-            raise FalseProperty([CheckOutcome(answer.check, finding=replace(finding, coverage=coverage))])
+            outcome = CheckOutcome(answer.check, finding=replace(finding, coverage=coverage))
+            if is_refutation(outcome):
+                raise FalseProperty([outcome])
         if (
             answer is None
             or answer.attempt is None

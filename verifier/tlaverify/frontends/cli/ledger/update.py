@@ -104,7 +104,7 @@ def _refusal_lines(plan: UpdatePlan) -> Iterator[str]:
     if plan.violations:
         reason, remedy = "a property is false", "fix the specification"
     else:
-        reason, remedy = plural(plan.regressions, "regression"), "repair the proofs"
+        reason, remedy = plural(plan.regressions, "regression"), "fix the specification or repair the proofs"
     yield f"no ledger was written: {reason}"
     yield f"hint: {remedy}; only --accept-regressions records a weaker ledger"
 
