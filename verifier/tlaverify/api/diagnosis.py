@@ -214,6 +214,11 @@ def diagnose(
     citing = (obligation for obligation in obligations if _name_theorem(obligation) in were_proved)
     if not (steps := _list_steps(system, theorem, citing)):
         return None
+    # A step may assume what the specification asserts with [], but the table would ask for its proof.
+    always = (_without_always(part) for part in system.fairness if is_builtin(part, "[]"))
+    asserted = {part for formula in always if isinstance(formula, Term) for part in conjuncts(formula)}
+    if any(not asserted.isdisjoint((*step.before, *step.during)) for step in steps):
+        return Unexplained(theorem.place)
     rows = [part for step in steps if step.after for part in (*step.before, *step.after)]
     changed = [o for o in obligations if obligation_digest(o) not in causes.proved]
     auxiliary = auxiliary_theorems(module.node, module.source.text)

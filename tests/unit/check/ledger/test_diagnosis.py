@@ -405,7 +405,12 @@ def break_tank_with(conjunct: str, capsys: Capture, more: str = "") -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "conjunct", ["<>[](level <= Size)", r"WF_level(level > Size /\ level' = 0 /\ UNCHANGED clock)"]
+    "conjunct",
+    [
+        "<>[](level <= Size)",
+        r"WF_level(level > Size /\ level' = 0 /\ UNCHANGED clock)",
+        r"WF_level(Fill) /\ WF_level(level > 2 * Size + 2 /\ level' = 0 /\ UNCHANGED clock)",
+    ],
 )
 def test_a_trace_that_the_specification_excludes_refutes_nothing(conjunct: str, capsys: Capture) -> None:
     break_tank_with(conjunct, capsys)
@@ -453,3 +458,34 @@ THEOREM Safety == Spec => []Inv
     record_and_edit("Steps.tla", "1..k", "1..(k + 1)", capsys)
     assert run(["ledger", "check", "--jobs", "1", "--budget", "0.2"]) in (10, 13)
     assert "stale" not in capsys.readouterr().out
+
+
+def test_what_the_specification_asserts_is_no_conjunct_to_preserve(capsys: Capture) -> None:
+    text = r"""---- MODULE Held ----
+EXTENDS Integers, TLAPS
+VARIABLE x
+Next == x' = x + 1
+Low == x < 5
+Spec == x = 0 /\ [][Next]_x /\ []Low
+Safe == x \in 0..5
+THEOREM Safety == Spec => []Safe
+<1>1. x = 0 => Safe BY DEF Safe
+<1>2. Safe /\ Low /\ [Next]_x => Safe' BY DEF Safe, Low, Next
+<1> QED BY <1>1, <1>2, PTL DEF Spec
+===="""
+    Path("Held.tla").write_text(text, encoding="utf-8")
+    record_and_edit("Held.tla", "Next == x' = x + 1", "One == 1\nNext == x' = x + One", capsys)
+    assert run(["ledger", "check", "--jobs", "1", "--budget", "0.2"]) == 13
+    said = capsys.readouterr().out
+    assert "no longer preserves" not in said and "is now false" not in said
+
+
+@pytest.mark.parametrize(("cited", "code"), [("", 0), ("Given", 13)])
+def test_an_unnamed_theorem_keeps_its_entry_if_an_operator_is_renamed(cited: str, code: int) -> None:
+    text = "---- MODULE M ----\nEXTENDS Integers\nCONSTANT N\nAXIOM Given == N = 1\n{0} == 1 > 0\n"
+    text += "THEOREM {0} BY {1} DEF {0}\n===="
+    Path("M.tla").write_text(text.format("Pos", ""), encoding="utf-8")
+    assert run(["ledger", "update", "--jobs", "1"]) == 0
+    Path("M.tla").write_text(text.format("Positive", cited), encoding="utf-8")
+    assert run(["ledger", "check", "--jobs", "1"]) == code
+    assert run(["ledger", "update", "--jobs", "1"]) == code

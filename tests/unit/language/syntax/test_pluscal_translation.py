@@ -181,3 +181,22 @@ def test_an_action_with_nearly_our_own_text(old: str, new: str, stale: bool) -> 
     assert old in text
     source = module(algorithm, "", f"\\* BEGIN TRANSLATION\n{text.replace(old, new, 1)}\\* END TRANSLATION")
     assert bool(check_translation(parse_module(source), source)) == stale
+
+
+def test_a_short_argument_moves_no_bullet_to_the_left() -> None:
+    algorithm = r"""--algorithm A { variable x = 1, y = 0;
+macro m(condition) { await condition /\ \/ x = 1
+                                        \/ x = 2
+                                     /\ y = 5 }
+{ b: m(TRUE) } }"""
+    lines = translated(module(algorithm)).text.splitlines()
+    first, last = (next(line for line in lines if text in line) for text in ("TRUE", "y = 5"))
+    assert first.rindex("/\\") == last.index("/\\")
+
+
+def test_a_list_in_the_identity_of_a_process_is_refused() -> None:
+    algorithm = r"""--algorithm A { variable w = 0;
+process (q = CHOOSE i \in 4..5 : /\ i = 5 => TRUE
+                                 /\ i # 4) { b: w := 1 } }"""
+    with pytest.raises(DiagnosticError, match="a list on several lines"):
+        translated(module(algorithm))

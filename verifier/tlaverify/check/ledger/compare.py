@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from typing import Final
 
 from tlaverify.check.ledger.model import Ledger, ModelLedger, ObligationLine, Recorded
@@ -56,10 +56,30 @@ def compare(old: Ledger, now: Recorded) -> list[Change]:
     longer proved, an obligation that is no longer proved, or an unproved one that is not listed.  A changed
     proof of the same theorem is not a regression.
     """
-    words = _Comparison(old, now)
+    words = _Comparison(_follow_unnamed(old, now.ledger), now)
     changes = [*words.assumptions(), *words.theorems(), *words.obligations()]
     changes += words.lost_theorems(changes)
     return sorted(changes, key=lambda c: (not c.regression, not c.fails))
+
+
+def _follow_unnamed(old: Ledger, new: Ledger) -> Ledger:
+    """Rename each unnamed theorem whose text has changed while its meaning has not."""
+    before, after = ({t.theorem: t for t in one.theorems if "!unnamed " in t.theorem} for one in (old, new))
+    fresh = [line for name, line in after.items() if name not in before]
+    names: dict[str, str] = {}
+    for line in (line for name, line in before.items() if name not in after):
+        if same := next((other for other in fresh if other.statement == line.statement), None):
+            names[line.theorem] = same.theorem
+            fresh.remove(same)
+    theorems = tuple(replace(t, theorem=rename_id(t.theorem, names)) for t in old.theorems)
+    obligations = tuple(replace(o, step=rename_id(o.step, names)) for o in old.obligations)
+    return replace(old, theorems=theorems, obligations=obligations)
+
+
+def rename_id(name: str, names: Mapping[str, str]) -> str:
+    """The id of a theorem, step or obligation, with the new name that ``names`` has for its theorem."""
+    theorem = theorem_of(name)
+    return names.get(theorem, theorem) + name.removeprefix(theorem)
 
 
 def new_module(now: Recorded, others: Sequence[Ledger], modelled: Iterable[tuple[str, str]]) -> list[Change]:
@@ -135,10 +155,7 @@ class _Comparison:
             fresh = (t for t in after.values() if t.theorem not in before)
             same = [t.theorem for t in fresh if t.statement == line.statement != ""]
             hint = (f"{same[0]} states the same: renamed?",) if same else ()
-            # Older ledgers name an unnamed theorem by its meaning.
-            is_renamed = bool(same) and name.endswith(f"!unnamed {line.statement[:8]}")
-            code = "ledger-statement" if is_renamed else "ledger-missing"
-            yield self._bad(code, name, f"theorem {name} is gone", hint)
+            yield self._bad("ledger-missing", name, f"theorem {name} is gone", hint)
         for name, line in after.items():
             listed = before.get(name)
             if listed is None:

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Final
 
 from tlaverify.check.audit.dependencies import Dependencies
+from tlaverify.check.ledger.compare import rename_id
 from tlaverify.check.ledger.model import (
     AssumptionRecord,
     DefinitionRecord,
@@ -73,9 +74,9 @@ def record(
             reaches[name] = tuple(_qualify_name(s) for s in reached(unit.statement, lookup))
         rests = []
         for kind, support, chain in _rests_on(own, theorem.dependencies):
-            rest = f"{kind} {_rename_id(support, names)}"
+            rest = f"{kind} {rename_id(support, names)}"
             rests.append(rest)
-            chains[name, rest] = tuple(_rename_id(c, names) for c in chain)
+            chains[name, rest] = tuple(rename_id(c, names) for c in chain)
         theorems.append(
             TheoremLine(
                 name,
@@ -86,7 +87,7 @@ def record(
             )
         )
         for result in theorem.results:
-            line = _line(_rename_id(result.id, names), digests[result.id], result)
+            line = _line(rename_id(result.id, names), digests[result.id], result)
             lines.append(line)
             places[line.step] = result.place
             second = result.confirmation
@@ -198,14 +199,6 @@ def _stable_names(run: ModuleRun, info: ModuleInfo, digests: Mapping[str, str]) 
 def _make_unique_name(wanted: str, taken: Collection[str]) -> str:
     """``wanted``, or ``wanted-2`` and so on if it is taken."""
     return free_name(wanted, lambda n: n in taken, "-", first=2)
-
-
-def _rename_id(name: str, names: Mapping[str, str]) -> str:
-    """The id of a theorem, step or obligation, with the theorem's name as in the ledger."""
-    module, _, rest = name.partition("!")
-    theorem, mark, inner = re.match(r"([^!/]*)([!/]?)(.*)", rest, re.DOTALL).groups()  # type: ignore[union-attr]
-    own = f"{module}!{theorem}"
-    return f"{names.get(own, own)}{mark}{inner}" if rest else name
 
 
 def _own_and_extended(info: ModuleInfo, program: Program) -> Iterator[ModuleInfo]:

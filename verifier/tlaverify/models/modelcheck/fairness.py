@@ -134,12 +134,21 @@ def check_fairness(
 def may_exclude(trace: Trace) -> bool:
     """Whether the specification's temporal conjuncts may allow no behaviour that begins with this trace.
 
-    WF and SF are trusted not to, unless one of their actions is seen to leave Next in a state of the trace.
+    WF and SF are trusted not to, unless one of their actions leaves Next in the first states that follow.
     """
-    if trace.loop is not None or is_fair_only_to_actions_of_next(trace.instance):
+    instance = trace.instance
+    if trace.loop is not None or is_fair_only_to_actions_of_next(instance):
         return False
-    states = [tuple(state.values()) for state in trace.states]
-    return _compare_with_next(trace.instance, lambda: states) is not None
+
+    def list_continuations() -> list[State]:
+        states = [tuple(trace.states[-1].values())]
+        for state in islice(states, COMPARED_STATES):  # the list grows
+            following = islice(instance.successors(state), COMPARED_STATES - len(states))
+            states += (successor for successor in following if successor not in states)
+        return states
+
+    with instance.allowing(_ITERATIONS_PER_STATE * COMPARED_STATES + _SPARE_ITERATIONS):
+        return _compare_with_next(instance, list_continuations) is not None
 
 
 def _compare_with_next(

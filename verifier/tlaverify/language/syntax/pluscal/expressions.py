@@ -49,7 +49,9 @@ class Expression:
             end = 0  # the end of the previous token, before the replacement
             for token in line:
                 gap, end = token.column - end, token.end
-                token.column = gap + (self.lines[-1][-1].end if self.lines[-1] else 0)
+                # A bullet that moved to the left could take in the lines below it.
+                least = token.column if len(lines) > 1 else 0
+                token.column = max(least, gap + (self.lines[-1][-1].end if self.lines[-1] else 0))
                 self.lines[-1].append(token)
                 if token in marked:
                     self._put(token, given[token.text])

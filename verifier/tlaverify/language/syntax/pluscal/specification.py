@@ -188,7 +188,11 @@ def _members(process: Unit) -> TextBox:
 
 
 def _one_line(part: Part) -> str:
-    return " ".join(line.strip() for line in beside(part).text.split("\n"))
+    """Raises NotPlusCal if that could change the meaning."""
+    lines = [line.strip() for line in beside(part).text.split("\n")]
+    if any(line.startswith((AND, OR, "∧", "∨")) for line in lines[1:]):
+        raise NotPlusCal("the identity of a process has a list on several lines; move it into a definition")
+    return " ".join(lines)
 
 
 def _disjunction(parts: Sequence[Part]) -> TextBox:
