@@ -60,8 +60,11 @@ class LemmaSteps:
 
     def add_instances(self, proofs: Mapping[Term, ByProof]) -> list[str]:
         """Like ``add_facts``, for formulas of which ``shorten`` keeps only the needed ones."""
-        self._instances[self._notation.builder.scope.print_block(conjunction([*proofs]))] = proofs
-        return self.add_facts(proofs, _join_proofs(proofs.values()))
+        if not proofs:
+            return []
+        text = self._notation.builder.scope.print_block(conjunction([*proofs]))
+        self._instances[text] = proofs
+        return [self.add_step(text, _join_proofs(proofs.values()))]
 
     def try_step(self, claim: Term, proof: ByProof, efforts: Sequence[Effort]) -> str:
         """Add the step if it follows from what it cites.  Returns an empty name if not."""
