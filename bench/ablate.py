@@ -30,7 +30,7 @@ from tlaverify.search.infer.grammar.sources import SOURCES
 from tlaverify.search.infer.samples.atoms import Atom
 from tlaverify.search.invariance import stages
 from tlaverify.search.invariance.outcome import Synthesised
-from tlaverify.search.invariance.stages.sources import STAGES, Stage
+from tlaverify.search.invariance.stages.sources import LAST_STAGES, STAGES, Stage
 from tlaverify.search.invariance.stages.state import InferenceRun
 from tlaverify.search.invariance.stages.with_lemmas import AssumptionsMissing
 
@@ -91,7 +91,10 @@ class Recorder:
 
 
 def main() -> None:
-    parts = [*(stage.name for stage in STAGES), *(f"tactic:{tactic.__name__}" for tactic in TACTICS)]
+    parts = [
+        *(stage.name for stage in (*STAGES, *LAST_STAGES)),
+        *(f"tactic:{tactic.__name__}" for tactic in TACTICS),
+    ]
     parts += (f"atoms:{name}" for name in SOURCES)
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--without", action="append", default=[], choices=parts, metavar="PART")
@@ -100,7 +103,7 @@ def main() -> None:
     parser.add_argument("arguments", nargs=argparse.REMAINDER)
     flags = parser.parse_args()
     recorder = Recorder(flags.log)
-    kept_stages = [stage for stage in STAGES if stage.name not in flags.without]
+    first, last = ([s for s in listed if s.name not in flags.without] for listed in (STAGES, LAST_STAGES))
     for group in GROUPS:
         group[:] = [tactic for tactic in group if f"tactic:{tactic.__name__}" not in flags.without]
     attempt = CellLoop._try_together
@@ -109,7 +112,8 @@ def main() -> None:
         recorder.run_tactic(attempt, loop, tactic, keys)
 
     with (
-        patch.object(stages, "STAGES", kept_stages),
+        patch.object(stages, "STAGES", first),
+        patch.object(stages, "LAST_STAGES", last),
         patch.object(stages, "_run_stage", partial(recorder.run_stage, stages._run_stage)),
         patch.object(CellLoop, "_try_together", try_together),
         patch.object(Grammar, "_admit", recorder.watch_atoms(Grammar._admit)),

@@ -102,17 +102,11 @@ class Splicer:
         return set(own).union(*map(self._dependencies.find_sources, own), *guards)
 
     def splice(
-        self,
-        invariant: Sequence[Term],
-        variables: set[Symbol],
-        tries: int,
-        around: Sequence[Spliced] = (),
-        repeat: bool = False,
+        self, invariant: Sequence[Term], variables: set[Symbol], tries: int, around: Sequence[Spliced] = ()
     ) -> list[Spliced]:
         """Add and return states that satisfy the invariant, and differ from known ones in these variables.
 
         around  the states to change, instead of reachable ones.
-        repeat  whether each state is its own donor.  That repeats its parts, and so breaks uniqueness.
         """
         places = [i for i, variable in enumerate(self._system.variables) if variable in variables]
         chance, new, seen = self._chance, list[Spliced](), set[State]()
@@ -129,7 +123,7 @@ class Splicer:
             else:
                 walks = chance.choice(self._evidence)
                 state = chance.choice(walks.states)
-            donor = state if repeat else chance.choice(walks.states)
+            donor = chance.choice(walks.states)
             spliced = Spliced(walks, self._mix_states(state, donor, places))
             if spliced.state != state and spliced.state not in seen and satisfies(spliced):
                 seen.add(spliced.state)

@@ -37,7 +37,7 @@ from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.synthesis import Synthesis
 from tlaverify.search.infer.learn.written import list_true_definitions
 from tlaverify.search.infer.mining.by_label import guess_types_by_label
-from tlaverify.search.infer.mining.mine import QUICK_SHARE, Mine
+from tlaverify.search.infer.mining.mine import WALK_SHARE, Mine
 from tlaverify.search.infer.mining.selection import FactSelection
 
 _MAX_WORK_SHARE: Final = 0.2
@@ -78,10 +78,10 @@ def guess_invariants(system: TransitionSystem, always: Sequence[Term]) -> Iterat
     yield domains
     with suppress(DiagnosticError):
         if (problem := _make_problem(system, always)) is None or not (
-            walks := gather_evidence(problem, QUICK_SHARE)
+            walks := gather_evidence(problem, WALK_SHARE)
         ):
             return
-        mine, typing = Mine(walks, [goal], (), (), is_quick=True), problem.typing.formula
+        mine, typing = Mine(walks, [goal], ()), problem.typing.formula
         if not mine.is_true(goal):
             return
         yield (types := tuple(conjuncts(typing)))

@@ -109,7 +109,7 @@ class Shapes:
         first = _propose_domains if only_domains else _propose_candidates
         self._candidates = [candidate for path in paths for candidate in first(path)]
         if not only_domains:
-            mine.splicer.splice([], read, TRIES // 2 if mine.is_quick else 2 * TRIES)
+            mine.splicer.splice([], read, TRIES // 2)
         self.is_complete = False
         self._failures = 0
 
@@ -136,8 +136,7 @@ class Shapes:
         while self._candidates and not self.is_complete:
             if self._weaken_refuted():
                 continue
-            if self.mine.is_quick:
-                self._candidates = list(map(self._allow_negatives, self._candidates))
+            self._candidates = list(map(self._allow_negatives, self._candidates))
             if not self._weaken_unproved():
                 return [candidate.formula for candidate in self._candidates]
         return None
@@ -173,10 +172,10 @@ class Shapes:
         if self._only_domains:
             return
         for variable, path in self.mine.paths.roots.items():
-            types, is_quick = path.list_type_facts(), self.mine.is_quick
+            types = path.list_type_facts()
             if variable not in self.read:
-                self.demoted[variable] = [*(types[-1:] if is_quick else types), *filter(None, [path.shape])]
-            elif is_quick and types[1:] and types[1] in self.facts and is_builtin(path.types[0], "SUBSET"):
+                self.demoted[variable] = [*types[-1:], *filter(None, [path.shape])]
+            elif types[1:] and types[1] in self.facts and is_builtin(path.types[0], "SUBSET"):
                 self.demoted[variable] = types[:1]  # splicing seldom invents the element that calls for it
             elif types and set(types).isdisjoint(self.facts):
                 self.demoted[variable] = types[-1:]
@@ -184,7 +183,7 @@ class Shapes:
                     self.unproved.update(types)
 
     def adopt(self, typing: Typing) -> None:
-        """Take a proved type invariant for all variables instead of the candidates."""
+        """Take a type invariant for all variables instead of the candidates."""
         self._adopted, self.facts, self.is_complete = typing, [typing.formula], True
         self.read.update(typing.types)
 
@@ -200,8 +199,7 @@ class Shapes:
         if self._only_domains:  # steps seldom change them, so the prover is quicker
             return []
         splicer = self.mine.splicer
-        states = splicer.select_satisfying([c.formula for c in candidates])
-        states = states[-TRIES // 2 :] if self.mine.is_quick else states
+        states = splicer.select_satisfying([c.formula for c in candidates])[-TRIES // 2 :]
         return [
             c
             for c in candidates

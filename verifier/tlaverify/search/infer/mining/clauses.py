@@ -281,11 +281,7 @@ def _state_clause(cube: _Cube) -> Term:
 class ClauseMiner:
     """Finds clauses that are true in the evidence, and in the states of further ``tests``."""
 
-    def __init__(
-        self, vocabulary: LiteralSet, evidence: Sequence[Walks], tests: Sequence[Walks], only_simple: bool
-    ) -> None:
-        """``only_simple``: whether to leave out the scopes that join several paths."""
-        self._only_simple = only_simple
+    def __init__(self, vocabulary: LiteralSet, evidence: Sequence[Walks], tests: Sequence[Walks]) -> None:
         self._vocabulary, self._evidence, self._tests = vocabulary, evidence, tests
         self._tables: dict[Scope, _Table] = {}
 
@@ -303,8 +299,7 @@ class ClauseMiner:
         """
         searches: dict[Scope, _Search] = {}
         found: dict[Term, int] = {}
-        levels = self._list_levels(variables, is_exact)
-        for size, scopes in levels:
+        for size, scopes in self._list_levels(variables, is_exact):
             if size > 2 and max(found.values(), default=0) >= _ENOUGH_IF_SHORT * len(states):
                 break
             for scope in scopes:
@@ -325,7 +320,7 @@ class ClauseMiner:
                     break
                 for table in refuted:
                     searches[table.scope] = table.search(states, variables)
-            is_clear = len(states) >= _MANY_STATES or (size > 1 and scopes is not levels[0][1])
+            is_clear = len(states) >= _MANY_STATES
             if is_clear and max(found.values(), default=0) >= _ENOUGH * len(states):
                 break
         definitions = self._evidence[0].instance.system.definitions
@@ -344,10 +339,8 @@ class ClauseMiner:
 
         scopes = list(filter(is_relevant, self._vocabulary.scopes))
         simple = [scope for scope in scopes if len(scope) <= 2 or scope in self._vocabulary.simple_scopes]
-        if is_exact:
-            return [(1, simple), (2, simple), (3, simple), (_LONG, [s for s in scopes if len(s) <= 3])]
-        others = [scope for scope in scopes if scope not in simple and not self._only_simple]
-        return [(1, simple), (2, simple), (1, others), (2, others), (3, simple), (3, others)]
+        short = [(1, simple), (2, simple), (3, simple)]
+        return [*short, (_LONG, [s for s in scopes if len(s) <= 3])] if is_exact else short
 
     def _confirm(
         self, cubes: Sequence[_Cube], banned: Container[Term], found: dict[Term, int]

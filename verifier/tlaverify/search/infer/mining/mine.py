@@ -22,8 +22,8 @@ from tlaverify.search.infer.mining.paths import Paths
 from tlaverify.search.infer.mining.strengthening import guess_stronger_forms
 from tlaverify.search.infer.mining.walks import list_numerals
 
-QUICK_SHARE: Final = 0.3
-"""Of the miner's walks.  With these, the conjectures cost less than the start of a learner."""
+WALK_SHARE: Final = 0.3
+"""Of the usual length of walks.  With these, the conjectures cost less than the start of a learner."""
 GROUP: Final = 20
 """The number of counterexamples against which candidates are compared.
 
@@ -40,26 +40,16 @@ class Mine:
 
     goals    the properties of the model.
     written  candidates from the user: hints, the other invariants, and the module's predicates.
-    larger   walks with larger constants, the largest last.  They only test candidates.
-    is_quick  whether searches leave out what takes seconds and seldom helps.
     """
 
-    def __init__(
-        self,
-        evidence: Sequence[Walks],
-        goals: Sequence[Term],
-        written: Sequence[Term],
-        larger: Sequence[Walks],
-        is_quick: bool = False,
-    ) -> None:
-        self.is_quick: Final = is_quick
+    def __init__(self, evidence: Sequence[Walks], goals: Sequence[Term], written: Sequence[Term]) -> None:
         self.evidence: Final = evidence
         self.system: Final = evidence[0].instance.system
         self.paths: Final = Paths(evidence)
         self.splicer: Final = Splicer(evidence, list_numerals(goals, self.system))
         self.remedies: Final[dict[tuple[Term, int], list[Term]]] = {}
         """The lemmas that were last chosen for a conjunct and an action.  Goals often share a conjunct."""
-        self._goals, self._written, self._larger = goals, written, larger
+        self._goals, self._written = goals, written
 
     def is_true(self, formula: Term) -> bool:
         """Whether the formula is true in all known reachable states."""
@@ -68,11 +58,7 @@ class Mine:
     @cached_property
     def written(self) -> list[Term]:
         stronger = (self.list_stronger_forms(f) or split_universal(f) for f in self._written)
-        return [
-            f
-            for f in dict.fromkeys(chain.from_iterable(stronger))
-            if self.is_true(f) and all(w.find_counterexample(f) is None for w in self._larger)
-        ]
+        return list(filter(self.is_true, dict.fromkeys(chain.from_iterable(stronger))))
 
     def list_stronger_forms(self, goal: Term) -> list[Term]:
         return list(filter(self.is_true, guess_stronger_forms(goal, self.system)))
@@ -116,24 +102,17 @@ class Mine:
                 counts[formula] = len(states) - len(self.splicer.select_satisfying([formula], states))
         charge(Operation.LEARNER_NODE, _NODES_PER_CONJECTURE * len(self.conjectures.variables))
         ranked = sorted(counts, key=lambda formula: -counts[formula])
-        tests = (*self.evidence, *self._larger[:2])
-        return list(
-            islice(
-                (f for f in ranked if all(w.find_counterexample(f) is None for w in tests)), _MAX_CONJECTURES
-            )
-        )
+        return list(islice(filter(self.is_true, ranked), _MAX_CONJECTURES))
 
     @cached_property
     def further_walks(self) -> list[Walks]:
         """More states, for guesses that have been fitted to the evidence."""
-        further = (walks.walk_further(QUICK_SHARE if self.is_quick else 1.0) for walks in self.evidence)
-        # In the largest instance, a quantifier over pairs takes too long.
-        return [*further, *self._larger[:2]]
+        return [walks.walk_further(WALK_SHARE) for walks in self.evidence]
 
     @cached_property
     def clauses(self) -> ClauseMiner:
         vocabulary = LiteralSet(self.paths, self.evidence, self._goals, sum_counters(self.paths))
-        return ClauseMiner(vocabulary, self.evidence, self.further_walks, only_simple=self.is_quick)
+        return ClauseMiner(vocabulary, self.evidence, self.further_walks)
 
 
 def split_universal(formula: Term) -> Iterator[Term]:

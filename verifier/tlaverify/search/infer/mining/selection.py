@@ -17,30 +17,21 @@ from tlaverify.kernel.term import Apply, Symbol, Term, ref
 from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.infer.mining.mine import GROUP, Mine, split_universal, spread
 
-_RETRIES: Final = 5 * TRIES
-_QUICK_RETRIES: Final = 2 * TRIES
-"""After a failure of the prover, the counterexample is one that ``TRIES`` states have missed.
-
-In quick mining the other goals wait meanwhile, so it tries fewer.
-"""
-_MAX_QUICK_TRIALS: Final = 3
-"""An action seldom breaks a conjunct for three reasons, so such lemmas mostly fit by chance."""
+_RETRIES: Final = 2 * TRIES
+"""After a failure of the prover, the counterexample is one that ``TRIES`` states have missed."""
+_MAX_TRIALS: Final = 3
+"""An action seldom breaks a conjunct for three reasons, so more lemmas in a row mostly fit by chance."""
 _MAX_BOUNDS: Final = 8
 """Each costs the prover a row, whether the goal needs it or not."""
 _MAX_LEMMAS: Final = 16
 _MAX_ROUNDS: Final = 20
 """A selection that needs more lemmas or rounds is probably enumerating special cases."""
-_MAX_SECONDS: Final = 15.0
-"""The nominal seconds between two questions to the prover.  Successful selections take less than half."""
+_MAX_SECONDS: Final = 8.0
+"""The nominal seconds for which one goal may select lemmas while the others wait.  Most need less."""
 _MAX_DROPPED: Final = 5
 """After so many lemmas have turned out hopeless, the goal probably needs one that is no short clause."""
 _MAX_SUPPORT: Final = 5
 """A mined lemma that needs more lemmas than this is usually false in a state that no walk has reached."""
-_MAX_TRIALS: Final = 5
-"""The lemmas that are tried in a row against the counterexamples of one action.
-
-Each needs new spliced states.
-"""
 _CLOSE_SECOND: Final = 0.9
 """A candidate that excludes this share of what the best one excludes is as good.
 
@@ -58,7 +49,6 @@ class FactSelection:
     support  for the goal and each lemma, the lemmas that were added for its sake.
     spare    lemmas that no counterexample has called for.  They are dropped as soon as they fail.
     banned   formulas that must not become lemmas.
-    with_clauses  whether to search for clauses if no conjecture fits.  Without that, a failure is quick.
     """
 
     def __init__(
@@ -68,11 +58,7 @@ class FactSelection:
         known: Sequence[Term],
         types: Mapping[Symbol, Sequence[Term]],
         list_proved: Callable[[], Sequence[Term]],
-        *,
-        with_clauses: bool = True,
     ) -> None:
-        self.with_clauses: Final = with_clauses
-        self.is_quick: Final = mine.is_quick and with_clauses
         self._is_guessing = False
         """Whether the last lemmas that were added have left counterexamples."""
         self.seconds = _MAX_SECONDS
@@ -86,7 +72,6 @@ class FactSelection:
         self._witnesses: list[Spliced] = []
         """The counterexamples for which lemmas were added.  The pool may have forgotten them."""
         self._spliced: set[Term] = set()
-        self._assumed = [goal]
         self._rounds = self._dropped = 0
         self._required: set[Term] = set()
         """The lemmas that were added after a failure of the prover."""
@@ -107,7 +92,7 @@ class FactSelection:
     def _list_types(self, target: Term) -> Iterator[Term]:
         system = self._mine.system
         needed = get_dependencies(system).reach(variables_in(target, system.definitions))
-        for counted in list_counted_sets(target, system.definitions) if self.is_quick else ():
+        for counted in list_counted_sets(target, system.definitions):
             if counted in [*map(ref, system.variables)]:  # no counterexample can show that it must be finite
                 yield Apply(IS_FINITE, (counted,))
         for variable, types in self._types.items():
@@ -140,8 +125,8 @@ class FactSelection:
         self._required.update(lemmas)
 
     @property
-    def _invariant(self) -> list[Term]:
-        return [*self._assumed, *self.lemmas, *self._known]
+    def invariant(self) -> list[Term]:
+        return [self._goal, *self.lemmas, *self._known]
 
     def is_inductive(self) -> bool:
         """Whether splicing finds no counterexample to the present invariant."""
@@ -184,28 +169,17 @@ class FactSelection:
             self._dropped += 1
         return lemma != self._goal and lemma not in self._known
 
-    def strengthen(self, target: Term, action: int | None) -> bool:
-        """Look harder for a missing lemma, because the prover has failed for this target and action."""
-        if self._strengthen(target, action):
-            return True
-        if self._mine.is_quick:
-            return False
-        if target == self._goal:  # it cannot be dropped, so it is worth more tries
-            # Each try draws new states; two of them splice a state with itself.
-            return any(self._strengthen(target, action, repeat) for repeat in (True, False, True))
-        # The goal may exclude all spliced counterexamples, but not those with values that no walk has.
-        self._assumed = []
-        try:
-            return self._strengthen(target, action)
-        finally:
-            self._assumed = [self._goal]
+    def strengthen(self, target: Term, action: int | None, exact: Sequence[Spliced]) -> bool:
+        """Look harder for a missing lemma, because the prover has failed for this target and action.
 
-    def _strengthen(self, target: Term, action: int | None, repeat: bool = False) -> bool:
+        exact  states that a solver has found.  Splicing misses those that need several changes at once.
+        """
         splicer = self._mine.splicer
-        tries = _QUICK_RETRIES if self._mine.is_quick else _RETRIES
         for number in splicer.list_actions_on(target) if action is None else [action]:
-            splicer.splice(self._invariant, splicer.find_causes(target, [number]), tries, repeat=repeat)
-            states = splicer.select_satisfying(self._invariant)
+            splicer.splice(self.invariant, splicer.find_causes(target, [number]), _RETRIES)
+            states = splicer.select_satisfying(self.invariant, exact) + splicer.select_satisfying(
+                self.invariant
+            )
             for undefined in (False, True):
                 found = splicer.find_counterexamples(target, states, number, undefined)
                 if found and self._exclude(target, number, found):
@@ -215,14 +189,14 @@ class FactSelection:
 
     def is_consequence(self) -> bool:
         """Whether the lemmas seem to imply the goal in each single state."""
-        others, splicer = self._invariant[1:], self._mine.splicer
+        others, splicer = self.invariant[1:], self._mine.splicer
         splicer.splice(others, set(variables_in(self._goal, self._mine.system.definitions)), TRIES)
         states = splicer.select_satisfying(others)
         return splicer.select_satisfying([self._goal], states) == states
 
     def _list_failures(self) -> Iterator[tuple[Term, int, list[Spliced]]]:
         """Triples of a conjunct, an action, and the counterexamples to its consecution."""
-        splicer, invariant = self._mine.splicer, self._invariant
+        splicer, invariant = self._mine.splicer, self.invariant
         witnesses = splicer.select_satisfying(invariant, self._witnesses)
         states = witnesses + splicer.select_satisfying(invariant)
         # The newest lemma comes first: if it is hopeless, the search should not build on it.
@@ -242,9 +216,9 @@ class FactSelection:
         The first lemma often fits by chance.  Then counterexamples nearby satisfy it, and the lemma that
         excludes those makes it unnecessary.  So it is gone before the search tries to make it inductive.
         """
-        splicer, invariant = self._mine.splicer, self._invariant
+        splicer, invariant = self._mine.splicer, self.invariant
         known = self._mine.remedies.get((target, action), [])
-        if self.is_quick and self.banned.isdisjoint(known) and not splicer.select_satisfying(known, found):
+        if self.banned.isdisjoint(known) and not splicer.select_satisfying(known, found):
             self._witnesses += spread(found)
             self.support.setdefault(target, []).extend(known)
             return True
@@ -252,7 +226,7 @@ class FactSelection:
         chosen: list[Term] = []
         seen: list[Spliced] = []
         deadline = get_seconds_spent() + self.seconds / 2  # one search for a clause can take seconds
-        while found and len(chosen) < (_MAX_QUICK_TRIALS if self.is_quick else _MAX_TRIALS):
+        while found and len(chosen) < _MAX_TRIALS:
             if get_seconds_spent() > deadline:
                 break
             group = self._vary_counterexamples(target, action, found, [*chosen, *invariant])
@@ -269,7 +243,7 @@ class FactSelection:
             if splicer.select_satisfying(others, seen) == splicer.select_satisfying(chosen, seen):
                 chosen = others
         self._witnesses += seen
-        self._is_guessing = self.is_quick and bool(found)
+        self._is_guessing = bool(found)
         self._mine.remedies[target, action] = chosen
         self.support.setdefault(target, []).extend(chosen)
         return bool(chosen)
@@ -282,31 +256,20 @@ class FactSelection:
             allowed = (c for c in candidates if c not in self.banned)
             return {c: len(states) - len(mine.splicer.select_satisfying([c], states)) for c in allowed}
 
-        counts = count([*self.proved, *mine.written]) if self._assumed else {}
+        counts = count([*self.proved, *mine.written])
         states = [(spliced.walks, spliced.state) for spliced in group]
 
-        if self.is_quick:  # the first state's instance compiles all conjectures, so prefer the same one
-            order = {walks: number for number, walks in enumerate(mine.evidence, 1)}
-            group = sorted(group, key=lambda spliced: -order.get(spliced.walks, 0))
-
-        def has_perfect_lemma() -> bool:
-            return any(excluded == len(group) and self._is_inductive(c) for c, excluded in counts.items())
-
-        def is_content() -> bool:
-            return len(group) in counts.values() if self.is_quick else has_perfect_lemma()
-
-        if not has_perfect_lemma():
+        # The first state's instance compiles all conjectures, so prefer the same one.
+        order = {walks: number for number, walks in enumerate(mine.evidence, 1)}
+        group = sorted(group, key=lambda spliced: -order.get(spliced.walks, 0))
+        if not any(excluded == len(group) and self._is_inductive(c) for c, excluded in counts.items()):
             counts |= count(mine.find_conjectures(group, causes, self.banned))
-        if self.with_clauses and not is_content():
-            counts |= count(
-                [
-                    *mine.clauses.find_excluding(states, causes, self.banned),
-                    *filter(mine.is_true, mine.conjectures.laws),
-                ]
-            )
+        if len(group) not in counts.values():
+            laws = filter(mine.is_true, mine.conjectures.laws)
+            counts |= count([*mine.clauses.find_excluding(states, causes, self.banned), *laws])
         if not any(counts.values()):
             counts |= count(mine.find_conjectures(group, set(mine.system.variables), self.banned))
-        if self.with_clauses and not any(counts.values()):
+        if not any(counts.values()):
             counts |= count(mine.clauses.find_excluding(states, set(mine.system.variables), self.banned))
         if not any(counts.values()):
             return None
@@ -343,8 +306,8 @@ class FactSelection:
         if lemma in self.proved:
             return True
         splicer = self._mine.splicer
-        pool = splicer.select_satisfying(self._invariant)
-        states = splicer.select_satisfying([lemma], pool[-TRIES:] if self.is_quick else pool)
+        pool = splicer.select_satisfying(self.invariant)
+        states = splicer.select_satisfying([lemma], pool[-TRIES:])
         return not any(splicer.find_counterexamples(lemma, states, n) for n in splicer.list_actions_on(lemma))
 
     def _prune(self) -> None:

@@ -252,6 +252,12 @@ class SupportSearch:
         """Whether the target's row holds if it assumes those of the formulas that fit into the circuits."""
         return self.find_core([*filter(self._admit, formulas)], target) is not None
 
+    def list_counterexamples(self, formulas: Sequence[Term], target: Term) -> list[Spliced]:
+        """At most one for each instance.  They satisfy those of the formulas that fit into the circuits."""
+        premises = [*filter(self._admit, formulas)]
+        found = (_decide_row(circuit, premises, target) for circuit in self.circuits)
+        return [state for state in found if isinstance(state, Spliced)]
+
     def has_counterexample(self, target: Term) -> bool:
         """Whether the first counterexample of the target alone is a real step, without an undefined value."""
         state, splicer = _decide_row(self.circuits[0], [], target), self.mine.splicer

@@ -29,14 +29,15 @@ from tlaverify.models.traces.walks import FAILURES, MANY_STATES, WALK_SECONDS, W
 from tlaverify.solvers.schedule.calls import WorkerCall
 from tlaverify.solvers.schedule.run import run_calls
 
-LARGER: Final = ((2, 7), (5, 3), (12, 12))
-"""Pairs (elements of each set, value of each number) with which bugs are sought that small models miss."""
+LARGEST: Final = 12, 12
+_MANY_PROCESSES: Final = 5, 3
+"""The size of each set and the value of each number, for finding the bugs that small models miss."""
 _MAX_WITH_FAMILIES: Final = 5
 """A larger set has too many quorums."""
 BRIEF_SHARE: Final = 0.1
 """Most bugs that depend on a size show in the first few walks."""
 _NUMERALS: Final = range(13, 20_000)
-"""``LARGER`` covers smaller numerals, and no walk has the time to count up to a larger one."""
+"""``LARGEST`` covers smaller numerals, and no walk has the time to count up to a larger one."""
 _NUMERAL_SECONDS: Final = 2.0
 """All goals of a model wait for the walks to its numerals, and most models have no such bug."""
 _STRETCH: Final = 3
@@ -52,19 +53,15 @@ _SYMBOLIC_BUDGET: Final = 0.002
 """With these limits on the circuit and the solver, the symbolic search takes about a second."""
 
 
-def walk_larger_instances(
-    problem: Problem, sizes: Sequence[tuple[int, int]], share: float
-) -> Iterator[Walks]:
-    """Walks with some of the sizes in ``LARGER``.  ``share`` multiplies their states and their work."""
+def walk_larger_instance(problem: Problem, sets: int, numbers: int, share: float) -> Iterator[Walks]:
+    """Walks with these sizes, if they can be explored.  ``share`` multiplies their states and their work."""
     with suppress(*FAILURES):
         constants = small_instances(problem.system, 2)[0].constants.values()
-        has_families = any(isinstance(c, frozenset) and not is_flat(c) for c in constants)
-        for sets, numbers in sizes:
-            with suppress(*FAILURES):
-                sets = min(sets, _MAX_WITH_FAMILIES) if has_families else sets
-                walks = Walks(resize_instance(problem, cycle([sets]), cycle([numbers]), 0))
-                walks.walk(int(share * MANY_STATES), share * 2 * WALK_SECONDS)
-                yield walks
+        if any(isinstance(c, frozenset) and not is_flat(c) for c in constants):
+            sets = min(sets, _MAX_WITH_FAMILIES)
+        walks = Walks(resize_instance(problem, cycle([sets]), cycle([numbers]), 0))
+        walks.walk(int(share * MANY_STATES), share * 2 * WALK_SECONDS)
+        yield walks
 
 
 def walk_corner_cases(problem: Problem) -> Iterator[Walks]:
@@ -84,7 +81,7 @@ def walk_corner_cases(problem: Problem) -> Iterator[Walks]:
 
 def walk_uneven_instances(problem: Problem) -> Iterator[Walks]:
     """Short walks with many processes, and with one large number while all others are 1."""
-    yield from walk_larger_instances(problem, LARGER[1:2], 3 * BRIEF_SHARE)
+    yield from walk_larger_instance(problem, *_MANY_PROCESSES, 3 * BRIEF_SHARE)
     numbers = {
         c: n
         for c, n in _select_used_constants(problem).items()

@@ -1,6 +1,7 @@
 """Prove a property in stages, the cheapest first. If a stage fails, the next one follows.
 
-``STAGES`` in ``sources.py`` lists them.  No stage proves anything: ``decide_proposals`` does that for all.
+``sources.py`` lists each once, and ``order.py`` tells which go before the learners.
+No stage proves anything: ``decide_proposals`` does that for all.
 Before each, the property is proposed as a consequence of what other goals have proved meanwhile.
 
 The searches of a model share a ``SharedState``.  Each strategy first runs on the system without its unread
@@ -9,7 +10,7 @@ variables, but proofs and traces are always about the whole system.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 from itertools import chain
 from typing import Final
@@ -27,7 +28,7 @@ from tlaverify.search.invariance.assumptions import suggest_assumptions
 from tlaverify.search.invariance.decide import decide_proposals
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
 from tlaverify.search.invariance.proof import GraphView
-from tlaverify.search.invariance.stages.sources import STAGES, Refuter, Stage
+from tlaverify.search.invariance.stages.sources import LAST_STAGES, STAGES, Refuter, Stage
 from tlaverify.search.invariance.stages.state import InferenceRun, SharedState
 from tlaverify.search.invariance.stages.stuck import explain_open_goal
 from tlaverify.search.invariance.stages.with_lemmas import AssumptionsMissing
@@ -97,14 +98,21 @@ def _run_stages(run: InferenceRun, quick: bool) -> Synthesised | None:
     model = run.shared.proved
     for walks in [*chain(*run.shared.walks.values())]:  # other goals have paid for these
         walks.check(run.problem.goal)
-    for stage in STAGES:
-        if not stage.suits(run.problem, quick):
-            continue
-        if found := decide_proposals(model, propose_proved_conjuncts(run)):
+    for stage in _order_stages(run, quick):
+        if found := decide_proposals(model, propose_proved_conjuncts(run)) or _run_stage(run, stage):
             return found
-        if stage.when(run) and (found := _run_stage(run, stage)):
-            return found
+        run.ended[stage.name] = len(model.lemmas)
     return decide_proposals(model, propose_proved_conjuncts(run))
+
+
+def _order_stages(run: InferenceRun, quick: bool) -> Iterator[Stage]:
+    """A stage that competes with the learners follows them, unless it has already had all proved lemmas."""
+    stages = [stage for stage in STAGES if stage.suits(run.problem, quick)]
+    yield from (stage for stage in stages if stage.is_early is None or stage.is_early(run))
+    for stage in () if quick else stages:
+        if stage.is_early is not None and run.ended.get(stage.name) != len(run.shared.proved.lemmas):
+            yield stage
+    yield from (stage for stage in LAST_STAGES if stage.suits(run.problem, quick))
 
 
 def _run_stage(run: InferenceRun, stage: Stage) -> Synthesised | None:

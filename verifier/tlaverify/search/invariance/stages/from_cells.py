@@ -18,21 +18,18 @@ from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.families import guess_family_facts
 from tlaverify.induction.problem.types import Typing
-from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
+from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Apply, Bind, Symbol, Term, builtin, conjunction, is_builtin, ref
-from tlaverify.models.states.problems import NotExplored
-from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.kernel.term import Apply, Symbol, Term, builtin, conjunction, is_builtin, ref
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
-from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.strengthening import add_positions
 from tlaverify.search.infer.mining.support import OutOfTime, Supply, Support, SupportSearch
 from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals
-from tlaverify.search.invariance.stages.conjectured import should_conjecture_first
-from tlaverify.search.invariance.stages.mined import has_own_lemmas, prove_domains
+from tlaverify.search.invariance.stages.mined import prove_domains
 from tlaverify.search.invariance.stages.state import InferenceRun
+from tlaverify.search.invariance.stages.without_search import propose_proved_conjuncts
 
 _SECONDS: Final = 4.0
 """After so many nominal seconds, a goal gets no further proposal."""
@@ -47,46 +44,25 @@ CELLS: Final = "cells"
 """The name of this source."""
 
 
-def should_decide_cells_first(run: InferenceRun) -> bool:
-    """Whether the learners would be slow.  Otherwise they go first, as they find the plainer lemmas."""
-    if run.problem.model is None:  # the walks are then poor evidence
-        return False
-    if run.mines_quickly:
-        return True
-    with suppress(NotExplored):
-        if STRATEGIES["quorum-sequences"].applies(run.problem) or has_own_lemmas(run):
-            return False
-    return _is_large_or_counts(run) or (run.has_many_goals and should_conjecture_first(run))
-
-
-def should_decide_cells_late(run: InferenceRun) -> bool:
-    return run.problem.model is not None and not should_decide_cells_first(run)
-
-
-def _is_large_or_counts(run: InferenceRun) -> bool:
-    goals, system = conjunction([run.problem.goal, *run.problem.related]), run.problem.system
-    # The learner states the number of processes at some labels in a form that is much easier to prove.
-    counted = (unfold_head(members, system.own) for members in list_counted_sets(goals, system.definitions))
-    has_plain_count = any(isinstance(members, Bind) for members in counted) and not find_uses(goals, system)
-    adds = any(symbol.name in ("+", "-") for symbol in symbols_in(system.next, system.own))
-    return run.is_large or (adds and not has_plain_count)
-
-
-def propose_from_cells(run: InferenceRun, is_second_round: bool) -> Proposals[None]:
+def propose_from_cells(run: InferenceRun) -> Proposals[None]:
     """Raises Violated.  The second round has costlier candidates."""
-    # Small goals go first, because the others often need them as lemmas.
     system, shared = run.problem.system, run.shared
-    share = len(variables_in(run.problem.searched, system.definitions)) / max(1, len(system.variables))
-    pause(share + (Cost.PROOF if is_second_round else Cost.WRITTEN))
-    if shared.wasted.get(CELLS, 0.0) > _MAX_WASTE * run.budget:
+    if run.problem.model is None:  # the walks are then poor evidence
         return
-    run.on_status("choosing lemmas for fixed constants")
-    try:
-        with suspend_checkpoints():
-            if search := find_search(run):
-                yield from _take_turn(run, search, is_second_round)
-    except TOO_LARGE:
-        shared.note_waste(CELLS, inf)
+    # Small goals go first, because the others often need them as lemmas.
+    share = len(variables_in(run.problem.searched, system.definitions)) / max(1, len(system.variables))
+    for is_second_round in (False, True):
+        pause(share + (Cost.PROOF if is_second_round else Cost.WRITTEN))
+        yield from propose_proved_conjuncts(run)
+        if shared.wasted.get(CELLS, 0.0) > _MAX_WASTE * run.budget:
+            return
+        run.on_status("choosing lemmas for fixed constants")
+        try:
+            with suspend_checkpoints():
+                if search := find_search(run):
+                    yield from _take_turn(run, search, is_second_round)
+        except TOO_LARGE:
+            shared.note_waste(CELLS, inf)
 
 
 def _take_turn(run: InferenceRun, search: SupportSearch, is_second_round: bool) -> Proposals[None]:
@@ -135,12 +111,12 @@ def _has_hard_types(run: InferenceRun, search: SupportSearch) -> bool:
 def _propose_with_few_types(
     run: InferenceRun, search: SupportSearch, is_second_round: bool
 ) -> Proposals[None]:
-    """Try the goal without types, and with those of its own variables.  Quick mining has more types."""
+    """Try the goal without types, and with those of its own variables.  Mining has more types."""
     problem, goal, mine = run.problem, run.problem.searched, search.mine
     own = variables_in(goal, problem.system.definitions)
     if goal == problem.typing.formula or len(own) == len(problem.system.variables):
         return
-    if is_second_round:  # lemmas seldom do without types, so they are left to quick mining
+    if is_second_round:  # lemmas seldom do without types, so they are left to mining
         support = search.find_support([goal], run.shared.proved.statements, Supply.NOTHING) or {}
         lemmas = [lemma for lemma in dict.fromkeys(chain(*support.values())) if lemma != goal]
         # Bounds on counts often fit together only because the instance is small.
@@ -185,7 +161,7 @@ def _revise_until_proved(run: InferenceRun, search: SupportSearch, supply: Suppl
 def find_search(run: InferenceRun) -> SupportSearch | None:
     """None if the model has no circuit.  Raises one of TOO_LARGE when it finds that out."""
     shared, problem = run.shared, run.problem
-    if shared.support is None and problem.typing.missing is None and (mine := run.find_quick_mine()):
+    if shared.support is None and problem.typing.missing is None and (mine := run.find_mine()):
         typing = shared.typing or _correct_types(problem.typing, mine).widen(
             problem.system.definitions, below=True
         )

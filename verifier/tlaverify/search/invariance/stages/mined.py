@@ -2,26 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from typing import Final
 
-from tlaverify.induction.engine.turns import Cost, pause
-from tlaverify.induction.evidence.instances import gather_evidence
+from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
+from tlaverify.induction.engine.turns import Cost, pause, suspend_checkpoints
+from tlaverify.induction.evidence.splicing import Spliced
+from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.graph.cells import INIT, NEXT
-from tlaverify.induction.graph.facts.operators import find_uses
+from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.problem import Problem
-from tlaverify.kernel.mentions import symbols_in, variables_in
-from tlaverify.kernel.term import Level, Symbol, Term, conjunction
+from tlaverify.kernel.mentions import reached_subterms, variables_in
+from tlaverify.kernel.term import Apply, Symbol, Term, conjunction, is_builtin
 from tlaverify.models.systems.unfold import all_conjuncts
-from tlaverify.models.traces.walks import Walks
-from tlaverify.search.infer.learn.written import list_true_definitions, list_written_predicates
 from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.selection import FactSelection
-from tlaverify.search.infer.mining.walks import LARGER, walk_larger_instances
+from tlaverify.search.infer.mining.support import OutOfTime
 from tlaverify.search.invariance.candidates import propose_lemmas, select_inductive
 from tlaverify.search.invariance.proposal import Feedback, Proposals
 from tlaverify.search.invariance.shapes import Shapes
@@ -30,8 +31,12 @@ from tlaverify.search.invariance.stages.without_search import propose_proved_con
 
 _FEW_SOURCES: Final = 4
 """The types of so many variables cost about as much as one failed proof."""
-_OWN_LEMMAS: Final = 3
-"""Many modules have one or two invariants that their model does not check."""
+_FEW_VARIABLES: Final = 3
+"""A goal about more variables is mostly a type invariant, which their domains cannot prove."""
+_ARITHMETIC: Final = ("Len", "Cardinality", "+", "-", "*", "%")
+"""These mean nothing without the types of their operands."""
+_SECONDS_PER_VARIABLE: Final = 0.5
+"""The expected cost of a goal grows with the variables that it depends on."""
 _MAX_PROOFS: Final = 10
 """How often the prover may reject an invariant before the stage gives up.
 
@@ -39,75 +44,85 @@ Each rejection takes about a second.
 """
 
 
-def should_mine_first(run: InferenceRun) -> bool:
-    """Whether the learner's circuits would be impossible, huge, or based on doubtful types.
-
-    Otherwise the learner is better, because it misses no counterexample in a small instance.  So it is
-    without a TLC model, because the walks are then poor evidence.
-    """
-    typing = run.problem.typing
-    if run.problem.model is None:
-        return False
-    if find_folds(run.problem.related, run.problem.system):  # a circuit must unroll each of them
-        return True
-    if typing.missing or run.shared.learns_slowly or run.has_large_helpers:
-        return True
-    return run.is_large and (run.has_open_types or not typing.name)
-
-
-def has_own_lemmas(run: InferenceRun) -> bool:
-    """Whether the module defines several true predicates, but checks few.  They are meant for a proof."""
-    problem, system = run.problem, run.problem.system
-    used = symbols_in(conjunction([system.specification, problem.goal, *problem.related]), system.definitions)
-    unused = {s for s in system.own if not s.arity and s.level is Level.STATE and s not in used}
-    if len(unused) < _OWN_LEMMAS or len(problem.related) >= _OWN_LEMMAS:
-        return False
-    true = list_true_definitions(run.get_small_space().get_instances(problem))
-    return sum(term.op in unused for term in true) >= _OWN_LEMMAS
-
-
 def propose_mined(run: InferenceRun) -> Proposals[None]:
-    """Lemmas that exclude spliced counterexamples.  Raises Violated."""
-    if run.mined_with == len(run.shared.proved.lemmas):  # a second attempt needs new lemmas from other goals
+    """Lemmas that exclude spliced counterexamples.  Raises Violated.
+
+    The small goals go first, because the others often need them as lemmas.
+    """
+    if (mine := run.find_mine()) is None:
         return
-    pause(Cost.WRITTEN)
-    run.on_status("mining facts from random walks")
-    run.mined_with = len(run.shared.proved.lemmas)
-    if (mine := _find_mine(run)) is None:
-        return
-    shapes = find_shapes(run, mine, list_sources(run.problem))
-    for walks in (*mine.evidence, *_get_larger_walks(run)):
+    for walks in mine.evidence:
         walks.check(run.problem.goal)
-    if not mine.is_true(run.problem.searched):  # it has no value in some state
+    goal, sources = run.problem.searched, _list_sources(run.problem)
+    if not mine.is_true(goal):  # it has no value in some state
         return
-    pause(Cost.WRITTEN)
-    if not shapes.is_complete:
-        yield from propose_domains(run, mine, Depth.BRIEF)
-    pause(Cost.SEARCH)
-    yield from shapes.complete()
+    if _may_need_no_types(run, mine):
+        yield from _propose_without_types(run, mine)
+    cost = (Cost.FULL_PROOF if run.has_costly_goal else Cost.SEARCH) + _SECONDS_PER_VARIABLE * len(sources)
+    pause(cost)
+    known = [*_guess_types(mine, variables_in(goal, mine.system.definitions)), *run.shared.proved.statements]
+    if not FactSelection(mine, goal, known, {}, lambda: ()).is_inductive():
+        cost += Cost.SEARCH
+        pause(cost)
+    run.on_status("mining facts from random walks")
     yield from propose_proved_conjuncts(run)
-    yield from begin_selection(run, mine, shapes).select()
+    shapes = _find_shapes(run, mine, sources if run.is_large else set(mine.system.variables))
+    yield from shapes.complete()
+    lemmas = _begin_selection(run, mine, shapes)
+    lemmas.selection.require(goal, [*mine.list_stronger_forms(goal), *run.supporting])
+    lemmas.selection.require(
+        goal, [*_list_witnesses(run.problem, mine), *_list_finite_sets(run.problem, mine)]
+    )
+    if run.has_costly_goal:  # a failure of the prover would cost more than a few needless lemmas
+        lemmas.selection.add_bounds(None)
+    yield from lemmas.select_in_turns(cost)
+    pause(Cost.LONG_SEARCH)  # the later stages seldom help, so the other goals finish this one first
 
 
-def list_sources(problem: Problem) -> set[Symbol]:
+def _guess_types(mine: Mine, variables: Iterable[Symbol]) -> list[Term]:
+    return [type_ for variable in variables for type_ in mine.paths.roots[variable].list_type_facts()[:1]]
+
+
+def _may_need_no_types(run: InferenceRun, mine: Mine) -> bool:
+    goal, definitions = run.problem.searched, mine.system.definitions
+    own = variables_in(goal, definitions)
+    has_hard_types = not run.shared.typing and (run.is_large or run.has_open_types)
+    if not has_hard_types or len(own) > _FEW_VARIABLES or run.has_costly_goal:
+        return False
+    paths = (path for variable in own for path in mine.paths.roots[variable].list_descendants())
+    has_sequences = any(isinstance(value, tuple) and value for path in paths for _, value in path.values)
+    terms = reached_subterms([goal], mine.system.own)
+    used = {t.op.name for t in terms if isinstance(t, Apply) and (t.free or variables_in(t, definitions))}
+    return used.isdisjoint(_ARITHMETIC) and not (has_sequences and "DOMAIN" in used)
+
+
+def _propose_without_types(run: InferenceRun, mine: Mine) -> Proposals[None]:
+    """A small goal comes before any type, because the types may never be proved."""
+    goal, proved = run.problem.searched, run.shared.proved
+    with suspend_checkpoints():  # or another goal would begin its long attempts halfway
+        if FactSelection(mine, goal, proved.statements, {}, lambda: ()).is_inductive():
+            yield from _propose_with_domains(run, mine, [], Depth.GLANCE)
+    if not find_folds([mine.system.next], mine.system):
+        return
+    # The type of a recursively computed value is seldom proved, so lemmas go without it, too.
+    pause(Cost.WRITTEN)
+    selection = FactSelection(mine, goal, (), {}, lambda: proved.statements)
+    with suspend_checkpoints():
+        if selection.complete():
+            types = _guess_types(mine, variables_in(goal, mine.system.definitions))
+            yield from _propose_with_domains(run, mine, [*types, *selection.lemmas], Depth.BRIEF)
+
+
+def _list_sources(problem: Problem) -> set[Symbol]:
     """The variables of the goal, and those from which they are computed."""
     return get_dependencies(problem.system).reach(variables_in(problem.searched, problem.system.definitions))
 
 
-def propose_domains(run: InferenceRun, mine: Mine, depth: Depth) -> Proposals[None]:
-    """A goal that seems inductive, with only the domains of its own functions.
-
-    The types of the variables that it depends on can take ten times longer to prove.
-    """
-    if FactSelection(mine, run.problem.searched, run.shared.proved.statements, {}, lambda: ()).is_inductive():
-        yield from propose_with_domains(run, mine, [], depth)
-
-
-def propose_with_domains(run: InferenceRun, mine: Mine, given: list[Term], depth: Depth) -> Proposals[None]:
+def _propose_with_domains(run: InferenceRun, mine: Mine, given: list[Term], depth: Depth) -> Proposals[None]:
     """The goal with these lemmas, and with only the domains of their functions as types."""
     problem = run.problem
     domains = yield from prove_domains(run, mine, [problem.searched, *given])
-    lemmas = begin_selection(run, mine, domains)
+    lemmas = _begin_selection(run, mine, domains)
     lemmas.selection.require(problem.searched, given)
     lemmas.selection.require(problem.searched, lemmas.selection.list_unused_proved(problem.searched))
     yield from lemmas.propose(depth)
@@ -122,16 +137,7 @@ def prove_domains(run: InferenceRun, mine: Mine, formulas: Sequence[Term]) -> Pr
     return known[own]
 
 
-def _find_mine(run: InferenceRun) -> Mine | None:
-    """None if no instance can be explored."""
-    problem, shared = run.problem, run.shared
-    if shared.mine is None and (walks := gather_evidence(problem)):
-        goals = problem.related or (problem.searched,)
-        shared.mine = Mine(walks, goals, list_written_predicates(problem), _get_larger_walks(run))
-    return shared.mine
-
-
-def find_shapes(run: InferenceRun, mine: Mine, read: set[Symbol]) -> Shapes:
+def _find_shapes(run: InferenceRun, mine: Mine, read: set[Symbol]) -> Shapes:
     """The shapes of at least these variables."""
     shared = run.shared
     # The shapes of many more variables may take much longer than one's own.
@@ -141,52 +147,56 @@ def find_shapes(run: InferenceRun, mine: Mine, read: set[Symbol]) -> Shapes:
     shapes = Shapes(mine, run.problem, read, shared.unproved)
     if shared.typing is not None:
         shapes.adopt(shared.typing)
+    elif not (run.has_many_slow_goals or run.is_large or run.has_open_types or run.problem.typing.missing):
+        # No step has failed for these types, and the laws of a fold need them whole.
+        shapes.adopt(run.problem.typing)
+        return shapes
     shared.shapes.append(shapes)
     return shapes
 
 
-def begin_selection(run: InferenceRun, mine: Mine, shapes: Shapes) -> MinedLemmas:
+def _begin_selection(run: InferenceRun, mine: Mine, shapes: Shapes) -> MinedLemmas:
     model = run.shared.proved
     selection = FactSelection(
         mine, run.problem.searched, shapes.facts, shapes.demoted, lambda: model.statements
     )
     problem = replace(run.problem, typing=shapes.typing)
-    if mine.is_quick:
-        # Such a type needs those of all its sources, whereas a lemma mostly needs only the domain.
-        reach = get_dependencies(problem.system).reach
-        costly = [v for v in shapes.demoted if v not in shapes.read and len(reach([v])) > _FEW_SOURCES]
-        types = (type_ for v in costly for type_ in mine.paths.roots[v].list_type_facts())
-        return MinedLemmas(run, problem, selection, types, deepest=Depth.PATIENT)
-    return MinedLemmas(run, problem, selection, shapes.unproved)
+    # Such a type needs those of all its sources, whereas a lemma mostly needs only the domain.
+    reach = get_dependencies(problem.system).reach
+    costly = [v for v in shapes.demoted if v not in shapes.read and len(reach([v])) > _FEW_SOURCES]
+    types = (type_ for v in costly for type_ in mine.paths.roots[v].list_type_facts())
+    return MinedLemmas(run, problem, selection, types)
 
 
 class MinedLemmas:
     """The candidates of a selection.  After a failure, they change by the cheapest remedy that is left.
 
     postponed  the types that are costly, or that need lemmas.  They are tried only if a step fails.
-    deepest    how hard the prover tries once no further lemma is found.
-    on_failure  is called after each failure of the prover, before any remedy.
     """
 
     def __init__(
-        self,
-        run: InferenceRun,
-        problem: Problem,
-        selection: FactSelection,
-        postponed: Iterable[Term] = (),
-        deepest: Depth = Depth.THOROUGH,
+        self, run: InferenceRun, problem: Problem, selection: FactSelection, postponed: Iterable[Term]
     ) -> None:
-        self._run, self._problem, self.selection, self._deepest = run, problem, selection, deepest
+        self._run, self._problem, self.selection = run, problem, selection
         self._postponed = set(postponed)
         self.selection.banned.update(self._postponed)
         self._depth = Depth.BRIEF
         self._proofs_left = 0
-        self.on_failure: Callable[[], None] = lambda: None
+        self._cost = 0.0
 
-    def select(self) -> Proposals[None]:
-        """Let the selection and the prover take turns.  If the selection is late, another call goes on."""
-        self._proofs_left = _MAX_PROOFS
-        yield from select_inductive(self, self._propose_unless_implied)
+    def select_in_turns(self, cost: float) -> Proposals[None]:
+        """Let the selection and the prover alternate.  After a setback, pause and announce this cost.
+
+        With shorter turns, several goals would work on the same lemmas at once.
+        """
+        self._cost = cost
+        while True:
+            self._proofs_left = _MAX_PROOFS
+            with suspend_checkpoints():
+                yield from select_inductive(self, self._propose_unless_implied)
+            if not self.selection.is_late:
+                return
+            pause(cost)
 
     def choose(self) -> Sequence[Term] | None:
         return self.selection.lemmas if self._proofs_left and self.selection.complete() else None
@@ -204,7 +214,7 @@ class MinedLemmas:
     def revise(self, feedback: Feedback) -> bool:
         self._proofs_left -= 1
         target = self._find_target(feedback)
-        self.on_failure()
+        pause(self._cost)
         # Without a failed cell, a QED step or an auxiliary theorem is open.  No lemma helps, as for Init.
         return self._react(target, INIT if feedback.failed is None else feedback.failed.column)
 
@@ -221,58 +231,58 @@ class MinedLemmas:
         selection = self.selection
         if target in selection.spare:
             return selection.drop(target)
-        if selection.is_quick and self._try_all_remedies(target, column):
+        if self._try_all_remedies(target, column):
             return True
-        if not selection.with_clauses and self._depth < self._deepest:
-            self._depth = self._deepest  # this costs less than more splicing
-            return True
-        if column != INIT and self._add_lemmas(target, column):
-            return True
-        if not selection.with_clauses:
-            return selection.drop(target)
         parts = list(all_conjuncts(target, self._problem.system.definitions))
         has_new_parts = len(parts) > 1 and not {*parts} <= {*selection.lemmas, *selection.banned}
         if target == self._problem.searched and has_new_parts:
             # Each part gets smaller steps, and the goal is their consequence.
             selection.require(target, parts)
             return True
-        if self._depth < self._deepest:
-            self._depth = self._deepest
-            return True
         return selection.drop(target)
 
     def _try_all_remedies(self, target: Term, column: int) -> bool:
         """Apply the cheap remedies together, because each further failure of the prover ends the turn."""
         selection, action = self.selection, None if column in (INIT, NEXT) else column - 1
-        before, self._depth = (selection.lemmas, self._depth), self._deepest
+        before, self._depth = (selection.lemmas, self._depth), Depth.PATIENT
         if column != INIT:
-            self._admit_postponed()
+            selection.banned.difference_update(self._postponed)
+            self._postponed = set()
             selection.require(target, selection.list_unused_proved(target))
-            if not selection.strengthen(target, action) and target == self._problem.searched:
+            exact = self._list_counterexamples(target)
+            if not selection.strengthen(target, action, exact) and target == self._problem.searched:
                 selection.add_bounds(action)
         return (selection.lemmas, self._depth) != before
 
-    def _admit_postponed(self) -> None:
-        self.selection.banned.difference_update(self._postponed)
-        self._postponed = set()
-
-    def _add_lemmas(self, target: Term, column: int) -> bool:
-        """Add proved lemmas, or the postponed types, or else a new lemma against rarer counterexamples."""
-        selection, action = self.selection, None if column == NEXT else column - 1
-        proved, system = selection.list_unused_proved(target), self._problem.system
-        # Lemmas about folds and counts slow down both splicing and the prover.  A target without any seldom
-        # needs them, so they come after the search for a new lemma.
-        likely = proved if find_uses(target, system) else [x for x in proved if not find_uses(x, system)]
-        if likely:
-            selection.require(target, likely)
-            return True
-        before = selection.lemmas
-        self._admit_postponed()
-        if selection.lemmas != before or selection.strengthen(target, action):
-            return True
-        selection.require(target, proved)
-        return bool(proved)
+    def _list_counterexamples(self, target: Term) -> list[Spliced]:
+        with suppress(OutOfTime, *TOO_LARGE):
+            if search := self._run.shared.support:
+                return search.list_counterexamples(self.selection.invariant, target)
+        return []
 
 
-def _get_larger_walks(run: InferenceRun) -> list[Walks]:
-    return run.get_walks("mining", lambda _: walk_larger_instances(run.problem, LARGER, 1.0))
+def _list_witnesses(problem: Problem, mine: Mine) -> list[Term]:
+    """That each CHOOSE has a candidate.  Splicing skips a state without one, but the prover considers it."""
+    choices = find_choices((problem.searched, problem.system.next), problem.system)
+    claims = (
+        choice.site.close(choice.has_candidate) for choice in choices if not is_builtin(choice.source, "{}")
+    )
+    return [
+        claim for claim in claims if variables_in(claim, problem.system.definitions) and mine.is_true(claim)
+    ]
+
+
+def _list_finite_sets(problem: Problem, mine: Mine) -> list[Term]:
+    """The facts about a fold or a choice may need a finite set.  No counterexample can show that."""
+    system, texts = problem.system, (problem.searched, problem.system.next)
+    if system.module.scope.lookup(IS_FINITE.name) is None:
+        return []
+    sets = [fold.range for _, fold in find_folds(texts, system) if fold.over == "set"]
+    sets += (c.source for c in find_choices(texts, system) if not c.list_limits(system.definitions, ()))
+    roots = (mine.paths.roots[variable] for variable in variables_in(conjunction(sets), system.definitions))
+    paths = (path for root in roots for path in root.list_descendants() if path.values)
+    return [
+        p.quantify(Apply(IS_FINITE, (p.term,)))
+        for p in paths
+        if all(isinstance(v, frozenset) for _, v in p.values)
+    ]

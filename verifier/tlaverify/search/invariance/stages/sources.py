@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import KW_ONLY, dataclass
-from functools import partial
 from typing import Final, TypeAlias
 
 from tlaverify.induction.engine.turns import Cost, pause
@@ -14,27 +13,20 @@ from tlaverify.models.traces.walks import Walks
 from tlaverify.search.infer.mining import walks
 from tlaverify.search.invariance.candidates import select_predicates
 from tlaverify.search.invariance.proposal import Proposals
-from tlaverify.search.invariance.stages.conjectured import (
-    CONJECTURES,
-    has_quorums_and_sequences,
-    propose_conjectures,
-    should_conjecture_first,
+from tlaverify.search.invariance.stages.from_cells import CELLS, propose_from_cells, propose_holding
+from tlaverify.search.invariance.stages.mined import propose_mined
+from tlaverify.search.invariance.stages.order import suits_circuits, suits_mining
+from tlaverify.search.invariance.stages.state import LEARNER, MINING, InferenceRun
+from tlaverify.search.invariance.stages.with_lemmas import (
+    propose_after_long_search,
+    propose_until_late,
+    take_turn,
 )
-from tlaverify.search.invariance.stages.from_cells import (
-    CELLS,
-    propose_from_cells,
-    propose_holding,
-    should_decide_cells_first,
-    should_decide_cells_late,
-)
-from tlaverify.search.invariance.stages.mined import has_own_lemmas, propose_mined, should_mine_first
-from tlaverify.search.invariance.stages.quick_mining import propose_own_domains, propose_quickly_mined
-from tlaverify.search.invariance.stages.state import LEARNER, InferenceRun
-from tlaverify.search.invariance.stages.with_lemmas import propose_until_late, take_turn
 from tlaverify.search.invariance.stages.without_search import (
     propose_fewer_types,
     propose_no_lemmas,
     propose_own_predicates,
+    propose_proved_conjuncts,
 )
 
 
@@ -42,22 +34,21 @@ from tlaverify.search.invariance.stages.without_search import (
 class _Entry:
     """A place in ``STAGES``.
 
-    for_invariants, for_steps  whether it applies to problems without and with step goals.
+    for_steps  whether it also applies to problems with step goals.
     is_quick  whether it takes only a second or two.  ``verify prove`` tries these before its own strategies.
-    when      is asked when its turn has come.
+    is_early  for a stage that competes with the learners: whether it goes before them.
     """
 
     name: str
     _: KW_ONLY
-    for_invariants: bool = True
     for_steps: bool = False
     is_quick: bool = False
-    when: Callable[[InferenceRun], bool] = lambda _: True
+    is_early: Callable[[InferenceRun], bool] | None = None
 
     def suits(self, problem: Problem, quick: bool) -> bool:
         if quick and not self.is_quick:
             return False
-        return self.for_steps if problem.steps else self.for_invariants
+        return self.for_steps or not problem.steps
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,7 +70,9 @@ Stage: TypeAlias = LemmaSource | Refuter
 
 def _propose_hints(run: InferenceRun) -> Proposals[None]:
     """The learners get the hints, too.  But circuits cannot express all of them, and may misjudge others."""
-    if run.has_open_types and run.mines_quickly:  # each goal would fail at the types; mining has its own
+    if (
+        run.has_open_types and run.has_many_slow_goals
+    ):  # each goal would fail at the types; mining has its own
         return
     if hints := run.problem.additions.hints:
         pause(Cost.WRITTEN)
@@ -87,78 +80,43 @@ def _propose_hints(run: InferenceRun) -> Proposals[None]:
         yield from select_predicates(run.problem, hints, Depth.THOROUGH)
 
 
-def _await_invariants(_: InferenceRun) -> Proposals[None]:
-    """A property that needs lemmas often finds them among the model's invariants."""
-    pause(Cost.LONG_SEARCH)
-    yield from ()
+def _propose_for_quorums(run: InferenceRun) -> Proposals[None]:
+    if run.problem.steps:  # a property that needs lemmas often finds them among the model's invariants
+        pause(Cost.LONG_SEARCH)
+        yield from propose_proved_conjuncts(run)
+    yield from take_turn(run, "quorum-sequences", first=True)
 
 
-def _walk_usual_and_largest(run: InferenceRun) -> Iterator[Walks]:
-    if mine := run.find_quick_mine():
+def _walk_other_constants(run: InferenceRun) -> Iterator[Walks]:
+    if mine := run.find_mine():
         yield from mine.evidence
-        yield from walks.walk_larger_instances(run.problem, walks.LARGER[-1:], walks.BRIEF_SHARE)
+    yield from walks.walk_larger_instance(run.problem, *walks.LARGEST, walks.BRIEF_SHARE)
+    uneven = list(walks.walk_uneven_instances(run.problem))
+    yield from uneven
+    if uneven and run.problem.model:
+        yield from walks.search_symbolically(run.problem, uneven[0].instance, run.checker.prover)
 
 
-def _walk_unevenly(run: InferenceRun) -> Iterator[Walks]:
-    return walks.walk_uneven_instances(run.problem)
+def _explore_one_more_process(run: InferenceRun) -> Iterable[Walks]:
+    return () if run.is_large else walks.explore_one_more_process(run.problem)
 
-
-def _search_symbolically(run: InferenceRun) -> Iterator[Walks]:
-    for uneven in run.get_walks(_UNEVEN, _walk_unevenly)[:1] if run.problem.model else ():
-        yield from walks.search_symbolically(run.problem, uneven.instance, run.checker.prover)
-
-
-def _has_lemmas_and_mines_first(run: InferenceRun) -> bool:
-    return should_mine_first(run) and has_own_lemmas(run)
-
-
-_UNEVEN: Final = "uneven-constants"
-_begin_learner: Final = partial(take_turn, name=LEARNER, first=True)
 
 STAGES: Final[tuple[Stage, ...]] = (
     LemmaSource("no-lemmas", propose_no_lemmas, for_steps=True),
     LemmaSource("hints", _propose_hints, for_steps=True, is_quick=True),
-    # If the steps fit into a small circuit, no counterexample to induction is left for the prover to meet.
-    LemmaSource(CELLS, partial(propose_from_cells, is_second_round=False), when=should_decide_cells_first),
     Refuter("corner-cases", lambda run: walks.walk_corner_cases(run.problem), for_steps=True),
-    Refuter("largest-constants", _walk_usual_and_largest, when=lambda run: run.mines_quickly),
-    LemmaSource(CELLS, partial(propose_from_cells, is_second_round=True), when=should_decide_cells_first),
-    Refuter(_UNEVEN, _walk_unevenly, when=lambda run: run.mines_quickly),
-    Refuter("symbolic", _search_symbolically, when=lambda run: run.mines_quickly),
-    # For a model with many invariants.
-    LemmaSource("own-domains", propose_own_domains),
-    LemmaSource("quick-mining", propose_quickly_mined),
-    LemmaSource("holding", propose_holding),
-    # Before the learners, where their circuits would miss something or be slow.
+    Refuter("other-constants", _walk_other_constants, is_early=lambda run: run.has_many_slow_goals),
+    LemmaSource(CELLS, propose_from_cells, is_early=suits_circuits),
     Refuter("constants-from-numerals", lambda run: walks.walk_to_numerals(run.problem, run.budget)),
-    LemmaSource(CONJECTURES, propose_conjectures, is_quick=True, when=should_conjecture_first),
-    LemmaSource("own-predicates", propose_own_predicates, when=_has_lemmas_and_mines_first),
-    LemmaSource("mining", propose_mined, when=should_mine_first),
-    # The usual way.
+    LemmaSource(MINING, propose_mined, is_quick=True, is_early=suits_mining),
+    LemmaSource("holding", propose_holding, is_early=suits_circuits),
     LemmaSource("fewer-types", propose_fewer_types, for_steps=True),
-    LemmaSource("end-of-early-turn", _await_invariants, for_invariants=False, for_steps=True),
-    LemmaSource("quorum-sequences", partial(take_turn, name="quorum-sequences", first=True), for_steps=True),
+    LemmaSource("quorum-sequences", _propose_for_quorums, for_steps=True),
     LemmaSource("own-predicates", propose_own_predicates, for_steps=True),
-    LemmaSource(CONJECTURES, propose_conjectures, when=has_quorums_and_sequences),
-    LemmaSource(LEARNER, propose_until_late),
-    LemmaSource("general-for-steps", _begin_learner, for_invariants=False, for_steps=True),
-    Refuter(_UNEVEN, _walk_unevenly),
-    Refuter(
-        "one-more-process",
-        lambda run: walks.explore_one_more_process(run.problem),
-        when=lambda run: not run.is_large,
-    ),
-    Refuter("symbolic", _search_symbolically),
-    LemmaSource(CELLS, partial(propose_from_cells, is_second_round=True), when=should_decide_cells_late),
-    # A slow learner lets mining go first.
-    LemmaSource("mining", propose_mined, when=lambda run: run.learner_was_late),
-    LemmaSource("general-resumed", _begin_learner, when=lambda run: run.learner_was_late),
-    # What was left out above.
-    LemmaSource(CONJECTURES, propose_conjectures),
-    LemmaSource("mining", propose_mined),
-    LemmaSource("mining", propose_mined),  # again, if other goals have new lemmas
-    # The long searches get the rest of the budget.
-    LemmaSource("short-clauses", partial(take_turn, name="short-clauses"), for_steps=True),
-    LemmaSource("general-resumed", partial(take_turn, name=LEARNER), for_steps=True),
+    LemmaSource(LEARNER, propose_until_late, for_steps=True),
 )
-"""``python -m bench ablate`` measures the stages by their names."""
+"""``python -m bench ablate`` measures these and the last stages by their names."""
+LAST_STAGES: Final[tuple[Stage, ...]] = (
+    Refuter("one-more-process", _explore_one_more_process),
+    LemmaSource("long-search", propose_after_long_search, for_steps=True),
+)

@@ -26,7 +26,7 @@ from tlaverify.search.infer.learn.space import SynthesisSpace
 from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.search.infer.learn.synthesis import Synthesis
 from tlaverify.search.infer.learn.written import list_written_predicates
-from tlaverify.search.infer.mining.mine import QUICK_SHARE, Mine
+from tlaverify.search.infer.mining.mine import WALK_SHARE, Mine
 from tlaverify.search.infer.mining.support import SupportSearch
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
 from tlaverify.search.invariance.proof import GraphView
@@ -35,6 +35,7 @@ from tlaverify.search.invariance.shapes import Shapes
 
 LEARNER: Final = "general"
 """The name of the main strategy, and of the source that gives it its first turn."""
+MINING: Final = "mining"
 _MANY_GOALS: Final = 4
 """A learner takes about two seconds for each goal, while all goals share the mined facts."""
 _LEARNER_SECONDS: Final = 8.0
@@ -51,8 +52,7 @@ class SharedState:
     shapes      the mined facts about the shapes of values, for each set of variables that a goal has needed.
     domains     the same, with only the domains of functions.
     mine, unproved  what all ``shapes`` share.
-    quick_mine  has few states, for the conjectures that precede the learners.
-    support     chooses lemmas of ``quick_mine`` for fixed constants.
+    support     chooses lemmas of ``mine`` for fixed constants.
     walks       those with other constants than the model's, by the name of the stage that has made them.
     runs        the last inference for each unproved goal.
     """
@@ -64,7 +64,6 @@ class SharedState:
     shapes: list[Shapes] = field(default_factory=list)
     domains: dict[frozenset[Symbol], Shapes] = field(default_factory=dict)
     mine: Mine | None = None
-    quick_mine: Mine | None = None
     support: SupportSearch | None = None
     unproved: set[Term] = field(default_factory=set)
     walks: dict[str, list[Walks]] = field(default_factory=dict)
@@ -125,8 +124,7 @@ class InferenceRun:
 
     widened    whether the types had to be widened, because steps may leave their intervals.
     implied_by  the number of proved conjuncts that did not imply the goal when that was last tried.
-    learner_was_late  whether the learner has left its first turn early, so that mining goes first.
-    mined_with  the number of proved lemmas when mining was last tried; None if it was not.
+    ended      by the name of each stage that has ended, the number of lemmas that were proved by then.
     syntheses  the searches that have started, by strategy and index in ``variants``; None if one has ended.
     closed     the indices of the variants for which no further strategy is started.
     best       the result to report if nothing is proved.
@@ -145,10 +143,8 @@ class InferenceRun:
     budget: float
     shared: SharedState
     widened: bool = False
-    has_conjectured: bool = False
-    learner_was_late: bool = False
     implied_by: int = 0
-    mined_with: int | None = None
+    ended: dict[str, int] = field(default_factory=dict)
     syntheses: dict[tuple[str, int], Synthesis | None] = field(default_factory=dict)
     closed: set[int] = field(default_factory=set)
     best: Synthesised | Inconclusive | None = None
@@ -162,7 +158,7 @@ class InferenceRun:
     @property
     def awaits_mining(self) -> bool:
         """Whether a later stage will mine lemmas from the states of a TLC model."""
-        return self.problem.model is not None and self.mined_with is None and not self.problem.steps
+        return self.problem.model is not None and MINING not in self.ended and not self.problem.steps
 
     @property
     def has_open_types(self) -> bool:
@@ -185,8 +181,8 @@ class InferenceRun:
         return len(self.problem.related) >= _MANY_GOALS + (not self.is_large)
 
     @cached_property
-    def mines_quickly(self) -> bool:
-        """Whether the search begins with ``propose_quickly_mined``.  The laws of a fold need whole types."""
+    def has_many_slow_goals(self) -> bool:
+        """Whether the learners would take long for each of many goals.  Folds have their own treatment."""
         problem = self.problem
         is_suitable = problem.model is not None and not problem.steps and self.has_many_goals
         has_slow_circuits = self.is_large or self.has_large_helpers or self.has_arithmetic
@@ -196,21 +192,17 @@ class InferenceRun:
     @property
     def has_costly_goal(self) -> bool:
         """Whether a blind attempt would keep the other goals waiting for the facts about its operators."""
-        is_shared = self.mines_quickly or (self.is_large and len(self.problem.related) > 1)
+        is_shared = self.has_many_slow_goals or (self.is_large and len(self.problem.related) > 1)
         return is_shared and bool(find_uses(self.problem.searched, self.problem.system))
 
-    def find_quick_mine(self) -> Mine | None:
+    def find_mine(self) -> Mine | None:
         """None if no instance can be explored."""
         problem, shared = self.problem, self.shared
-        if shared.quick_mine is None and (walks := gather_evidence(problem, QUICK_SHARE)):
-            shared.quick_mine = Mine(
-                walks,
-                problem.related or (problem.searched,),
-                list_written_predicates(problem),
-                (),
-                is_quick=True,
+        if shared.mine is None and (walks := gather_evidence(problem, WALK_SHARE)):
+            shared.mine = Mine(
+                walks, problem.related or (problem.searched,), list_written_predicates(problem)
             )
-        return shared.quick_mine
+        return shared.mine
 
     def get_walks(self, name: str, walk: Callable[[InferenceRun], Iterable[Walks]]) -> list[Walks]:
         """The first goal that asks for these walks makes them.  If its time ends, the first ones stay."""

@@ -51,7 +51,7 @@ def explain_open_goal(run: InferenceRun, found: Inconclusive) -> Inconclusive:
 
 def _splice_open_step(run: InferenceRun, lemmas: list[Term]) -> OpenStep | None:
     """A counterexample to induction that differs as little as possible from a reachable state."""
-    problem, mine = run.problem, run.shared.mine or run.find_quick_mine()
+    problem, mine = run.problem, run.find_mine()
     if mine is None:
         return None
     splicer, goal = Splicer(mine.evidence), problem.goal

@@ -68,10 +68,16 @@ def propose_until_late(run: InferenceRun) -> Proposals[None]:
         nonlocal counted
         run.shared.note_waste(LEARNER, get_seconds_spent() - counted)
         counted = get_seconds_spent()
-        return run.problem.model is not None and run.shared.learns_slowly
+        return run.awaits_mining and run.shared.learns_slowly
 
     yield from take_turn(run, LEARNER, first=True, is_late=is_late)
-    run.learner_was_late = is_late()
+
+
+def propose_after_long_search(run: InferenceRun) -> Proposals[None]:
+    """The learners get the rest of the budget."""
+    yield from take_turn(run, LEARNER, first=True)  # it may have left its first turn early
+    yield from take_turn(run, "short-clauses")
+    yield from take_turn(run, LEARNER)
 
 
 def take_turn(
