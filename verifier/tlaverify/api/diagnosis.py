@@ -215,9 +215,8 @@ def diagnose(
     if not (steps := _list_steps(system, theorem, citing)):
         return None
     # A step may assume what the specification asserts with [], but the table would ask for its proof.
-    always = (_without_always(part) for part in system.fairness if is_builtin(part, "[]"))
-    asserted = {part for formula in always if isinstance(formula, Term) for part in conjuncts(formula)}
-    if any(not asserted.isdisjoint((*step.before, *step.during)) for step in steps):
+    asserted = (part.args[0] for part in system.fairness if is_builtin(part, "[]"))
+    if any(level_of(formula, system.definitions) is Level.STATE for formula in asserted):
         return Unexplained(theorem.place)
     rows = [part for step in steps if step.after for part in (*step.before, *step.after)]
     changed = [o for o in obligations if obligation_digest(o) not in causes.proved]

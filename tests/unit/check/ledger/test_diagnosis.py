@@ -466,12 +466,13 @@ EXTENDS Integers, TLAPS
 VARIABLE x
 Next == x' = x + 1
 Low == x < 5
-Spec == x = 0 /\ [][Next]_x /\ []Low
+Bounds == Low /\ x > -1
+Spec == x = 0 /\ [][Next]_x /\ []Bounds
 Safe == x \in 0..5
 THEOREM Safety == Spec => []Safe
 <1>1. x = 0 => Safe BY DEF Safe
 <1>2. Safe /\ Low /\ [Next]_x => Safe' BY DEF Safe, Low, Next
-<1> QED BY <1>1, <1>2, PTL DEF Spec
+<1> QED BY <1>1, <1>2, PTL DEF Spec, Bounds
 ===="""
     Path("Held.tla").write_text(text, encoding="utf-8")
     record_and_edit("Held.tla", "Next == x' = x + 1", "One == 1\nNext == x' = x + One", capsys)

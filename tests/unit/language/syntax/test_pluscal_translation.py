@@ -183,12 +183,13 @@ def test_an_action_with_nearly_our_own_text(old: str, new: str, stale: bool) -> 
     assert bool(check_translation(parse_module(source), source)) == stale
 
 
-def test_a_short_argument_moves_no_bullet_to_the_left() -> None:
-    algorithm = r"""--algorithm A { variable x = 1, y = 0;
-macro m(condition) { await condition /\ \/ x = 1
-                                        \/ x = 2
-                                     /\ y = 5 }
-{ b: m(TRUE) } }"""
+@pytest.mark.parametrize("arguments", ["TRUE, TRUE", "(x + y + x > 0), TRUE"])
+def test_a_short_argument_moves_no_bullet_to_the_left(arguments: str) -> None:
+    algorithm = rf"""--algorithm A {{ variable x = 1, y = 0;
+macro m(a, condition) {{ await a /\ condition /\ \/ x = 1
+                                                \/ x = 2
+                                             /\ y = 5 }}
+{{ b: m({arguments}) }} }}"""
     lines = translated(module(algorithm)).text.splitlines()
     first, last = (next(line for line in lines if text in line) for text in ("TRUE", "y = 5"))
     assert first.rindex("/\\") == last.index("/\\")

@@ -143,8 +143,9 @@ def may_exclude(trace: Trace) -> bool:
     def list_continuations() -> list[State]:
         states = [tuple(trace.states[-1].values())]
         for state in islice(states, COMPARED_STATES):  # the list grows
-            following = islice(instance.successors(state), COMPARED_STATES - len(states))
-            states += (successor for successor in following if successor not in states)
+            following = islice(instance.successors(state), COMPARED_STATES)
+            new = (s for s in following if s not in states and not is_huge(s, _BRIEF_SIZE))
+            states += islice(new, COMPARED_STATES - len(states))
         return states
 
     with instance.allowing(_ITERATIONS_PER_STATE * COMPARED_STATES + _SPARE_ITERATIONS):

@@ -46,12 +46,13 @@ class Expression:
         self.lines, self.anchors = [], []
         for line, anchor in zip(lines, anchors, strict=True):
             self._add_line(anchor)
-            end = 0  # the end of the previous token, before the replacement
+            end = shift = 0  # where the previous token ended, and how far it has moved
             for token in line:
-                gap, end = token.column - end, token.end
-                # A bullet that moved to the left could take in the lines below it.
-                least = token.column if len(lines) > 1 else 0
-                token.column = max(least, gap + (self.lines[-1][-1].end if self.lines[-1] else 0))
+                gap, end, old = token.column - end, token.end, token.column
+                token.column = gap + (self.lines[-1][-1].end if self.lines[-1] else 0)
+                if len(lines) > 1:  # a bullet that moved less than an earlier one could take in its lines
+                    token.column = max(token.column, old + shift)
+                    shift = token.column - old
                 self.lines[-1].append(token)
                 if token in marked:
                     self._put(token, given[token.text])

@@ -189,10 +189,15 @@ def _members(process: Unit) -> TextBox:
 
 def _one_line(part: Part) -> str:
     """Raises NotPlusCal if that could change the meaning."""
-    lines = [line.strip() for line in beside(part).text.split("\n")]
-    if any(line.startswith((AND, OR, "∧", "∨")) for line in lines[1:]):
-        raise NotPlusCal("the identity of a process has a list on several lines; move it into a definition")
-    return " ".join(lines)
+    lines = beside(part).text.split("\n")
+    for number, line in enumerate(lines):
+        column = len(line) - len(line.lstrip())
+        for bullet in (bullet for bullet in (AND, OR, "∧", "∨") if line.startswith(bullet, column)):
+            if any(earlier.startswith(bullet, column) for earlier in lines[:number]):
+                raise NotPlusCal(
+                    "the identity of a process has a list on several lines; move it into a definition"
+                )
+    return " ".join(line.strip() for line in lines)
 
 
 def _disjunction(parts: Sequence[Part]) -> TextBox:

@@ -139,10 +139,10 @@ class FactSelection:
         while (failure := next(self._list_failures(), None)) is not None:
             checkpoint()
             self._rounds += 1
+            if self._is_exhausted():
+                return False
             if get_seconds_spent() > deadline or self._is_guessing:
                 self.is_late = True
-                return False
-            if self._is_exhausted():
                 return False
             target = failure[0]
             is_excluded = not self._is_hopeless(target) and self._exclude(*failure)

@@ -11,13 +11,14 @@ variables, but proofs and traces are always about the whole system.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from dataclasses import replace
 from itertools import chain
 from typing import Final
 
 from tlaverify.induction.assumptions.assumptions import require_instance
 from tlaverify.induction.assumptions.consistency import require_consistent
-from tlaverify.induction.engine.turns import BudgetSpent, Cost, pause
+from tlaverify.induction.engine.turns import BudgetSpent, Cost, limit_seconds, pause
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.models.modelcheck.instances import check_small_instances
@@ -34,6 +35,8 @@ from tlaverify.search.invariance.stages.stuck import explain_open_goal
 from tlaverify.search.invariance.stages.with_lemmas import AssumptionsMissing
 from tlaverify.search.invariance.stages.without_search import propose_proved_conjuncts
 
+_QUICK_SECONDS: Final = 4.0
+"""After so many nominal seconds, a quick search ends at its next pause."""
 _UNBOUNDED_STATES: Final = 20_000
 """The number of states for a last exploration without bounds on numbers.
 
@@ -56,7 +59,7 @@ def infer(
     on_status  is called often, with a line about the progress.
     budget     multiplies the limits of the search. The prover has its own budget.
     shared     is shared by the searches for all goals of the problem's system.
-    quick      whether to try only the stages that take a second or two.
+    quick      whether to try only the hints and a short turn of mining.
 
     Raises DiagnosticError if no instance can be searched, or if the assumptions are contradictory.
     """
@@ -66,9 +69,7 @@ def infer(
     run = InferenceRun(problem, checker, on_stage, on_status, budget=budget, shared=shared)
     shared.runs[problem.goal] = run
     try:
-        result: Inference | None = _run_stages(run, quick)
-        if result is None and not quick:
-            result = _give_up(run)
+        result = _try_briefly(run) if quick else _run_stages(run, quick=False) or _give_up(run)
     except AssumptionsMissing as missing:
         return missing.result
     except Violated as violated:
@@ -92,6 +93,12 @@ def infer(
         return result
     hardest = max(r.work for r in result.checked.results)  # look for a contradiction with as much effort
     return replace(result, unmet=require_consistent(run.problem, checker.prover, hardest))
+
+
+def _try_briefly(run: InferenceRun) -> Synthesised | None:
+    with suppress(BudgetSpent), limit_seconds(_QUICK_SECONDS * run.budget):
+        return _run_stages(run, quick=True)
+    return None
 
 
 def _run_stages(run: InferenceRun, quick: bool) -> Synthesised | None:

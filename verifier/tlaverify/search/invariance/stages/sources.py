@@ -35,7 +35,7 @@ class _Entry:
     """A place in ``STAGES``.
 
     for_steps  whether it also applies to problems with step goals.
-    is_quick  whether it takes only a second or two.  ``verify prove`` tries these before its own strategies.
+    is_quick  whether ``verify prove`` tries it briefly before its own strategies.
     is_early  for a stage that competes with the learners: whether it goes before them.
     """
 
