@@ -1,6 +1,6 @@
 """Prove a property in stages, the cheapest first. If a stage fails, the next one follows.
 
-``sources.py`` lists each once, and ``order.py`` tells which go before the learners.
+``sources.py`` lists each once, and ``order.py`` tells which run in the first round.
 No stage proves anything: ``decide_proposals`` does that for all.
 Before each, the property is proposed as a consequence of what other goals have proved meanwhile.
 
@@ -113,7 +113,7 @@ def _run_stages(run: InferenceRun, quick: bool) -> Synthesised | None:
 
 
 def _order_stages(run: InferenceRun, quick: bool) -> Iterator[Stage]:
-    """A stage that competes with the learners follows them, unless it has already had all proved lemmas."""
+    """The second round has the stages that were put off, and those that have not had all proved lemmas."""
     stages = [stage for stage in STAGES if stage.suits(run.problem, quick)]
     yield from (stage for stage in stages if stage.is_early is None or stage.is_early(run))
     for stage in () if quick else stages:

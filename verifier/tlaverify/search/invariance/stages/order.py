@@ -1,4 +1,4 @@
-"""Tell whether a source goes before the learners.  Where those are fast, they find the plainest lemmas."""
+"""Tell which sources run in the first round.  Where the learners are fast, they find the plainest lemmas."""
 
 from __future__ import annotations
 
@@ -52,10 +52,17 @@ def suits_mining(run: InferenceRun) -> bool:
     return mine is not None and bool(mine.conjectures.shifted or mine.conjectures.laws)
 
 
+def suits_general_learner(run: InferenceRun) -> bool:
+    """With quorums and sequences it is slow, so mining goes first if their own strategy has failed."""
+    with suppress(NotExplored):
+        return not STRATEGIES["quorum-sequences"].applies(run.problem)
+    return True
+
+
 def _has_own_learner(run: InferenceRun) -> bool:
     """One strategy is made for quorums with sequences, and one for the lemmas that a module defines."""
     with suppress(NotExplored):
-        return STRATEGIES["quorum-sequences"].applies(run.problem) or _has_own_lemmas(run)
+        return not suits_general_learner(run) or _has_own_lemmas(run)
     return False
 
 

@@ -15,7 +15,7 @@ from tlaverify.search.invariance.candidates import select_predicates
 from tlaverify.search.invariance.proposal import Proposals
 from tlaverify.search.invariance.stages.from_cells import CELLS, propose_from_cells, propose_holding
 from tlaverify.search.invariance.stages.mined import propose_mined
-from tlaverify.search.invariance.stages.order import suits_circuits, suits_mining
+from tlaverify.search.invariance.stages.order import suits_circuits, suits_general_learner, suits_mining
 from tlaverify.search.invariance.stages.state import LEARNER, MINING, InferenceRun
 from tlaverify.search.invariance.stages.with_lemmas import (
     propose_after_long_search,
@@ -36,7 +36,8 @@ class _Entry:
 
     for_steps  whether it also applies to problems with step goals.
     is_quick  whether ``verify prove`` tries it briefly before its own strategies.
-    is_early  for a stage that competes with the learners: whether it goes before them.
+    is_early  whether it runs in the first round.  If so, it runs in the second only with new lemmas.
+              None for a stage that runs just once.
     """
 
     name: str
@@ -113,7 +114,7 @@ STAGES: Final[tuple[Stage, ...]] = (
     LemmaSource("fewer-types", propose_fewer_types, for_steps=True),
     LemmaSource("quorum-sequences", _propose_for_quorums, for_steps=True),
     LemmaSource("own-predicates", propose_own_predicates, for_steps=True),
-    LemmaSource(LEARNER, propose_until_late, for_steps=True),
+    LemmaSource(LEARNER, propose_until_late, for_steps=True, is_early=suits_general_learner),
 )
 """``python -m bench ablate`` measures these and the last stages by their names."""
 LAST_STAGES: Final[tuple[Stage, ...]] = (
