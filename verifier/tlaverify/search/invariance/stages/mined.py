@@ -56,7 +56,7 @@ def propose_mined(run: InferenceRun) -> Proposals[None]:
     goal, sources = run.problem.searched, _list_sources(run.problem)
     if not mine.is_true(goal):  # it has no value in some state
         return
-    if _may_need_no_types(run, mine):
+    if run.is_large and _may_need_no_types(run, mine):  # its types may never be proved
         yield from _propose_without_types(run, mine)
     cost = (Cost.FULL_PROOF if run.has_costly_goal else Cost.SEARCH) + _SECONDS_PER_VARIABLE * len(sources)
     pause(cost)
@@ -76,6 +76,8 @@ def propose_mined(run: InferenceRun) -> Proposals[None]:
     if run.has_costly_goal:  # a failure of the prover would cost more than a few needless lemmas
         lemmas.selection.add_bounds(None)
     yield from lemmas.select_in_turns(cost)
+    if not run.is_large and _may_need_no_types(run, mine):
+        yield from _propose_without_types(run, mine)
     pause(Cost.LONG_SEARCH)  # the later stages seldom help, so the other goals finish this one first
 
 
@@ -86,8 +88,7 @@ def _guess_types(mine: Mine, variables: Iterable[Symbol]) -> list[Term]:
 def _may_need_no_types(run: InferenceRun, mine: Mine) -> bool:
     goal, definitions = run.problem.searched, mine.system.definitions
     own = variables_in(goal, definitions)
-    has_hard_types = not run.shared.typing and (run.is_large or run.has_open_types)
-    if not has_hard_types or len(own) > _FEW_VARIABLES or run.has_costly_goal:
+    if run.shared.typing or len(own) > _FEW_VARIABLES or run.has_costly_goal:
         return False
     paths = (path for variable in own for path in mine.paths.roots[variable].list_descendants())
     has_sequences = any(isinstance(value, tuple) and value for path in paths for _, value in path.values)
@@ -97,7 +98,7 @@ def _may_need_no_types(run: InferenceRun, mine: Mine) -> bool:
 
 
 def _propose_without_types(run: InferenceRun, mine: Mine) -> Proposals[None]:
-    """A small goal comes before any type, because the types may never be proved."""
+    """A small goal with only the domains of its functions."""
     goal, proved = run.problem.searched, run.shared.proved
     with suspend_checkpoints():  # or another goal would begin its long attempts halfway
         if FactSelection(mine, goal, proved.statements, {}, lambda: ()).is_inductive():
