@@ -201,3 +201,10 @@ process (q = CHOOSE i \in 4..5 : /\ i = 5 => TRUE
                                  /\ i # 4) { b: w := 1 } }"""
     with pytest.raises(DiagnosticError, match="a list on several lines"):
         translated(module(algorithm))
+
+
+def test_the_identity_of_a_process_may_continue_with_an_infix_operator() -> None:
+    algorithm = r"""--algorithm A { variable w = 0;
+process (q = CHOOSE i \in 4..5 : i > 1
+                    /\ i # 4) { b: w := 1 } }"""
+    assert r"i > 1 /\ i # 4" in translated(module(algorithm)).text

@@ -177,9 +177,8 @@ class FactSelection:
         splicer = self._mine.splicer
         for number in splicer.list_actions_on(target) if action is None else [action]:
             splicer.splice(self.invariant, splicer.find_causes(target, [number]), _RETRIES)
-            states = splicer.select_satisfying(self.invariant, exact) + splicer.select_satisfying(
-                self.invariant
-            )
+            states = splicer.select_satisfying(self.invariant, exact)
+            states += splicer.select_satisfying(self.invariant)
             for undefined in (False, True):
                 found = splicer.find_counterexamples(target, states, number, undefined)
                 if found and self._exclude(target, number, found):

@@ -71,9 +71,8 @@ Stage: TypeAlias = LemmaSource | Refuter
 
 def _propose_hints(run: InferenceRun) -> Proposals[None]:
     """The learners get the hints, too.  But circuits cannot express all of them, and may misjudge others."""
-    if (
-        run.has_open_types and run.has_many_slow_goals
-    ):  # each goal would fail at the types; mining has its own
+    # Each goal would fail at the types.  Mining has its own.
+    if run.has_open_types and run.has_many_slow_goals:
         return
     if hints := run.problem.additions.hints:
         pause(Cost.WRITTEN)
