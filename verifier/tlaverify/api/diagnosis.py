@@ -43,7 +43,7 @@ from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
 from tlaverify.models.modelcheck.instances import evaluate_assumptions
 from tlaverify.models.modelcheck.results import Check, CheckKind, Coverage, Finding, Status, Violation
 from tlaverify.models.systems.actions import above_actions
-from tlaverify.models.systems.read import Claim, implication, read_claim, read_system
+from tlaverify.models.systems.read import Claim, implication, read_claim, read_system, restrictions
 from tlaverify.models.systems.read import claims as read_claims
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.traces.towards import search_towards
@@ -215,8 +215,7 @@ def diagnose(
     if not (steps := _list_steps(system, theorem, citing)):
         return None
     # A step may assume what the specification asserts with [], but the table would ask for its proof.
-    asserted = (part.args[0] for part in system.fairness if is_builtin(part, "[]"))
-    if any(level_of(formula, system.definitions) is Level.STATE for formula in asserted):
+    if restrictions(system):
         return Unexplained(theorem.place)
     rows = [part for step in steps if step.after for part in (*step.before, *step.after)]
     changed = [o for o in obligations if obligation_digest(o) not in causes.proved]

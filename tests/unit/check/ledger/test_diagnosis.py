@@ -460,21 +460,51 @@ THEOREM Safety == Spec => []Inv
     assert "stale" not in capsys.readouterr().out
 
 
-def test_what_the_specification_asserts_is_no_conjunct_to_preserve(capsys: Capture) -> None:
+@pytest.mark.parametrize(
+    ("more", "fair", "code"),
+    [
+        # An action that gives the same state 600 times must not hide the step to x = 2.
+        (r"\E i \in 1..600 : x = 1 /\ x' = 1 + 0 * i /\ s' = s", r"x = 2 /\ x' = 0 /\ s' = s", 13),
+        # The states grow exponentially, so the comparison must end long before 500 of them.
+        (r"x = 1 /\ x' = x /\ s' = s \o s", r"x = 1 /\ Len(s) > 0 /\ x' = 2 /\ s' = s", 10),
+    ],
+)
+def test_the_states_after_a_trace_show_if_fairness_excludes_it(more: str, fair: str, code: int) -> None:
+    text = rf"""---- MODULE Late ----
+EXTENDS Integers, Sequences, TLAPS
+VARIABLES x, s
+Init == x = 0 /\ s = <<0>>
+Next == ({more}) \/ (x = 0 /\ x' \in {{5}} /\ s' = s) \/ (x = 1 /\ x' = 2 /\ s' = s)
+Spec == Init /\ [][Next]_<<x, s>> /\ WF_x(Next) /\ WF_x({fair})
+Safe == x \in {{0, 5}}
+THEOREM Safety == Spec => []Safe
+<1>1. Init => Safe BY DEF Init, Safe
+<1>2. Safe /\ [Next]_<<x, s>> => Safe' BY DEF Safe, Next
+<1> QED BY <1>1, <1>2, PTL DEF Spec
+===="""
+    Path("Late.tla").write_text(text, encoding="utf-8")
+    assert run(["ledger", "update", "--jobs", "1"]) == 0
+    Path("Late.tla").write_text(text.replace("{5}", "{1, 5}"), encoding="utf-8")
+    assert run(["ledger", "check", "--jobs", "1", "--budget", "0.2"]) == code
+
+
+@pytest.mark.parametrize("asserted", ["[]Bounds", "Always"])
+def test_what_the_specification_asserts_is_no_conjunct_to_preserve(asserted: str, capsys: Capture) -> None:
     text = r"""---- MODULE Held ----
 EXTENDS Integers, TLAPS
 VARIABLE x
 Next == x' = x + 1
 Low == x < 5
 Bounds == Low /\ x > -1
-Spec == x = 0 /\ [][Next]_x /\ []Bounds
+Always == []Bounds
+Spec == x = 0 /\ [][Next]_x /\ ASSERTED
 Safe == x \in 0..5
 THEOREM Safety == Spec => []Safe
 <1>1. x = 0 => Safe BY DEF Safe
 <1>2. Safe /\ Low /\ [Next]_x => Safe' BY DEF Safe, Low, Next
-<1> QED BY <1>1, <1>2, PTL DEF Spec, Bounds
+<1> QED BY <1>1, <1>2, PTL DEF Spec, Always, Bounds
 ===="""
-    Path("Held.tla").write_text(text, encoding="utf-8")
+    Path("Held.tla").write_text(text.replace("ASSERTED", asserted), encoding="utf-8")
     record_and_edit("Held.tla", "Next == x' = x + 1", "One == 1\nNext == x' = x + One", capsys)
     assert run(["ledger", "check", "--jobs", "1", "--budget", "0.2"]) == 13
     said = capsys.readouterr().out

@@ -208,3 +208,12 @@ def test_the_identity_of_a_process_may_continue_with_an_infix_operator() -> None
 process (q = CHOOSE i \in 4..5 : i > 1
                     /\ i # 4) { b: w := 1 } }"""
     assert r"i > 1 /\ i # 4" in translated(module(algorithm)).text
+
+
+@pytest.mark.parametrize("first", [r"  \/", "∧ "])
+def test_the_identity_of_a_process_keeps_a_list_that_another_token_ends(first: str) -> None:
+    algorithm = rf"""--algorithm A {{ variable w = 0;
+process (q = IF {first} FALSE => TRUE
+                /\ FALSE THEN 1 ELSE 2) {{ b: w := 1 }} }}"""
+    with pytest.raises(DiagnosticError, match="a list on several lines"):
+        translated(module(algorithm))

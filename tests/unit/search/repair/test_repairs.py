@@ -123,3 +123,51 @@ def test_a_cancelled_repair_returns_the_old_text(tmp_path: Path) -> None:
     job = api.Job(JOB.options, on_progress=lambda _: token.cancel(), token=token)
     result = api.repair(write_lock(tmp_path, CANCEL), job=job)
     assert result.after == PROOF and not result.proved
+
+
+POOL = r"""---- MODULE Pool ----
+EXTENDS Integers, TLAPS
+VARIABLE n
+Take(k) == n >= k /\ n' = n - k
+Give(k) == n' = n + k
+Double(k) == n' = 2 * n + k
+Drain == n' = 0
+Next == (\E k \in 1..3 : Take(k) \/ Give(k)) \/ NEW_ACTION
+Spec == n = 0 /\ [][Next]_n
+Inv == n \in Nat
+LEMMA Step == Inv /\ Next => Inv'
+<1>1. ASSUME Inv, Next PROVE Inv'
+STEPS
+<1> QED BY <1>1
+===="""
+CASES = r"""
+  <2>2. CASE Take(k) BY <1>1, <2>2 DEF Take, Inv
+  <2>3. CASE Give(k) BY <1>1, <2>3 DEF Give, Inv
+  <2> QED BY <2>1, <2>2, <2>3"""
+
+
+def repair_pool(folder: Path, action: str, steps: str) -> str:
+    (folder / "Pool.tla").write_text(POOL.replace("NEW_ACTION", action).replace("STEPS", steps), "utf-8")
+    result = repaired(folder / "Pool.tla")
+    assert result.proved
+    return result.after
+
+
+@pytest.mark.parametrize(
+    ("action", "listed", "added"),
+    [
+        (r"\E k \in 1..3 : Double(k)", r"Take(k) \/ Give(k)", r"Give(k) \/ Double(k)"),
+        ("Drain", "\n    \\/ Take(k)\n    \\/ Give(k)\n", "Give(k)\n    \\/ Drain"),
+    ],
+)
+def test_a_new_action_joins_a_list_of_actions(tmp_path: Path, action: str, listed: str, added: str) -> None:
+    after = repair_pool(tmp_path, action, rf"  <2>1. PICK k \in 1..3 : {listed} BY <1>1 DEF Next{CASES}")
+    assert added in after and "<2>2. CASE Take(k) BY <1>1, <2>2 DEF Take, Inv" in after
+
+
+def test_a_step_is_proved_anew_if_a_claim_in_its_proof_is_now_false(tmp_path: Path) -> None:
+    steps = r"""  <2>1. n' >= n - 3 /\ n' \in Nat BY <1>1 DEF Next, Take, Give, Inv \* small steps
+  <2>2. PICK d \in Nat : n' = n - 3 + d BY <1>1, <2>1 DEF Inv
+  <2> QED BY <2>1 DEF Inv"""
+    after = repair_pool(tmp_path, "Drain", steps)
+    assert "n' >= n - 3" not in after and "small steps" in after

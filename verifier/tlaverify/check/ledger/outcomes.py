@@ -6,7 +6,7 @@ has changed.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import islice
 from typing import Final
@@ -18,6 +18,7 @@ from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.models.modelcheck.results import CheckKind, Status
 
 NEEDS_REPAIR: Final = "no violation was found, and the proof needs repair"
+STALE: Final = "only the proof is stale"
 RESTATED: Final = "all proofs pass, but the specification changed"
 _MAX_NOTE_LINES: Final = 12
 _ASSUMED: Final = ("(assume)", "(axiom)")
@@ -44,6 +45,7 @@ def condense_changes(
     false: Sequence[str],
     finished: bool = True,
     lemmas: Mapping[str, Sequence[str]] | None = None,
+    stale: Container[str] = (),
 ) -> Iterator[Diagnostic]:
     """One diagnostic for each theorem with failing changes; the theorems that cite a broken one share its.
 
@@ -51,6 +53,7 @@ def condense_changes(
     false    the modules with a false property.  Their broken proofs get no diagnostic of their own.
     finished  whether all tests of models are finished.
     lemmas   by module, sentences about its false lemmas.
+    stale    the modules whose invariants are known to be still inductive.
     """
     broken, groups = broken_theorems(changes), dict[str, list[Change]]()
     for change in (c for c in changes if c.fails):
@@ -63,7 +66,8 @@ def condense_changes(
     for name, group in groups.items():
         module = name.partition("!")[0]
         if name in broken and module not in false:
-            found = _describe_broken_theorem(name, group, resting[name], repairs.get(module))
+            verdict = STALE if module in stale else NEEDS_REPAIR
+            found = _describe_broken_theorem(name, group, resting[name], repairs.get(module), verdict)
             yield replace(found, notes=(*(lemmas or {}).get(module, ())[:MAX_NAMED], *found.notes))
         elif name in broken or name in following:
             assumed = (c for c in group if c.code == "ledger-assumption" and c.message.endswith(_ASSUMED))
@@ -90,7 +94,7 @@ def needs_repair(change: Change) -> bool:
 
 
 def _describe_broken_theorem(
-    name: str, group: Sequence[Change], following: Sequence[Change], repair: str | None
+    name: str, group: Sequence[Change], following: Sequence[Change], repair: str | None, verdict: str
 ) -> Diagnostic:
     """The first failing step in full; the other steps, and the theorems that rest on them, by name."""
     steps = sorted(
@@ -108,7 +112,7 @@ def _describe_broken_theorem(
     notes = tuple(filter(None, ("\n".join(why if len(why) <= room else [*why[: room - 1], "..."]), *last)))
     if not needs_repair(first):
         return replace(diagnostic_of(first), notes=notes)
-    message, hints = f"{name}: {NEEDS_REPAIR}", (repair,) if repair else ()
+    message, hints = f"{name}: {verdict}", (repair,) if repair else ()
     return replace(diagnostic_of(first), message=message, notes=(first.message, *notes), hints=hints)
 
 

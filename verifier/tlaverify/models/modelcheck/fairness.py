@@ -142,10 +142,14 @@ def may_exclude(trace: Trace) -> bool:
 
     def list_continuations() -> list[State]:
         states = [tuple(trace.states[-1].values())]
-        for state in islice(states, COMPARED_STATES):  # the list grows
-            following = islice(instance.successors(state), COMPARED_STATES)
-            new = (s for s in following if s not in states and not is_huge(s, _BRIEF_SIZE))
-            states += islice(new, COMPARED_STATES - len(states))
+        seen = set(states)
+        for state in states:  # the list grows
+            for after in instance.successors(state):
+                if not is_huge(after, _BRIEF_SIZE) and after not in seen:
+                    seen.add(after)
+                    states.append(after)
+                if len(states) == COMPARED_STATES:
+                    return states
         return states
 
     with instance.allowing(_ITERATIONS_PER_STATE * COMPARED_STATES + _SPARE_ITERATIONS):

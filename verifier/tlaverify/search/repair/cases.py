@@ -8,12 +8,13 @@ from contextlib import suppress
 from difflib import SequenceMatcher
 from typing import Final
 
-from tlaverify.check.proofs.edit import ModuleEditor
+from tlaverify.check.proofs.edit import Edit, ModuleEditor
 from tlaverify.explain.citations.additions import definitions_around
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.language.semantics.printing import ONE_LINE, called, show
 from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.walk import nodes
 from tlaverify.models.systems.read import read_system, specifications
 from tlaverify.models.systems.system import Action
 from tlaverify.search.repair.citations import list_hidden_below
@@ -23,6 +24,7 @@ from tlaverify.search.repair.statements import (
     generate_new_labels,
     get_goal,
     get_statement,
+    list_items,
     list_premises,
     list_substeps,
     relabel_steps,
@@ -36,6 +38,8 @@ _MAX_MODELS: Final = 2
 def add_cases(bench: Workbench, version: Version) -> Version:
     """Give each failing QED over actions the steps that it lacks, in the style of their siblings."""
     actions, done = _find_actions(version), set[tuple[str, str]]()
+    for obligation in reversed(bench.list_suspects(version)):  # the ids of earlier theorems stay valid
+        version = _extend_list(bench, version, obligation, actions)
     while True:
         missing = (
             (qed, action)
@@ -63,6 +67,58 @@ def _find_actions(version: Version) -> dict[str, Action]:
     return found
 
 
+def _find_list(step: ast.Node | None, actions: dict[str, Action]) -> list[ast.Expr]:
+    r"""The disjuncts, if the step claims that one of several actions occurs: ``PICK p : A(p) \/ B(p)``."""
+    if not isinstance(step, ast.Step) or isinstance(step.body, ast.CaseStep | ast.Qed):
+        return []
+    claimed = get_goal(step) or step.body
+    for items in (list_items(node, "\\/") for node in nodes(claimed)):
+        if sum(not collect_names(item).isdisjoint(actions) for item in items) > 1:
+            return items
+    return []
+
+
+def _extend_list(
+    bench: Workbench, version: Version, obligation: Obligation, actions: dict[str, Action]
+) -> Version:
+    """Add the new actions to the step's list of actions, if the step holds then."""
+    editor, step = version.editor, version.nodes.get(obligation.step)
+    if obligation.refused or not (items := _find_list(step, actions)):
+        return version
+    listed = {name: item for item in items for name in collect_names(item) & actions.keys()}
+    hidden = (s.name for s in definitions_around(obligation)[0])
+    new = [name for name in hidden if name in actions and name not in listed]
+    before = editor.code[editor.offset(items[-1].span.line) : editor.start(items[-1])]
+    separator = f"\n{before}" if before.strip() == "\\/" else " \\/ "
+    text = ""
+    for name in new:
+        alike = [other for other in listed if _is_alike(actions[other], actions[name], obligation)]
+        if alike:
+            text += separator + _rename(editor.one_line(listed[alike[0]]), alike[0], name)
+        else:
+            closed = _print_action(actions[name], obligation)
+            text += separator + (closed if closed == name else f"({closed})")
+    end = editor.end(items[-1])
+    trial = bench.edit(version, [Edit(end, end, text)], f"{obligation.step}: added {', '.join(new)}")
+    if not new or not trial.succeeds(version):
+        return version
+    suspects = bench.list_suspects(trial, obligation.step)
+    return trial if all(bench.get_result(suspect).proved for suspect in suspects) else version
+
+
+def _print_action(action: Action, obligation: Obligation) -> str:
+    return show(action.closed, ONE_LINE, names=obligation.names)
+
+
+def _rename(text: str, old: str, new: str) -> str:
+    return re.sub(rf'(?<![\w".]){old}\b', new, text)
+
+
+def _is_alike(one: Action, other: Action, obligation: Obligation) -> bool:
+    """Whether the actions have the same parameters in Next."""
+    return _rename(_print_action(one, obligation), one.name, other.name) == _print_action(other, obligation)
+
+
 def _find_cases(version: Version, qed: Obligation, actions: dict[str, Action]) -> dict[str, ast.Step]:
     """The siblings of the QED that assume one action each, by the action's name."""
     parent = version.nodes.get(qed.step.rpartition("!")[0])
@@ -76,7 +132,7 @@ def _find_uncovered(version: Version, qed: Obligation, actions: dict[str, Action
     if not _find_cases(version, qed, actions):
         return []
     siblings = list_substeps(version.nodes[qed.step.rpartition("!")[0]])
-    covered = collect_names(*(s.body for s in siblings))
+    covered = collect_names(*(s.body for s in siblings if not _find_list(s, actions)))
     hidden = (s.name for s in definitions_around(qed)[0])
     return [actions[name] for name in hidden if name in actions and name not in covered]
 
@@ -108,9 +164,6 @@ def _propose_texts(
     """Texts for the new step: first with a BY, then with copies of the proofs for similar actions."""
     editor, cases = version.editor, _find_cases(version, qed, actions)
 
-    def print_action(one: Action) -> str:
-        return show(one.closed, ONE_LINE, names=qed.names)
-
     def measure_similarity(other: str) -> float:
         bodies = (qed.definitions.get(getattr(a.formula, "op", None)) for a in (action, actions[other]))  # type: ignore[arg-type]
         one, two = (re.findall(r"\w+|\S", show(d.body, ONE_LINE)) if d else [] for d in bodies)
@@ -118,15 +171,11 @@ def _propose_texts(
 
     def copy(other: str) -> str:
         step = cases[other]
-        text = re.sub(rf'(?<![\w".]){other}\b', action.name, editor.source(step))
+        text = _rename(editor.source(step), other, action.name)
         return relabel_steps(text, step.id.level, {step.id.label or "": label})
 
     ranked = sorted(cases, key=measure_similarity, reverse=True)
-    alike = [
-        n
-        for n in ranked
-        if re.sub(rf"\b{n}\b", action.name, print_action(actions[n])) == print_action(action)
-    ]
+    alike = [name for name in ranked if _is_alike(actions[name], action, qed)]
     leaves = [n for n in ranked if isinstance(cases[n].proof, ast.By)]
     yield from (copy(n) for n in [n for n in alike if n in leaves][:1])
     model = (leaves or ranked)[0]
@@ -138,7 +187,7 @@ def _propose_texts(
     names = [editor.source(d) for d in cited.defs if collect_names(d) != {model}]
     below = list_hidden_below(qed, [s for s in definitions_around(qed)[0] if s.name == action.name])
     names = list(dict.fromkeys([*names, *(called(s, qed.names) for s in below)]))
-    statement = _adapt_statement(editor, step, model, print_action(action))
+    statement = _adapt_statement(editor, step, model, _print_action(action, qed))
     yield f"{own}. {statement}\n  BY {', '.join(facts)} DEF {', '.join(names)}".replace("BY  DEF", "BY DEF")
     yield from (copy(n) for n in [n for n in alike if n not in leaves][:_MAX_MODELS])
 

@@ -50,11 +50,15 @@ def name_of(node: ast.Node | None) -> str:
     return head.name if isinstance(head, ast.Name) and not head.args else ""
 
 
-def list_conjuncts(node: ast.Expr) -> list[ast.Expr]:
-    r"""The items of a list with the bullet ``/\``, or the operands of a chain of ``/\``."""
-    if isinstance(node, ast.Junction) and node.op == "/\\":
+def list_items(node: ast.Node, operator: str) -> list[ast.Expr]:
+    """The items of a list with this bullet, or the operands of a chain of this operator; else nothing."""
+    if isinstance(node, ast.Junction) and node.op == operator:
         return list(node.items)
-    return [part for side in list_operands(node, "/\\") for part in list_conjuncts(side)] or [node]
+    return [part for side in list_operands(node, operator) for part in list_items(side, operator) or [side]]
+
+
+def list_conjuncts(node: ast.Expr) -> list[ast.Expr]:
+    return list_items(node, "/\\") or [node]
 
 
 def get_statement(node: Provable) -> ast.Expr | None:

@@ -37,36 +37,50 @@ def remove_needless_steps(bench: Workbench, version: Version) -> Version:
 
 
 def prove_open_steps(bench: Workbench, version: Version) -> Version:
-    """Replace each failing BY by a proof from the search of ``verify prove``."""
-    misses = 0
+    """Replace each failing BY by a proof from the search of ``verify prove``.
+
+    A step without a proof may have become false, although the step around it still holds.  So that is next.
+    """
+    misses, tried = 0, set[str]()
     for name in reversed(_list_failing_steps(bench, version)):  # the ids of earlier theorems stay valid
-        node = version.nodes.get(name)
+        node, parent = version.nodes.get(name), name.rpartition("!")[0]
         if node is None or not isinstance(node.proof, ast.By | ast.Obvious) or misses == _MAX_FAILED_SEARCHES:
             continue
-        assert version.snapshot.program is not None
-        theorem = next(t for t in proof_contexts(version.module) if covers(t.id, name))
-        prover, before = bench.prover, version
-        searcher = BudgetedProver(
-            prover.options, prover.pool, _STEP_SECONDS * prover.options.budget, prover.cache
-        )
-        with suppress(DiagnosticError, StopIteration):  # the step's statement cannot be read
-            found = prove_step(
-                version.snapshot.program,
-                theorem,
-                name,
-                searcher,
-                _DEPTH,
-                unproved=_list_unproved_theorems(bench, version),
-                watch=lambda step: bench.status(f"looking for a proof of {step}"),
-            )
-            if found is not None:
-                trial = bench.edit(version, [version.editor.prove(node, found)], f"{name}: new proof")
-                if trial.succeeds(version) and not any(
-                    covers(name, o.step) for o in bench.list_failures(trial)
-                ):
-                    version = trial
-        misses += version is before
+        if any(covers(step, name) for step in tried) and name not in _list_failing_steps(bench, version):
+            continue
+        found = _prove_anew(bench, version, name)
+        if found is None and isinstance(version.nodes.get(parent), ast.Step) and parent not in tried:
+            tried.add(parent)
+            found = _prove_anew(bench, version, parent)
+        misses += found is None
+        version = found or version
     return version
+
+
+def _prove_anew(bench: Workbench, version: Version, name: str) -> Version | None:
+    assert version.snapshot.program is not None
+    theorem = next(t for t in proof_contexts(version.module) if covers(t.id, name))
+    prover = bench.prover
+    searcher = BudgetedProver(
+        prover.options, prover.pool, _STEP_SECONDS * prover.options.budget, prover.cache
+    )
+    with suppress(DiagnosticError, StopIteration):  # the step's statement cannot be read
+        found = prove_step(
+            version.snapshot.program,
+            theorem,
+            name,
+            searcher,
+            _DEPTH,
+            unproved=_list_unproved_theorems(bench, version),
+            watch=lambda step: bench.status(f"looking for a proof of {step}"),
+        )
+        if found is not None:
+            trial = bench.edit(
+                version, [version.editor.prove(version.nodes[name], found)], f"{name}: new proof"
+            )
+            if trial.succeeds(version) and not any(covers(name, o.step) for o in bench.list_failures(trial)):
+                return trial
+    return None
 
 
 def _list_failing_steps(bench: Workbench, version: Version) -> list[str]:

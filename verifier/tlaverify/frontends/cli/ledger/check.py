@@ -104,10 +104,11 @@ def print_comparison(
 def _is_harmless(comparison: Comparison) -> bool:
     """Whether ``verify repair`` and ``verify ledger update`` may be all that is needed."""
     from tlaverify.api.gate.compare import GateOutcome
-    from tlaverify.check.ledger.outcomes import NEEDS_REPAIR
+    from tlaverify.check.ledger.outcomes import NEEDS_REPAIR, STALE
 
     if comparison.outcome in (GateOutcome.NEEDS_REPAIR, GateOutcome.STALE):
-        return all(NEEDS_REPAIR in " ".join([d.message, *d.hints]) for d in comparison.failures)
+        texts = (" ".join([d.message, *d.hints]) for d in comparison.failures)
+        return all(NEEDS_REPAIR in text or STALE in text for text in texts)
     return comparison.outcome is GateOutcome.RESTATED
 
 

@@ -3,15 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
 from typing import Final
 
+from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.language.syntax.parse import parse_module
 from tlaverify.language.syntax.pluscal.actions import AND, OR, ActionWriter, operand
 from tlaverify.language.syntax.pluscal.boxes import Part, TextBox, above, beside, bullets, joined, listed
+from tlaverify.language.syntax.pluscal.compare import flatten
 from tlaverify.language.syntax.pluscal.control import add_control
 from tlaverify.language.syntax.pluscal.expressions import Expression
 from tlaverify.language.syntax.pluscal.locate import PlusCalOptions
 from tlaverify.language.syntax.pluscal.parse import NotPlusCal
 from tlaverify.language.syntax.pluscal.tree import Algorithm, Declaration, Unit
+from tlaverify.language.syntax.source import Source
 
 _WIDTH: Final = 64
 
@@ -188,16 +193,19 @@ def _members(process: Unit) -> TextBox:
 
 
 def _one_line(part: Part) -> str:
-    """Raises NotPlusCal if that could change the meaning."""
-    lines = beside(part).text.split("\n")
-    for number, line in enumerate(lines):
-        column = len(line) - len(line.lstrip())
-        for bullet in (bullet for bullet in (AND, OR, "∧", "∨") if line.startswith(bullet, column)):
-            if any(earlier.startswith(bullet, column) for earlier in lines[:number]):
-                raise NotPlusCal(
-                    "the identity of a process has a list on several lines; move it into a definition"
-                )
-    return " ".join(line.strip() for line in lines)
+    """Raises NotPlusCal if that changes the meaning, as it may for a bulleted list."""
+    text = beside(part).text
+    line = " ".join(line.strip() for line in text.split("\n"))
+    if line == text:
+        return line
+    with suppress(DiagnosticError):
+        if _read_meaning(line) == _read_meaning(text):
+            return line
+    raise NotPlusCal("the identity of a process has a list on several lines; move it into a definition")
+
+
+def _read_meaning(expression: str) -> object:
+    return flatten(parse_module(Source("", f"---- MODULE M ----\nE ==\n{expression}\n====")).units)
 
 
 def _disjunction(parts: Sequence[Part]) -> TextBox:
