@@ -165,9 +165,14 @@ def test_a_new_action_joins_a_list_of_actions(tmp_path: Path, action: str, liste
     assert added in after and "<2>2. CASE Take(k) BY <1>1, <2>2 DEF Take, Inv" in after
 
 
-def test_a_step_is_proved_anew_if_a_claim_in_its_proof_is_now_false(tmp_path: Path) -> None:
-    steps = r"""  <2>1. n' >= n - 3 /\ n' \in Nat BY <1>1 DEF Next, Take, Give, Inv \* small steps
-  <2>2. PICK d \in Nat : n' = n - 3 + d BY <1>1, <2>1 DEF Inv
-  <2> QED BY <2>1 DEF Inv"""
+@pytest.mark.parametrize(
+    ("false", "kept"),
+    [(r"n' \in Nat /\ n' >= n - 3", True), (r"PICK d \in Nat : n' \in Nat /\ n' >= n - 3 + d", False)],
+)
+def test_a_proof_does_without_a_step_that_is_now_false(tmp_path: Path, false: str, kept: bool) -> None:
+    steps = rf"""  <2>1. {false} BY <1>1 DEF Next, Take, Give, Inv \* small steps
+  <2>2. n' \in Nat BY <2>1
+  <2> QED BY <2>2 DEF Inv"""
     after = repair_pool(tmp_path, "Drain", steps)
-    assert "n' >= n - 3" not in after and "small steps" in after
+    assert "n - 3" not in after and "small steps" in after
+    assert ("<2> QED BY <2>2 DEF Inv" in after) == kept

@@ -11,6 +11,7 @@ from tlaverify.language.syntax import ast
 from tlaverify.obligations.generate import proof_contexts
 from tlaverify.search.proof_search.open_step import prove_step
 from tlaverify.search.proof_search.prover import BudgetedProver
+from tlaverify.search.repair.citations import add_citations
 from tlaverify.search.repair.removal import remove_steps
 from tlaverify.search.repair.workbench import Version, Workbench
 
@@ -25,13 +26,8 @@ _DEPTH: Final = 3
 def remove_needless_steps(bench: Workbench, version: Version) -> Version:
     """Remove each failing step without substeps if all steps that cite it hold without it."""
     for name in reversed(_list_failing_steps(bench, version)):  # the ids of earlier steps stay valid
-        step, parent = version.nodes.get(name), version.nodes.get(name.rpartition("!")[0])
-        if parent is None or not isinstance(step, ast.Step) or isinstance(step.proof, ast.Steps):
-            continue
-        if isinstance(step.body, ast.Assertion | ast.CaseStep):
-            edits = remove_steps(version.editor, parent, lambda s, step=step: s is step)  # type: ignore[misc]
-            trial = bench.edit(version, edits, f"{name}: removed, because it fails and nothing needs it")
-            whole = trial.readable and not bench.list_suspects(trial, name.rpartition("!")[0])
+        if trial := _remove_step(bench, version, name, "it fails and nothing needs it"):
+            whole = not bench.list_suspects(trial, name.rpartition("!")[0])
             version = trial if whole and bench.improves(version, trial) else version
     return version
 
@@ -39,22 +35,46 @@ def remove_needless_steps(bench: Workbench, version: Version) -> Version:
 def prove_open_steps(bench: Workbench, version: Version) -> Version:
     """Replace each failing BY by a proof from the search of ``verify prove``.
 
-    A step without a proof may have become false, although the step around it still holds.  So that is next.
+    A step without a proof may have become false, although the claim around it still holds.  Then the steps
+    that cite it get new proofs, or else that claim does.  A generated module is written anew instead.
     """
-    misses, tried = 0, set[str]()
+    misses, settled = 0, list[str]()
     for name in reversed(_list_failing_steps(bench, version)):  # the ids of earlier theorems stay valid
         node, parent = version.nodes.get(name), name.rpartition("!")[0]
         if node is None or not isinstance(node.proof, ast.By | ast.Obvious) or misses == _MAX_FAILED_SEARCHES:
             continue
-        if any(covers(step, name) for step in tried) and name not in _list_failing_steps(bench, version):
+        if any(covers(claim, name) for claim in settled):
             continue
         found = _prove_anew(bench, version, name)
-        if found is None and isinstance(version.nodes.get(parent), ast.Step) and parent not in tried:
-            tried.add(parent)
-            found = _prove_anew(bench, version, parent)
+        if found is None and parent in version.nodes and not version.generated:
+            found = _prove_without(bench, version, name) or _prove_anew(bench, version, parent)
+            settled += [parent] if found else []
         misses += found is None
         version = found or version
     return version
+
+
+def _remove_step(bench: Workbench, version: Version, name: str, reason: str) -> Version | None:
+    """The version without an assertion or a case that has no substeps, and without its citations."""
+    step, parent = version.nodes.get(name), version.nodes.get(name.rpartition("!")[0])
+    if parent is None or not isinstance(step, ast.Step) or isinstance(step.proof, ast.Steps):
+        return None
+    if not isinstance(step.body, ast.Assertion | ast.CaseStep):
+        return None
+    edits = remove_steps(version.editor, parent, lambda other: other is step)
+    trial = bench.edit(version, edits, f"{name}: removed, because {reason}")
+    return trial if trial.succeeds(version) else None
+
+
+def _prove_without(bench: Workbench, version: Version, name: str) -> Version | None:
+    """The version without the step, if all its siblings can be proved then."""
+    if (trial := _remove_step(bench, version, name, "it fails")) is None:
+        return None
+    trial = add_citations(bench, trial)
+    for step in reversed(_list_failing_steps(bench, trial)):
+        if trial and covers(name.rpartition("!")[0], step):
+            trial = _prove_anew(bench, trial, step)
+    return trial
 
 
 def _prove_anew(bench: Workbench, version: Version, name: str) -> Version | None:
