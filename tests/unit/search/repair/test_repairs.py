@@ -157,6 +157,7 @@ def repair_pool(folder: Path, action: str, steps: str) -> str:
     ("action", "listed", "added"),
     [
         (r"\E k \in 1..3 : Double(k)", r"Take(k) \/ Give(k)", r"Give(k) \/ Double(k)"),
+        (r"\E k \in 4..5 : Double(k)", r"Take(k) \/ Give(k)", r"(\E k_1 \in 4..5 : Double(k_1))"),
         ("Drain", "\n    \\/ Take(k)\n    \\/ Give(k)\n", "Give(k)\n    \\/ Drain"),
     ],
 )
@@ -176,3 +177,16 @@ def test_a_proof_does_without_a_step_that_is_now_false(tmp_path: Path, false: st
     after = repair_pool(tmp_path, "Drain", steps)
     assert "n - 3" not in after and "small steps" in after
     assert ("<2> QED BY <2>2 DEF Inv" in after) == kept
+
+
+@pytest.mark.parametrize(
+    ("step", "lemma"), [("<2>2. n >= 0 OMITTED", ""), ("", "LEMMA Inv => n > 7 BY DEF Inv")]
+)
+def test_a_false_step_stays_unless_the_module_is_then_proved(tmp_path: Path, step: str, lemma: str) -> None:
+    steps = rf"""  <2>1. n' >= n - 3 /\ n' \in Nat BY <1>1 DEF Next, Take, Give, Inv
+  {step}
+  <2> QED BY <2>1 DEF Inv"""
+    text = POOL.replace("NEW_ACTION", "Drain").replace("STEPS", steps).replace("====", f"{lemma}\n====")
+    (tmp_path / "Pool.tla").write_text(text, encoding="utf-8")
+    result = api.repair(tmp_path / "Pool.tla", job=JOB)
+    assert not result.proved and "<2>1. n' >= n - 3" in result.after

@@ -67,7 +67,7 @@ def _find_actions(version: Version) -> dict[str, Action]:
     return found
 
 
-def _find_list(step: ast.Node | None, actions: dict[str, Action]) -> list[ast.Expr]:
+def _find_list(step: ast.Node, actions: dict[str, Action]) -> list[ast.Expr]:
     r"""The disjuncts, if the step claims that one of several actions occurs: ``PICK p : A(p) \/ B(p)``."""
     if not isinstance(step, ast.Step) or isinstance(step.body, ast.CaseStep | ast.Qed):
         return []
@@ -83,7 +83,7 @@ def _extend_list(
 ) -> Version:
     """Add the new actions to the step's list of actions, if the step holds then."""
     editor, step = version.editor, version.nodes.get(obligation.step)
-    if obligation.refused or not (items := _find_list(step, actions)):
+    if step is None or obligation.refused or not (items := _find_list(step, actions)):
         return version
     listed = {name: item for item in items for name in collect_names(item) & actions.keys()}
     hidden = (s.name for s in definitions_around(obligation)[0])
@@ -96,7 +96,7 @@ def _extend_list(
         if alike:
             text += separator + _rename(editor.one_line(listed[alike[0]]), alike[0], name)
         else:
-            closed = _print_action(actions[name], obligation)
+            closed = _print_action(actions[name], obligation, avoid=re.findall(r"\w+", editor.source(step)))
             text += separator + (closed if closed == name else f"({closed})")
     end = editor.end(items[-1])
     trial = bench.edit(version, [Edit(end, end, text)], f"{obligation.step}: added {', '.join(new)}")
@@ -106,8 +106,8 @@ def _extend_list(
     return trial if all(bench.get_result(suspect).proved for suspect in suspects) else version
 
 
-def _print_action(action: Action, obligation: Obligation) -> str:
-    return show(action.closed, ONE_LINE, names=obligation.names)
+def _print_action(action: Action, obligation: Obligation, avoid: Sequence[str] = ()) -> str:
+    return show(action.closed, ONE_LINE, avoid=avoid, names=obligation.names)
 
 
 def _rename(text: str, old: str, new: str) -> str:

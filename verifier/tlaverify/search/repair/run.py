@@ -303,7 +303,11 @@ class _ModuleRepairer:
                 return remove_unused(bench, version, assumptions)
         version = run_guarded(add_citations) if bench.list_suspects(version) and not is_refuted else version
         if bench.list_failures(version):
-            from tlaverify.search.repair.steps import prove_open_steps, remove_needless_steps
+            from tlaverify.search.repair.steps import (
+                prove_open_steps,
+                remove_needless_steps,
+                replace_false_steps,
+            )
 
             failing = [o.step for o in bench.list_failures(version)]
             module = version.module
@@ -316,7 +320,8 @@ class _ModuleRepairer:
                 version = run_guarded(lambda b, v: repair_invariants(b, v, protected, self._search))
             # Without a new lemma, a cell with a counterexample has no proof.
             is_hopeless = is_refuted and version is weak
-            for search in (prove_anew,) if is_hopeless else (prove_open_steps, prove_anew):
+            for_steps = () if is_hopeless else (prove_open_steps, replace_false_steps)
+            for search in (*for_steps, prove_anew):
                 version = run_guarded(search) if bench.list_failures(version) else version
         version = (
             run_guarded(lambda _, v: self._add_new_checks(v, protected)) if version.generated else version

@@ -13,6 +13,7 @@ from tlaverify.search.proof_search.open_step import prove_step
 from tlaverify.search.proof_search.prover import BudgetedProver
 from tlaverify.search.repair.citations import add_citations
 from tlaverify.search.repair.removal import remove_steps
+from tlaverify.search.repair.statements import list_substeps
 from tlaverify.search.repair.workbench import Version, Workbench
 
 _STEP_SECONDS: Final = 10.0
@@ -33,25 +34,37 @@ def remove_needless_steps(bench: Workbench, version: Version) -> Version:
 
 
 def prove_open_steps(bench: Workbench, version: Version) -> Version:
-    """Replace each failing BY by a proof from the search of ``verify prove``.
-
-    A step without a proof may have become false, although the claim around it still holds.  Then the steps
-    that cite it get new proofs, or else that claim does.  A generated module is written anew instead.
-    """
-    misses, settled = 0, list[str]()
+    """Replace each failing BY by a proof from the search of ``verify prove``."""
+    misses = 0
     for name in reversed(_list_failing_steps(bench, version)):  # the ids of earlier theorems stay valid
-        node, parent = version.nodes.get(name), name.rpartition("!")[0]
+        node = version.nodes.get(name)
         if node is None or not isinstance(node.proof, ast.By | ast.Obvious) or misses == _MAX_FAILED_SEARCHES:
             continue
-        if any(covers(claim, name) for claim in settled):
-            continue
         found = _prove_anew(bench, version, name)
-        if found is None and parent in version.nodes and not version.generated:
-            found = _prove_without(bench, version, name) or _prove_anew(bench, version, parent)
-            settled += [parent] if found else []
         misses += found is None
         version = found or version
     return version
+
+
+def replace_false_steps(bench: Workbench, version: Version) -> Version:
+    """Do without the steps that still fail.  They may be false, although the claims around them hold.
+
+    The steps that cite one get new proofs, or else that claim does.  A person's text goes only if the module
+    is proved then.  A generated module is written anew instead.
+    """
+    theorems = {name.split("!")[1] for name in _list_failing_steps(bench, version)}
+    if version.generated or not theorems.isdisjoint(_list_omitting_theorems(version)):
+        return version
+    trial = version
+    while failing := _list_failing_steps(bench, trial):
+        name, parent = failing[0], failing[0].rpartition("!")[0]
+        if parent not in trial.nodes:
+            return version
+        change = f"replaced its {len(list_substeps(trial.nodes[parent]))} steps, because {name} fails"
+        if not (found := _prove_without(bench, trial, name) or _prove_anew(bench, trial, parent, change)):
+            return version
+        trial = found
+    return version if trial.errors else trial
 
 
 def _remove_step(bench: Workbench, version: Version, name: str, reason: str) -> Version | None:
@@ -77,7 +90,7 @@ def _prove_without(bench: Workbench, version: Version, name: str) -> Version | N
     return trial
 
 
-def _prove_anew(bench: Workbench, version: Version, name: str) -> Version | None:
+def _prove_anew(bench: Workbench, version: Version, name: str, change: str = "new proof") -> Version | None:
     assert version.snapshot.program is not None
     theorem = next(t for t in proof_contexts(version.module) if covers(t.id, name))
     prover = bench.prover
@@ -96,7 +109,7 @@ def _prove_anew(bench: Workbench, version: Version, name: str) -> Version | None
         )
         if found is not None:
             trial = bench.edit(
-                version, [version.editor.prove(version.nodes[name], found)], f"{name}: new proof"
+                version, [version.editor.prove(version.nodes[name], found)], f"{name}: {change}"
             )
             if trial.succeeds(version) and not any(covers(name, o.step) for o in bench.list_failures(trial)):
                 return trial
@@ -109,5 +122,9 @@ def _list_failing_steps(bench: Workbench, version: Version) -> list[str]:
 
 def _list_unproved_theorems(bench: Workbench, version: Version) -> set[str]:
     """The names of the theorems with a step that fails or has no proof."""
-    omitted = (o for t in version.snapshot.theorems.values() for o in t.obligations if o.omitted)
-    return {o.step.split("!")[1] for o in (*bench.list_failures(version), *omitted)}
+    return {o.step.split("!")[1] for o in bench.list_failures(version)} | _list_omitting_theorems(version)
+
+
+def _list_omitting_theorems(version: Version) -> set[str]:
+    obligations = (o for theorem in version.snapshot.theorems.values() for o in theorem.obligations)
+    return {o.step.split("!")[1] for o in obligations if o.omitted}
