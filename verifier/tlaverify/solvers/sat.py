@@ -20,6 +20,8 @@ In a dense circuit, a conflict takes 10,000 propagations.  Glucose tests both li
 """
 _MAX_CALLS: Final = 6
 """The number of calls after which a query counts as unknown.  One hard query must not use up the budget."""
+_FOR_REFUTATIONS: Final = {"stabilize": 0, "walk": 0}
+"""CaDiCaL's configuration ``--unsat``.  Most hard queries are cells that hold."""
 
 
 class SatSolver:
@@ -33,7 +35,10 @@ class SatSolver:
         from pysat.solvers import Cadical195, Glucose4  # imported late: many proofs need no SAT solver
 
         self._circuit: Final = circuit
-        self._solver: Final = Glucose4([[TRUE]]) if conflicts is None else Cadical195([[TRUE]])
+        self._solver: Final = Glucose4() if conflicts is None else Cadical195()
+        if conflicts is not None:
+            self._solver.configure(_FOR_REFUTATIONS)
+        self._solver.add_clause([TRUE])
         self._conflicts: Final = conflicts
         self._defined: Final = {TRUE}
         self._propagations = 0

@@ -53,6 +53,7 @@ class FixedSystem:
     aliases      a new symbol for each standard operator that the model replaces, as in ``Nat <- Few``.  The
                  encoder and the evaluator would compute the standard one without asking for its definition.
     unknowns     a set for each constant whose value the solver chooses, such that ``assumed`` holds.
+    lengths      the bounds on sequences that ``make_state`` has proved from each list of conjuncts.
     """
 
     variables: tuple[Symbol, ...]
@@ -65,6 +66,7 @@ class FixedSystem:
     aliases: Mapping[Symbol, Symbol] = field(default_factory=dict)
     unknowns: Mapping[Symbol, Term] = field(default_factory=dict)
     assumed: tuple[Term, ...] = ()
+    lengths: dict[tuple[Term, ...], dict[Term, int]] = field(default_factory=dict, init=False, compare=False)
 
     @classmethod
     def of(

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from functools import cache, partial
+from functools import partial
 from typing import Final
 
 from tlaverify.encodings.finite.circuit import Lit
@@ -35,13 +35,18 @@ _Lengths = Callable[[Term], int | OpaqueSequence | None]
 
 def make_state(system: FixedSystem, grounder: Grounder, formulas: Sequence[Term]) -> SymbolicStep:
     """The state lacks the variables without a type.  Its user must assert the formulas, besides its guard."""
-    parts = [
+    parts = tuple(
         unfold_head(part, system.definitions)
         for f in formulas
         for part in all_conjuncts(f, system.definitions)
-    ]
-    lengths = cache(partial(_bound_lengths, system, parts))
-    return _assign_variables(system, grounder, parts, lambda part: lengths().get(part))
+    )
+
+    def find_length(part: Term) -> int | None:
+        if parts not in system.lengths:  # they cost more than the rest of the state, and serve each circuit
+            system.lengths[parts] = _bound_lengths(system, parts)
+        return system.lengths[parts].get(part)
+
+    return _assign_variables(system, grounder, parts, find_length)
 
 
 def _assign_variables(

@@ -96,6 +96,10 @@ def assume_core(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """The conjuncts that a cell needs for fixed constants mostly suffice for all."""
     plan = replace(_make_core_plan(table, key), facts=())
     yield replace(plan, effort=FIRST_PASSES) if _open_cell(table, key, plan).needs_instances else plan
+    plan = replace(_make_core_plan(table, key), quorums=table.has_quorums)
+    if _open_cell(table, key, plan).quorum_facts:
+        yield plan
+        yield replace(plan, effort=attempts.HORIZON)  # these facts yield new members without end
 
 
 def instantiate_from_models(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
@@ -146,8 +150,6 @@ def wait_longer(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """A solver that ran out of resources may only need more, and a core may lack a premise."""
     plan = replace(_make_core_plan(table, key), quorums=table.has_quorums)
     yield plan
-    if plan.quorums:  # their theorems yield new members without end
-        yield replace(plan, effort=attempts.HORIZON)
     yield replace(plan, facts=(), effort=_LONG_SEARCH)
     yield from attempts.cite_triggered_facts(cell := _open_cell(table, key, plan))
     yield from attempts.try_harder(cell)
