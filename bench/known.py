@@ -188,16 +188,16 @@ def ablate(rows: Sequence[dict[str, str]], folder: Path, limit: float) -> bool:
         with tempfile.NamedTemporaryFile("r", encoding="utf-8") as log:
             outcome = measure(row, folder, limit, (*ABLATE, log.name))
             succeeded = {line.split("\t")[0] for line in log if line.endswith("True\n")}
-        for part in succeeded & users.keys() if outcome.has_verdict else ():
+        for part in succeeded & users.keys():
             users[part].append((outcome, row))
 
     def find_loss(part: str) -> str:
         for outcome, row in sorted(users[part], key=lambda user: user[0].cpu):
             patience = _SLOWER * outcome.cpu
             without = measure(row, folder, patience, (*ABLATE, "--without", part, os.devnull))
-            if without.code != outcome.code:
+            if without.settled < outcome.settled or (outcome.has_verdict and without.code != outcome.code):
                 left = f"{without.settled} of {without.cells} cells in {without.cpu:.1f}"
-                return f"{row['name']} | {outcome.cpu:.1f} | {left}"
+                return f"{row['name']} | {outcome.settled} cells in {outcome.cpu:.1f} | {left}"
         return ""
 
     print("| Tactic | Input | With it | Without it |\n|---|---|---:|---|")
