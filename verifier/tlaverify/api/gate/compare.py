@@ -77,7 +77,7 @@ def compare_with_ledgers(work: GateRun, strict: bool = False) -> Comparison:
         else:
             notes[module] = [found.message, *notes.get(module, ())]
     hopeless = [*why.false, *refuted]
-    failing_changes = condense_changes(changes, repairs, hopeless, not unfinished, notes, why.stale)
+    failing_changes = condense_changes(changes, repairs, hopeless, not unfinished, notes, stale=why.stale)
     failures = [*violations, *refuted.values(), *failing_changes, *unfinished]
     code = _exit_code(work, changes, strict)
     if violations and code is Exit.REGRESSED:  # a bug matters more than the proofs that it breaks

@@ -45,6 +45,7 @@ def condense_changes(
     false: Sequence[str],
     finished: bool = True,
     lemmas: Mapping[str, Sequence[str]] | None = None,
+    *,
     stale: Container[str] = (),
 ) -> Iterator[Diagnostic]:
     """One diagnostic for each theorem with failing changes; the theorems that cite a broken one share its.

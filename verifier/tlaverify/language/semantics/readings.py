@@ -55,6 +55,8 @@ def _reading(outer: ast.Name) -> tuple[str, str] | None:
 def guessed_values(program: Program) -> tuple[Diagnostic, ...]:
     """Warn about operators that are nondeterministic in Apalache but denote one fixed value in proofs."""
     module = program.main
+    if not any(map(is_guess, module.definitions)):
+        return ()
     return tuple(
         Diagnostic(
             "two-readings",

@@ -222,7 +222,7 @@ def _old_copies(model: TlcModel) -> Iterator[Diagnostic]:
 
 def _hidden_formulas(model: TlcModel) -> Iterator[Diagnostic]:
     """Warn of a HIDE with a formula.  It does not affect the model, but TLC's parser refuses the module."""
-    for module in (m for m in model.program.modules.values() if not m.library):
+    for module in (m for m in model.program.modules.values() if not m.library and "HIDE" in m.source.text):
         hides = (n for n in nodes(module.node) if isinstance(n, ast.UseHide) and n.hide)
         for fact in (f for hide in hides for f in hide.facts if _is_formula(f, module.scope)):
             yield Diagnostic(
@@ -246,7 +246,9 @@ def _community_modules(model: TlcModel) -> Iterator[Diagnostic]:
     modules = model.program.modules.values()
     named: set[str] = set()
     for module in (m for m in modules if not m.library):
-        named.update(module.extends, (n.module for n in nodes(module.node) if isinstance(n, ast.InstanceDef)))
+        named.update(module.extends)
+        if "INSTANCE" in module.source.text:  # the walk through a large module is slow
+            named.update(n.module for n in nodes(module.node) if isinstance(n, ast.InstanceDef))
     if missing := sorted(_COMMUNITY_MODULES & named & {m.name for m in modules if m.library}):
         message = f"TLC needs the CommunityModules on its class path to read {', '.join(missing)}"
         yield Diagnostic("missing-module", message, severity="note")

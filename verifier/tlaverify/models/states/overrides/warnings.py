@@ -29,8 +29,8 @@ def tlc_differences(program: Program) -> tuple[Diagnostic, ...]:
         (term, d, how)
         for d in definitions
         if d.place is not None
-        for term in dict.fromkeys(subterms(d.body))
-        if isinstance(term, Apply) and (how := _difference(term))
+        for term in dict.fromkeys(t for t in subterms(d.body) if isinstance(t, Apply) and _difference(t))
+        if (how := _difference(term))
     ]
     places = Places(module.scope) if uses else None
     return tuple(
