@@ -142,7 +142,7 @@ FAIL = {
     ),
     "proof lost": (
         replacing(LOCK, (BY_LIMIT, "  OBVIOUS\n")),
-        ["Lock.tla:22: Lock!Keep: no violation was found", "  Lock!Keep!<1>1/goal is"],
+        ["Lock.tla:22: Lock!Keep: only the proof is stale", "  Lock!Keep!<1>1/goal is"],
     ),
     "ledger truncated": (
         truncate,
