@@ -180,7 +180,8 @@ def test_a_proof_does_without_a_step_that_is_now_false(tmp_path: Path, false: st
 
 
 @pytest.mark.parametrize(
-    ("step", "lemma"), [("<2>2. n >= 0 OMITTED", ""), ("", "LEMMA Inv => n > 7 BY DEF Inv")]
+    ("step", "lemma"),
+    [("<2>2. n >= 0 OMITTED", ""), ("", "LEMMA Inv => n > 7 BY DEF Inv"), ("", "LEMMA n > 7 OMITTED")],
 )
 def test_a_false_step_stays_unless_the_module_is_then_proved(tmp_path: Path, step: str, lemma: str) -> None:
     steps = rf"""  <2>1. n' >= n - 3 /\ n' \in Nat BY <1>1 DEF Next, Take, Give, Inv

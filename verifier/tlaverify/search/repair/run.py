@@ -303,11 +303,7 @@ class _ModuleRepairer:
                 return remove_unused(bench, version, assumptions)
         version = run_guarded(add_citations) if bench.list_suspects(version) and not is_refuted else version
         if bench.list_failures(version):
-            from tlaverify.search.repair.steps import (
-                prove_open_steps,
-                remove_needless_steps,
-                replace_false_steps,
-            )
+            from tlaverify.search.repair.steps import prove_open_steps, remove_needless_steps
 
             failing = [o.step for o in bench.list_failures(version)]
             module = version.module
@@ -320,13 +316,23 @@ class _ModuleRepairer:
                 version = run_guarded(lambda b, v: repair_invariants(b, v, protected, self._search))
             # Without a new lemma, a cell with a counterexample has no proof.
             is_hopeless = is_refuted and version is weak
-            for_steps = () if is_hopeless else (prove_open_steps, replace_false_steps)
+            for_steps = () if is_hopeless else (prove_open_steps, self._replace_false_steps)
             for search in (*for_steps, prove_anew):
                 version = run_guarded(search) if bench.list_failures(version) else version
         version = (
             run_guarded(lambda _, v: self._add_new_checks(v, protected)) if version.generated else version
         )
         return remove_unused(bench, version, assumptions)
+
+    def _replace_false_steps(self, bench: Workbench, version: Version) -> Version:
+        """A person's text goes only if the module is proved then.  A generated one is written anew."""
+        from tlaverify.search.repair.steps import replace_false_steps
+
+        trial = version if version.generated else replace_false_steps(bench, version)
+        if trial is version or trial.errors:
+            return version
+        run, _ = self._check_whole_text(trial)
+        return trial if all(theorem.verdict == "proved" for theorem in run.theorems) else version
 
     def _open_models(self, version: Version) -> dict[Path, ConfiguredModel]:
         if (program := version.snapshot.program or self._read_head(version).snapshot.program) is None:

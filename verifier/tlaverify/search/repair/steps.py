@@ -13,7 +13,6 @@ from tlaverify.search.proof_search.open_step import prove_step
 from tlaverify.search.proof_search.prover import BudgetedProver
 from tlaverify.search.repair.citations import add_citations
 from tlaverify.search.repair.removal import remove_steps
-from tlaverify.search.repair.statements import list_substeps
 from tlaverify.search.repair.workbench import Version, Workbench
 
 _STEP_SECONDS: Final = 10.0
@@ -49,22 +48,18 @@ def prove_open_steps(bench: Workbench, version: Version) -> Version:
 def replace_false_steps(bench: Workbench, version: Version) -> Version:
     """Do without the steps that still fail.  They may be false, although the claims around them hold.
 
-    The steps that cite one get new proofs, or else that claim does.  A person's text goes only if the module
-    is proved then.  A generated module is written anew instead.
+    The steps that cite one get new proofs, or else that claim does.  Nothing changes if a step still fails.
     """
-    theorems = {name.split("!")[1] for name in _list_failing_steps(bench, version)}
-    if version.generated or not theorems.isdisjoint(_list_omitting_theorems(version)):
-        return version
     trial = version
     while failing := _list_failing_steps(bench, trial):
         name, parent = failing[0], failing[0].rpartition("!")[0]
         if parent not in trial.nodes:
             return version
-        change = f"replaced its {len(list_substeps(trial.nodes[parent]))} steps, because {name} fails"
+        change = f"replaced its {sum(covers(parent, n) for n in trial.nodes) - 1} steps, because {name} fails"
         if not (found := _prove_without(bench, trial, name) or _prove_anew(bench, trial, parent, change)):
             return version
         trial = found
-    return version if trial.errors else trial
+    return trial
 
 
 def _remove_step(bench: Workbench, version: Version, name: str, reason: str) -> Version | None:
@@ -122,9 +117,5 @@ def _list_failing_steps(bench: Workbench, version: Version) -> list[str]:
 
 def _list_unproved_theorems(bench: Workbench, version: Version) -> set[str]:
     """The names of the theorems with a step that fails or has no proof."""
-    return {o.step.split("!")[1] for o in bench.list_failures(version)} | _list_omitting_theorems(version)
-
-
-def _list_omitting_theorems(version: Version) -> set[str]:
-    obligations = (o for theorem in version.snapshot.theorems.values() for o in theorem.obligations)
-    return {o.step.split("!")[1] for o in obligations if o.omitted}
+    omitted = (o for t in version.snapshot.theorems.values() for o in t.obligations if o.omitted)
+    return {o.step.split("!")[1] for o in (*bench.list_failures(version), *omitted)}
