@@ -55,7 +55,7 @@ def _reading(outer: ast.Name) -> tuple[str, str] | None:
 def guessed_values(program: Program) -> tuple[Diagnostic, ...]:
     """Warn about operators that are nondeterministic in Apalache but denote one fixed value in proofs."""
     module = program.main
-    if not any(map(is_guess, module.definitions)):
+    if not any(map(is_guess, module.definitions)):  # the search below is slow in a large module
         return ()
     return tuple(
         Diagnostic(
