@@ -103,8 +103,6 @@ def _share_answers(engine_class: Any) -> None:
         if known is None or not _finished_within(known, request.budget):
             known = _read_outcome(this_budget)
         if known is not None and is_reusable(known, engine._driver.name, engine.version, request.timeout):
-            if isinstance(engine, Z3Engine) and engine._shared is not None:
-                engine._library.run(engine._end_sharing)  # as the real request would
             return known
         outcome = ask(engine, request)
         if is_cacheable(outcome):

@@ -323,3 +323,15 @@ def test_a_shared_context_keeps_nothing_of_earlier_queries(texts: list[str]) -> 
         alone = make_engine(load_driver("z3")).ask(replace(request, shared=False))
         assert (shared.answer is Answer.UNSAT) == (alone.answer is Answer.UNSAT), text
         assert shared.asked == alone.asked
+
+
+def test_a_shared_context_keeps_its_options_while_another_query_sets_others() -> None:
+    z3 = make_engine(load_driver("z3"))
+    # No term matches the trigger, so only instances from models refute this.
+    text = """(set-logic ALL)(declare-fun f (Int) Int)(declare-fun g (Int) Int)
+    (assert (forall ((x Int)) (! (> (f x) 0) :pattern ((g x)))))(assert (< (f 1) 0))"""
+    plain = (("smt.auto_config", False), ("tactic.default_tactic", "smt"))
+    with_models = Request(text, budget=100_000, options=(*plain, ("smt.mbqi", True)))
+    without = Request(text, budget=100_000, options=(*plain, ("smt.mbqi", False)), shared=True)
+    answers = [z3.ask(request).answer for request in (without, with_models, without, with_models)]
+    assert answers == [Answer.UNKNOWN, Answer.UNSAT] * 2

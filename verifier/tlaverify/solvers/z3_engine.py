@@ -40,7 +40,7 @@ class _SharedContext:
     settings: Request
     left: int
     resets: int
-    """The library's count at the beginning.  After another reset, the settings no longer apply."""
+    """The library's count when the settings were made.  After another reset, they must be made again."""
     used: int = 0
 
 
@@ -73,7 +73,6 @@ class Z3Engine:
         started = time.perf_counter()
         if request.shared:
             return self._outcome_shared(request, started)
-        self._end_sharing()  # the options of another query would change those of the shared context
         return self._outcome_alone(request, started, self._limit_instances(request))
 
     def _limit_instances(self, request: Request) -> int:
@@ -113,16 +112,20 @@ class Z3Engine:
 
     def _outcome_shared(self, request: Request, started: float) -> Outcome:
         """The outcome of a query whose declarations and assertions are removed again after the answer."""
-        settings, resets = replace(request, text=""), self._library.resets
+        settings = replace(request, text="")
         try:
             shared = self._shared
-            if shared is None or shared.settings != settings or shared.left == 0 or shared.resets != resets:
+            if shared is None or shared.settings != settings or shared.left == 0:
                 self._end_sharing()
                 self._library.forget_options(request.memory)
                 shared = self._shared = _SharedContext(
                     self._library.open(), settings, _QUERIES_PER_CONTEXT, self._library.resets
                 )
                 shared.context.execute_silently(f"{self._prefix(request)}\n{_LOGIC}")
+            elif shared.resets != self._library.resets:  # the options are global, and another query set them
+                self._library.forget_options(request.memory)
+                shared.resets = self._library.resets
+                shared.context.execute_silently(self._prefix(request))
             shared.left -= 1
             shared.context.execute_silently("(push)")
             outcome = self._ask(shared.context, request, started, request.text.removeprefix(_LOGIC))

@@ -1,4 +1,4 @@
-"""The queries of one trial share a context, but no two trials do."""
+"""Easy queries share a context: those of one trial, or those of all obligations."""
 
 from pathlib import Path
 
@@ -37,3 +37,14 @@ def test_verdict_and_work_depend_on_neither_earlier_trials_nor_the_cache(tmp_pat
     assert [result.proved for result in first] == [True, False]
     assert [attempt.in_series for attempt in first[0].attempts] == [True, True]
     assert [(r.proved, r.work) for r in first] == [(r.proved, r.work) for r in second]
+
+
+def test_only_a_context_of_its_own_can_fail_an_obligation(tmp_path: Path) -> None:
+    (tmp_path / "Steps.tla").write_text(STEPS, encoding="utf-8")
+    program = load_module(tmp_path / "Steps.tla")
+    true, false = (theorem.obligations[0] for theorem in obligations_of(program.main, program))
+    options = Options(jobs=1, portfolio="first", trial=True, shares_context=True)
+    results = run_or_raise([true, false, true], options)
+    assert [result.proved for result in results] == [True, False, True]
+    assert all(attempt.in_series for attempt in results[0].attempts)
+    assert not results[1].attempts[-1].in_series

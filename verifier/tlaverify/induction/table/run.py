@@ -198,6 +198,7 @@ class _Run:
         self._progress, self._next_look = "", 0.0
         # The table has its own search for counterexamples, which satisfy all conjuncts.
         own_options = replace(ALL_PASSES.apply(prover.options), hints=False)
+        own_options = replace(own_options, shares_context=not options.wants_proof)
         self._trials = replace(context.trials, checker=self._checker, options=own_options)
         self._graph, cell_prover = ProofGraph(self._system), CellProver(self._trials)
         for conjunct in candidate.conjuncts:

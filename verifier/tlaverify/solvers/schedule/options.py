@@ -42,6 +42,8 @@ class Options:
     trial       the obligations often fail, so each query is asked before the next one is written.
                 The encoder then gets the argument ``on_query``.
     in_series   the easy queries of one trial share a context of Z3, and bypass the cache.
+    shares_context  the easiest queries of all obligations do so.  A proof that is written down must not
+                rely on that, because another run may not repeat it.
     cluster     address of a Dask scheduler whose workers prove the obligations; empty: this machine does.
     """
 
@@ -64,4 +66,5 @@ class Options:
     learn: bool = False
     trial: bool = False
     in_series: bool = False
+    shares_context: bool = False
     cluster: str = ""

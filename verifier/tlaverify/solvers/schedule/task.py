@@ -38,7 +38,7 @@ from tlaverify.solvers.remote import ContextRequest, Contexts
 from tlaverify.solvers.request import Request, reason_text, request_key, unknown
 from tlaverify.solvers.schedule.cache import disagreement, is_cacheable, is_reusable
 from tlaverify.solvers.schedule.calls import WorkerCall
-from tlaverify.solvers.schedule.hinted import HINT, HintedProof, Hinting
+from tlaverify.solvers.schedule.hinted import HINT, SHARED_BUDGET_S, HintedProof, Hinting
 from tlaverify.solvers.schedule.portfolio import Pass, family_of
 from tlaverify.solvers.schedule.result import Attempt, Parts
 from tlaverify.solvers.schedule.tools import Plan, Tools
@@ -65,7 +65,8 @@ _OUT_OF_MEMORY_SECONDS: Final = 4.0
 
 _SERIES_SECONDS: Final = 0.04
 """Nominal seconds for a query in a series.  Beside a longer one, a new context hardly counts."""
-_SERIES_NUMBERS: Final = count(1)
+_COMMON_SERIES: Final = 1
+_SERIES_NUMBERS: Final = count(_COMMON_SERIES + 1)
 
 
 @dataclass(frozen=True, slots=True)
@@ -201,8 +202,9 @@ class PortfolioRun:
     def __post_init__(self) -> None:
         died = any(a.name == HINT for a in self.prior)
         self.hinting = Hinting(self.tools, self.obligation, self._asking, disabled=died)
-        if self.tools.plan.in_series and self.tools.plan.timeout is None and not self.prior:
-            self.series = next(_SERIES_NUMBERS)
+        plan = self.tools.plan
+        if (plan.in_series or plan.shares_context) and plan.timeout is None and not self.prior:
+            self.series = next(_SERIES_NUMBERS) if plan.in_series else _COMMON_SERIES
 
     def run(self) -> Report:
         self.attempts.extend(a for a in self.prior if a.name != HINT)
@@ -457,14 +459,18 @@ class PortfolioRun:
 
     def _ask_in_series(self, step: Pass, query: Query, seconds: float) -> Outcome | None:
         """None if the query needs a context of its own.  A cache hit would change what the context holds."""
-        units = self.tools.plan.drivers[step.solver].units(min(seconds, _SERIES_SECONDS))
+        is_own = self.series != _COMMON_SERIES
+        seconds = min(seconds, _SERIES_SECONDS if is_own else SHARED_BUDGET_S)
+        units = self.tools.plan.drivers[step.solver].units(seconds)
         request = replace(self._make_request(step, query, units), shared=True, series=self.series)
         try:
             engine = self.tools.engine(step.solver)
         except Exception:  # the ordinary query reports it
             return None
         outcome = engine.ask(request)
-        return outcome if outcome.answer is Answer.UNSAT or outcome.cause is Cause.INCOMPLETE else None
+        # What the common context has seen depends on the number of workers, so a failure there is not final.
+        is_final = outcome.answer is Answer.UNSAT or (is_own and outcome.cause is Cause.INCOMPLETE)
+        return outcome if is_final else None
 
     def _make_request(self, step: Pass, query: Query, units: int) -> Request:
         plan = self.tools.plan

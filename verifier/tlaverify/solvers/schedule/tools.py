@@ -24,7 +24,7 @@ class Plan:
 
     ``drivers`` belong to the passes of the portfolios.  ``timeout``, ``memory`` and ``recheck`` are as in
     Options.
-    ``hints``, ``hint_files``, ``learn``, ``trial`` and ``in_series`` are as in Options.
+    ``hints``, ``hint_files``, ``learn``, ``trial``, ``in_series`` and ``shares_context`` are as in Options.
     ``parts`` is the portfolio for the parts of an unproved obligation; None if they are not wanted.
     """
 
@@ -44,6 +44,7 @@ class Plan:
     learn: bool = False
     trial: bool = False
     in_series: bool = False
+    shares_context: bool = False
 
 
 def plan_of(options: Options, cache: Cache | None = None) -> Plan:
@@ -71,6 +72,7 @@ def plan_of(options: Options, cache: Cache | None = None) -> Plan:
         learn=options.learn,
         trial=options.trial,
         in_series=options.in_series,
+        shares_context=options.shares_context,
     )
 
 
