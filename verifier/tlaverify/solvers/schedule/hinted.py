@@ -141,7 +141,7 @@ class Hinting:
     def _prove_and_learn(self, step: Pass) -> HintedProof | None:
         """Prove the obligation from all hypotheses, and take the unsat core as the new hint.
 
-        A hint for a file is tested first, because it must be sufficient.
+        A hint for a file is tested first, because it must be sufficient.  Returns None if it is not.
         """
         started = time.process_time()
         try:
@@ -156,11 +156,13 @@ class Hinting:
         cores = iter([a.outcome.core for a in found.attempts if a.outcome is not None])
         needed = tuple(frozenset().union(*(used(next(cores)) for _ in sequent)) for sequent in sequents)
         hint = Hint(needed, self._hypotheses())
-        if self._tools.plan.learn:
-            self._hint = hint if self._prove_from_hint(step, hint) is not None else None
-        else:
+        if not self._tools.plan.learn:
             self._tools.hints.keep(self._obligation, hint)
             self._new = True
+        elif self._prove_from_hint(step, hint) is not None:
+            self._hint = hint
+        else:  # later runs need the portfolio, so it runs now, and the hint names the successful pass
+            return None
         return found
 
     def _conclude_proof(
