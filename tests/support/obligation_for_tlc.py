@@ -14,8 +14,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
+from tlaverify.explain.counterexample.blame import why_false
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of, statements
-from tlaverify.explain.counterexample.focus import focus
 from tlaverify.explain.counterexample.machine import machine_of
 from tlaverify.explain.counterexample.names import chosen_names, field_order, models_of, rename_model_values
 from tlaverify.explain.counterexample.reading import read_counterexample
@@ -24,7 +24,14 @@ from tlaverify.explain.render.tlc_names import TlcNames
 from tlaverify.explain.render.trace_tlc import TlcModule
 from tlaverify.kernel.binders import fresh_like, instantiate
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.rewrite import children, expand_call, map_children, subterms, with_symbols
+from tlaverify.kernel.rewrite import (
+    children,
+    expand_call,
+    map_children,
+    replace_terms,
+    subterms,
+    with_symbols,
+)
 from tlaverify.kernel.sequent import Definition, Obligation
 from tlaverify.kernel.term import (
     Apply,
@@ -109,11 +116,20 @@ def write_for_tlc(obligation: Obligation, found: Counterexample, name: str) -> T
     writer = _Writer(obligation, found, name)
     if not writer.evaluable(obligation.goal):
         # TLC cannot search all values for a violation of the goal, so the module must supply the witnesses
-        case = focus(obligation, found)
-        constants = {**found.constants, **dict(case.values)}
-        instance = replace(obligation, declared=(*obligation.declared, *dict(case.values)), goal=case.goal)
-        writer = _Writer(instance, replace(found, constants=constants), name)
+        goal, values = _find_false_instance(obligation, found)
+        instance = replace(obligation, declared=(*obligation.declared, *values), goal=goal)
+        writer = _Writer(instance, replace(found, constants={**found.constants, **values}), name)
     return writer.write()
+
+
+def _find_false_instance(obligation: Obligation, found: Counterexample) -> tuple[Term, dict[Symbol, Value]]:
+    """The smallest false part of the goal, with a new constant for each of its bound variables."""
+    machine, frame = machine_of(interpretation_of(found, obligation))
+    reason = [r for r in why_false(machine, obligation.goal, frame) if not r.holds][-1]
+    constants = {name: Symbol(name, Kind.CONSTANT, scope="case") for name, _ in reason.values}
+    goal = replace_terms(reason.term, {ref(s): ref(constants[s.name]) for s in reason.term.free})
+    values = {constants[name]: value for name, value in reason.values}
+    return builtin("'", goal) if reason.primed else goal, values
 
 
 class _Writer:

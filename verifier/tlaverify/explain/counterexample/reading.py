@@ -8,7 +8,6 @@ from dataclasses import dataclass, replace
 from tlaverify.explain.counterexample.action import action_taken
 from tlaverify.explain.counterexample.blame import Blame, why_false
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of
-from tlaverify.explain.counterexample.focus import focus
 from tlaverify.explain.counterexample.forgotten import UnconstrainedVariables, forgotten
 from tlaverify.explain.counterexample.machine import machine_of
 from tlaverify.explain.counterexample.names import chosen_names, field_order, models_of, rename_model_values
@@ -91,13 +90,13 @@ def read_counterexample(obligation: Obligation, found: Counterexample, conjunct:
         reasons = why_false(machine, obligation.goal, frame)
         action = action_taken(machine, stated, frame)
         chosen = chosen_names(obligation, machine, frame)
-        case = [] if conjunct else [s.name for s in focus(obligation, found).of_action]
     except (OutOfFuel, RecursionError):
-        reasons, action, chosen, case = [], None, {}, []
+        reasons, action, chosen = [], None, {}
     names = _plain_names(found, chosen)
     formulas = (*stated, obligation.goal)
     stepwise = bool(found.next_state) and any(mentions_next(t, machine.definitions) for t in formulas)
     declared = {s.name for s in obligation.declared}
+    of_action = {name for name, _ in action.witnesses} if action and not conjunct else set()
     return Reading(
         assumed=tuple(_name_assumed_predicates(stated, obligation.names)),
         stepwise=stepwise,
@@ -106,7 +105,7 @@ def read_counterexample(obligation: Obligation, found: Counterexample, conjunct:
         table=tuple(_table(found, names)),
         before=_values(found.state.items(), names),
         after=_values(found.next_state.items(), names) if stepwise else (),
-        reasons=tuple(_rename_blame(_renamed_apart(r, declared | set(case)), names) for r in reasons),
+        reasons=tuple(_rename_blame(_renamed_apart(r, declared | of_action), names) for r in reasons),
         undecided=found.undecided,
         fields=field_order(obligation),
         names=obligation.names,
