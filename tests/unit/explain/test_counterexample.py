@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import multiprocessing
 import shutil
 from collections.abc import Sequence
 from functools import cache, partial
@@ -13,6 +14,7 @@ from tlaverify.encodings.finite.scope import SearchBounds
 from tlaverify.explain.counterexample.finite_search import (
     Counterexample,
     find_counterexample,
+    find_in_worker,
     interpretation_of,
 )
 from tlaverify.explain.counterexample.reading import read_counterexample
@@ -24,6 +26,8 @@ from tlaverify.language.semantics.load import load_module
 from tlaverify.models.evaluate.evaluate import truth
 from tlaverify.models.evaluate.show import show_value
 from tlaverify.obligations.generate import obligations_of
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 pytestmark = pytest.mark.mostly_slow(13)
 
@@ -370,3 +374,15 @@ def test_a_recursion_on_an_unknown_number_is_refuted(name: str, tmp_path: Path) 
 def test_a_recursion_that_is_cut_off_refutes_no_true_theorem(name: str, tmp_path: Path) -> None:
     about = obligation(RECURSION, name, tmp_path)
     assert deeply(lambda: find_counterexample(about)) is None
+
+
+def test_the_death_of_a_worker_ends_only_its_search(tmp_path: Path) -> None:
+    text = "---- MODULE Small ----\nTHEOREM Zero == ASSUME NEW n \\in {0, 1} PROVE n = 0 OBVIOUS\n===="
+    about, others = obligation(text, "Zero", tmp_path), set(multiprocessing.active_children())
+    with WorkerPool(Options(jobs=1)) as pool:
+        assert values(check(find_in_worker(pool, about), about)) == {"n": "1"}
+        (worker,) = set(multiprocessing.active_children()) - others
+        worker.kill()
+        worker.join()
+        assert find_in_worker(pool, about) is None
+        assert find_in_worker(pool, about) is not None

@@ -1,40 +1,22 @@
-"""The incremental solver: assertions, push and pop, and isolation of a crash to its own context."""
+"""The incremental solver: assertions, push and pop, and Ctrl-C."""
 
 from __future__ import annotations
 
-import multiprocessing
 import subprocess
 import sys
-from collections.abc import Iterator
-from pathlib import Path
 
 import pytest
 
-from tlaverify.check.session.modules.workspace import Workspace
-from tlaverify.induction.graph.trials import list_obligations
 from tlaverify.kernel.verdict import Answer
-from tlaverify.solvers.incremental import IncrementalSolver, LocalContext, Open, Refused
-from tlaverify.solvers.schedule.options import Options
-from tlaverify.solvers.schedule.run import run
-from tlaverify.solvers.schedule.worker_pool import WorkerPool
+from tlaverify.solvers.incremental import IncrementalSolver
+from tlaverify.solvers.z3_library import Refused
 
 BUDGET = 100_000
 OPTIONS = {"smt.auto_config": False, "smt.mbqi": False}
 
 
-@pytest.fixture(scope="module")
-def pool() -> Iterator[WorkerPool]:
-    with WorkerPool(Options(jobs=1)) as found:
-        yield found
-
-
-@pytest.fixture(params=["here", "in a worker"])
-def where(request: pytest.FixtureRequest, pool: WorkerPool) -> Open:
-    return LocalContext if request.param == "here" else pool.open_context
-
-
-def test_assertions_stay_and_pushed_ones_are_removed(where: Open) -> None:
-    dialogue = IncrementalSolver(BUDGET, options=OPTIONS, where=where)
+def test_assertions_stay_and_pushed_ones_are_removed() -> None:
+    dialogue = IncrementalSolver(BUDGET, options=OPTIONS)
     dialogue.add("(declare-const x Int)(declare-const p Bool)(assert (=> p (< x 3)))")
     assert dialogue.ask() is Answer.SAT
     dialogue.push()
@@ -49,48 +31,18 @@ def test_assertions_stay_and_pushed_ones_are_removed(where: Open) -> None:
     assert dialogue.values(["x", "(< x 3)"]) == [["-", "7"], "true"]
 
 
-def test_text_that_is_not_accepted_is_reported(where: Open) -> None:
-    dialogue = IncrementalSolver(BUDGET, where=where)
+def test_text_that_is_not_accepted_is_reported() -> None:
+    dialogue = IncrementalSolver(BUDGET)
     with pytest.raises(Refused):
         dialogue.add("(declare-const x Int)(assert (< y 3))")
     assert dialogue.ask() is Answer.SAT
 
 
-def test_contexts_know_nothing_of_one_another(where: Open) -> None:
-    one, other = IncrementalSolver(BUDGET, where=where), IncrementalSolver(BUDGET, "QF_FD", where=where)
+def test_contexts_know_nothing_of_one_another() -> None:
+    one, other = IncrementalSolver(BUDGET), IncrementalSolver(BUDGET, "QF_FD")
     one.add("(declare-const x Int)(assert (< x x))")
     other.add("(declare-const x Bool)(assert x)")
     assert (one.ask(), other.ask()) == (Answer.UNSAT, Answer.SAT)
-
-
-def test_a_crash_ends_its_contexts_and_no_others(pool: WorkerPool) -> None:
-    dialogue = IncrementalSolver(BUDGET, where=pool.open_context)
-    dialogue.add("(assert false)")
-    for child in multiprocessing.active_children():
-        child.kill()
-        child.join()
-    for _ in range(2):
-        with pytest.raises(Refused):
-            dialogue.ask()  # never "sat", as of a context that has been told nothing
-    assert IncrementalSolver(BUDGET, where=pool.open_context).ask() is Answer.SAT
-
-
-def test_the_pool_takes_its_worker_back_only_when_no_context_is_in_use() -> None:
-    def count_workers_after_a_proof(keep_context: bool) -> int:
-        before = set(multiprocessing.active_children())
-        with WorkerPool(options := Options(jobs=1)) as own:
-            own.workers()
-            kept = [IncrementalSolver(BUDGET, where=own.open_context)]
-            kept[0].add("(assert false)")
-            if not keep_context:
-                kept.clear()
-            assert run(obligations, options, pool=own).results[0].proved
-            assert all(dialogue.ask() is Answer.UNSAT for dialogue in kept)
-            return len(set(multiprocessing.active_children()) - before)
-
-    text = "---- MODULE M ----\nEXTENDS Naturals\nTHEOREM \\A n \\in Nat : n < n + 1 OBVIOUS\n===="
-    obligations = list_obligations(Workspace().change(Path("M.tla"), text))
-    assert (count_workers_after_a_proof(False), count_workers_after_a_proof(True)) == (1, 2)
 
 
 INTERRUPTED = """

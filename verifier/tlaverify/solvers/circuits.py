@@ -8,7 +8,7 @@ from typing import Final
 
 from tlaverify.encodings.finite.circuit import TRUE, Assignment, Circuit, Lit, name_of
 from tlaverify.kernel.verdict import Answer
-from tlaverify.solvers.incremental import IncrementalSolver, LocalContext, Open
+from tlaverify.solvers.incremental import IncrementalSolver
 from tlaverify.solvers.sat import SatSolver
 
 _CONFLICTS: Final = 400_000
@@ -21,23 +21,14 @@ class Solver:
     """Searches for models of a circuit in which given literals are true.
 
     budget  Z3's resource units for each query.  They are deterministic, unlike time.
-    where   opens the context of Z3; ``WorkerPool.open_context`` opens one that may crash.
     cores   whether ``read_core`` is needed.
     """
 
-    def __init__(
-        self,
-        circuit: Circuit,
-        asserted: Sequence[Lit],
-        budget: int,
-        where: Open = LocalContext,
-        cores: bool = False,
-    ) -> None:
+    def __init__(self, circuit: Circuit, asserted: Sequence[Lit], budget: int, cores: bool = False) -> None:
         self._solver = IncrementalSolver(
             budget,
             "ALL" if circuit.arithmetic or circuit.integer_inputs else "QF_FD",
             _WITH_CORES if cores else {},
-            where=where,
         )
         self._circuit = circuit
         self._written: set[int] = set()

@@ -5,15 +5,15 @@ fraction of the first.  But an answer may depend on everything that the context 
 Therefore no answer from here proves anything: the evaluator must confirm a model, and an ``unsat`` only
 suggests which query to run separately.
 
-The context is in this process or in a worker, where a crash does no harm (``solvers.remote``).
+Use it in a worker process, where a crash of Z3 does no harm.
 """
 
 from __future__ import annotations
 
 import re
 import weakref
-from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import Final, Protocol
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Final
 
 from tlaverify.kernel.verdict import Answer
 from tlaverify.solvers.driver import OptionValue
@@ -21,39 +21,9 @@ from tlaverify.solvers.request import option_text
 from tlaverify.solvers.sexpr import Sexpr, read
 from tlaverify.solvers.z3_library import Refused, Z3Context, load_library
 
-__all__ = ["IncrementalSolver", "LocalContext", "Open", "Refused", "SolverContext"]
-
 _ANSWERS: Final = {"sat": Answer.SAT, "unsat": Answer.UNSAT}
 _INTERRUPTED: Final = "interrupted from keyboard"
 _TRUE: Final = re.compile(r"\((\|[^|]*\||[^\s()|]+)\s+true\)")
-
-
-class SolverContext(Protocol):
-    """A Z3 context.  It is closed when nothing refers to it any more."""
-
-    def execute(self, text: str) -> str:
-        """Execute the SMT-LIB ``text`` and return Z3's output. Raises Refused after an error or a crash."""
-
-
-Open = Callable[[], SolverContext]
-"""Gives a new context."""
-
-
-class LocalContext:
-    """A context in this process."""
-
-    def __init__(self) -> None:
-        """Raises ImportError if Z3 is not installed."""
-        self._library: Final = load_library()
-        self._context: Final = self._library.run(self._open_context)
-        weakref.finalize(self, self._library.later, self._context.close).atexit = False
-
-    def _open_context(self) -> Z3Context:
-        self._library.forget_options(0)
-        return self._library.open()
-
-    def execute(self, text: str) -> str:
-        return self._library.run(lambda: self._context.execute(text))
 
 
 class IncrementalSolver:
@@ -62,25 +32,30 @@ class IncrementalSolver:
     budget   resource units for each question (``units_per_second`` of a driver converts them to seconds).
     logic    the SMT-LIB logic; for ``QF_FD`` Z3 has a special solver for Boolean circuits.
     options  set before anything else.
-    where    creates the context; by default, in this process.
 
-    All methods raise Refused for text that Z3 does not accept, and after a crash of Z3.
+    The context is closed when nothing refers to the session any more.  All methods raise Refused for text
+    that Z3 does not accept.
     """
 
     def __init__(
-        self,
-        budget: int,
-        logic: str = "ALL",
-        options: Mapping[str, OptionValue] | None = None,
-        where: Open = LocalContext,
+        self, budget: int, logic: str = "ALL", options: Mapping[str, OptionValue] | None = None
     ) -> None:
-        self._context: Final = where()
+        self._library: Final = load_library()
+        self._context: Final = self._library.run(self._open_context)
+        weakref.finalize(self, self._library.later, self._context.close).atexit = False
         lines = [f"(set-option :{name} {option_text(value)})" for name, value in (options or {}).items()]
         self.add("\n".join([*lines, f"(set-option :rlimit {budget})", f"(set-logic {logic})"]))
 
+    def _open_context(self) -> Z3Context:
+        self._library.forget_options(0)
+        return self._library.open()
+
+    def _execute(self, text: str) -> str:
+        return self._library.run(lambda: self._context.execute(text))
+
     def add(self, text: str) -> None:
         """Add declarations and assertions; they stay until the next ``pop``."""
-        output = self._context.execute(text) if text.strip() else ""
+        output = self._execute(text) if text.strip() else ""
         if output.strip():  # Z3 skips what it cannot parse, and continues
             raise Refused(output)
 
@@ -98,28 +73,28 @@ class IncrementalSolver:
         A literal is the name of a Boolean constant, or ``(not name)``.
         Raises KeyboardInterrupt after Ctrl-C, because Z3 catches that signal while it works.
         """
-        output = self._context.execute(f"(check-sat-assuming ({' '.join(assumed)}))").strip()
+        output = self._execute(f"(check-sat-assuming ({' '.join(assumed)}))").strip()
         answer = _ANSWERS.get(output, Answer.UNKNOWN)
-        if answer is Answer.UNKNOWN and _INTERRUPTED in self._context.execute("(get-info :reason-unknown)"):
+        if answer is Answer.UNKNOWN and _INTERRUPTED in self._execute("(get-info :reason-unknown)"):
             raise KeyboardInterrupt
         return answer
 
     def read_core(self) -> str:
         """The assumed literals that the last ``unsat`` has needed, as SMT-LIB text."""
-        return self._context.execute("(get-unsat-core)")
+        return self._execute("(get-unsat-core)")
 
     def read_model(self) -> str:
         """The last model, as SMT-LIB text.  Raises Refused if there is none."""
-        return self._context.execute("(get-model)")
+        return self._execute("(get-model)")
 
     def true_among(self, names: Sequence[str]) -> frozenset[str]:
         """Return the Boolean constants in ``names`` that are true in the last model."""
-        output = self._context.execute(f"(get-value ({' '.join(names)}))") if names else ""
+        output = self._execute(f"(get-value ({' '.join(names)}))") if names else ""
         return frozenset(_TRUE.findall(output))
 
     def values(self, terms: Sequence[str]) -> list[Sexpr]:
         """The values of the terms in the last model.  Raises Refused if there is none."""
         if not terms:
             return []
-        output = read(self._context.execute(f"(get-value ({' '.join(terms)}))"))
+        output = read(self._execute(f"(get-value ({' '.join(terms)}))"))
         return [pair[1] for pair in output[0] if len(pair) == 2]

@@ -214,21 +214,6 @@ class Pool:
         while self._workers:
             self._workers.pop().kill()
 
-    def split(self) -> Pool:
-        """A new pool of one worker.  It takes over an idle worker of this pool if there is one."""
-        other = Pool(self._factory, None, 1, self._memory)
-        other._settings, other._numbers = self._settings, self._numbers
-        other.take_worker(self)
-        return other
-
-    def take_worker(self, other: Pool) -> bool:
-        """If this pool has no worker, take an idle one from its ``split``.  Returns whether it did."""
-        if self._workers or other._numbers is not self._numbers or (worker := other._idle()) is None:
-            return False
-        other._workers.remove(worker)
-        self._workers.append(worker)
-        return True
-
     def start(self, most: int) -> None:
         """Start workers in advance, until there are ``most``."""
         while len(self._workers) < min(most, self._jobs):

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from functools import partial
 from itertools import islice
 from typing import Final
 
@@ -15,7 +16,9 @@ from tlaverify.encodings.finite.type_facts import TypeFacts
 from tlaverify.encodings.finite.unconstrained import PrimedMentions, actions_of
 from tlaverify.explain.counterexample.models import scopes_of_models
 from tlaverify.explain.counterexample.skolemise import SkolemisedGoal, skolemise_goal
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import mentions_next, reached, reached_subterms, symbols_in
+from tlaverify.kernel.meter import METER, Operation, charge
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import New, Obligation, Sequent
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Num, Symbol, Term, is_builtin
@@ -25,7 +28,10 @@ from tlaverify.models.evaluate.values import Undefined, Value, to_text
 from tlaverify.obligations.formula import close, matrix
 from tlaverify.obligations.replace import terms_of
 from tlaverify.solvers.circuits import Solver
-from tlaverify.solvers.incremental import LocalContext, Open
+from tlaverify.solvers.schedule.calls import CallFailure, WorkerCall
+from tlaverify.solvers.schedule.run import run_calls
+from tlaverify.solvers.schedule.wire import without_hints
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 SCOPES: Final = (
     SearchBounds(2, 2),
@@ -37,6 +43,7 @@ SCOPES: Final = (
 )
 """The scopes that are searched, smallest first."""
 
+_BUDGET: Final = 20_000_000
 _MAX_GATES: Final = 600_000
 """Maximum conjunctions in one scope's circuit (about four seconds). The tests need 130,000."""
 _MAX_STEPS: Final = 2_000_000
@@ -78,16 +85,14 @@ class Counterexample:
 def find_counterexample(
     obligation: Obligation,
     scopes: Sequence[SearchBounds] = SCOPES,
-    budget: int = 20_000_000,
+    budget: int = _BUDGET,
     candidates: int = 6,
-    where: Open = LocalContext,
     work: int = _MAX_GATES,
 ) -> Counterexample | None:
     """A confirmed counterexample with small sets, or None.
 
     budget      Z3's resource units for each query about a circuit.
     candidates  the number of further scopes to try, which are taken from models of the exact queries.
-    where       opens contexts of Z3.
     work        the limit on conjunctions in a scope.  A scope that exceeds it is skipped, with all larger
                 ones.
     """
@@ -97,7 +102,7 @@ def find_counterexample(
         with at_most(_MAX_STEPS, "look for a counterexample"):
             if _depends_on_all_next_states(obligation):
                 return None
-            found = _search(obligation, scopes, budget, candidates, where, work=work)
+            found = _search(obligation, scopes, budget, candidates, work)
             own = obligation.unused_assumptions
             if found is None or not own:
                 return found
@@ -111,10 +116,42 @@ def find_counterexample(
                 return found
             # a counterexample that satisfies the step's assumptions is more informative
             cited = replace(obligation, hypotheses=(*own, *obligation.hypotheses))
-            better = _search(cited, scopes=scopes, budget=budget, candidates=0, where=where, work=work)
+            better = _search(cited, scopes=scopes, budget=budget, candidates=0, work=work)
             return better or replace(found, unused=tuple(dict.fromkeys(broken)))
     except OutOfWork:
         return None
+
+
+def find_in_worker(
+    pool: WorkerPool,
+    obligation: Obligation,
+    scopes: Sequence[SearchBounds] = SCOPES,
+    budget: int = _BUDGET,
+    candidates: int = 6,
+) -> Counterexample | None:
+    """Like ``find_counterexample``, but a solver that crashes or fills the memory ends only a worker.
+
+    Raises KeyboardInterrupt, and DiagnosticError for a defect of the search.
+    """
+    sent = replace(without_hints(obligation), rests_on=obligation.rests_on)  # ``statements`` needs that
+    call = WorkerCall(_run_metered, partial(find_counterexample, sent, scopes, budget, candidates))
+    results: list[tuple[Counterexample | None, int] | CallFailure] = []
+    run_calls([call], pool, lambda _, result: results.append(result))
+    if isinstance(result := results[0], CallFailure):
+        if result.is_defect:
+            message = f"the search for a counterexample has failed: {result.reason}"
+            raise DiagnosticError([Diagnostic("internal", message)])
+        return None
+    found, spent = result
+    charge(Operation.SOLVER_MICROSECOND, spent // Operation.SOLVER_MICROSECOND)
+    return found
+
+
+def _run_metered(search: Callable[[], Counterexample | None]) -> Iterator[tuple[Counterexample | None, int]]:
+    """The result, and its work.  That counts for the budget of the main process."""
+    began = METER.spent
+    found = search()
+    yield found, METER.spent - began
 
 
 def _depends_on_all_next_states(obligation: Obligation) -> bool:
@@ -132,19 +169,14 @@ def _depends_on_all_next_states(obligation: Obligation) -> bool:
 
 
 def _search(
-    obligation: Obligation,
-    scopes: Sequence[SearchBounds],
-    budget: int,
-    candidates: int,
-    where: Open,
-    work: int,
+    obligation: Obligation, scopes: Sequence[SearchBounds], budget: int, candidates: int, work: int
 ) -> Counterexample | None:
     stated = statements(obligation)
     if stated is None:
         return None
-    return _FiniteSearch(
-        obligation, stated, extra=_assumptions(obligation), budget=budget, where=where, work=work
-    ).run(scopes, candidates)
+    return _FiniteSearch(obligation, stated, extra=_assumptions(obligation), budget=budget, work=work).run(
+        scopes, candidates
+    )
 
 
 _TOO_LARGE: Final = (TooLarge, OverflowError, RecursionError)
@@ -156,7 +188,7 @@ class _FiniteSearch:
 
     stated               the hypotheses as formulas.
     extra                uncited ASSUMEs of modules, by name.  None of them may be FALSE.
-    budget, where, work  as for ``find_counterexample``.
+    budget, work         as for ``find_counterexample``.
     sizes                the numbers of nodes of the circuits so far.
     costly               the hypotheses whose evaluation has run out of steps.
     """
@@ -165,7 +197,6 @@ class _FiniteSearch:
     stated: list[Term]
     extra: list[tuple[str, Term]]
     budget: int
-    where: Open
     work: int
     sizes: list[int] = field(default_factory=list)
     costly: set[Term] = field(default_factory=set)
@@ -195,7 +226,7 @@ class _FiniteSearch:
                 return found
         opened = skolemise_goal(goal, definitions)
         base = free[-1] if free else scopes[0]
-        for scope in islice(scopes_of_models(self.obligation, numerals, base, self.where), candidates):
+        for scope in islice(scopes_of_models(self.obligation, numerals, base), candidates):
             with suppress(*_TOO_LARGE):
                 found = self._in_scope(opened, scope)
                 if found is not None:
@@ -282,7 +313,7 @@ class _FiniteSearch:
             meaning = interpretation_of(candidate, obligation)
             return self._confirms(candidate) and all(truth(t, meaning) is not False for _, t in self.extra)
 
-        model = _confirmed_model(unknowns, Solver(unknowns.circuit, asserted, self.budget, self.where), good)
+        model = _confirmed_model(unknowns, Solver(unknowns.circuit, asserted, self.budget), good)
         return None if model is None else self._build_minimal_counterexample(read(model)[1], scope)
 
     def _confirms(self, candidate: Candidate | Counterexample) -> bool:

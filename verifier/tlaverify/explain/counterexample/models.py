@@ -21,8 +21,9 @@ from tlaverify.encodings.names import name_of, symbol_text
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Kind, Symbol
 from tlaverify.kernel.verdict import Answer
-from tlaverify.solvers.incremental import IncrementalSolver, Open, Refused
+from tlaverify.solvers.incremental import IncrementalSolver
 from tlaverify.solvers.sexpr import Sexpr, integer_of, read, written
+from tlaverify.solvers.z3_library import Refused
 
 _SOURCES: Final = (
     ("sorted", True),
@@ -51,12 +52,11 @@ _LARGEST_INTERVAL: Final = 64
 
 
 def scopes_of_models(
-    obligation: Obligation, numerals: Iterable[int], base: SearchBounds, where: Open
+    obligation: Obligation, numerals: Iterable[int], base: SearchBounds
 ) -> Iterator[SearchBounds]:
     """Yield different scopes: ``base`` extended by the values in a model of one of the obligation's queries.
 
     numerals  the numbers that the obligation mentions.
-    where     opens contexts of Z3.
     """
     seen = {base}
     wanted = list(numerals)
@@ -69,7 +69,7 @@ def scopes_of_models(
         for query in queries[:_MAX_PARTS]:
             if len(query.text) > _MAX_QUERY_CHARS:
                 continue
-            found = _model_values(query.text, instantiate, where)
+            found = _model_values(query.text, instantiate)
             scope = base if found is None else _scope(found, constants, wanted, base)
             if scope not in seen:
                 seen.add(scope)
@@ -119,7 +119,7 @@ def _scope(
 _LOGIC: Final = "(set-logic ALL)"
 
 
-def _model_values(text: str, instantiate: bool, where: Open) -> _ModelValues | None:
+def _model_values(text: str, instantiate: bool) -> _ModelValues | None:
     """The values in a model of the query; None if there is no model within the budget."""
     solver = IncrementalSolver(
         _MAX_RESOURCE_UNITS,
@@ -129,7 +129,6 @@ def _model_values(text: str, instantiate: bool, where: Open) -> _ModelValues | N
             "smt.case_split": 3,
             "smt.random_seed": 0,
         },
-        where=where,
     )
     solver.push()  # with a pushed scope, Z3 keeps a candidate model even if the answer is "unknown"
     solver.add(text.replace(_LOGIC, "", 1))

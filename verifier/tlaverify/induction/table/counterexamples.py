@@ -19,7 +19,7 @@ from tlaverify.explain.counterexample.action import STUTTERING
 from tlaverify.explain.counterexample.finite_search import (
     SCOPES,
     Counterexample,
-    find_counterexample,
+    find_in_worker,
     interpretation_of,
 )
 from tlaverify.explain.counterexample.names import with_short_names
@@ -41,7 +41,6 @@ from tlaverify.models.evaluate.values import Model, Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.verification_conditions import consecution, initiation, stuttering_consecution
-from tlaverify.solvers.incremental import Open
 
 _QUICK_BUDGET: Final = 4_000_000
 """Z3's resource units for a query in the smallest scopes.
@@ -82,7 +81,6 @@ def _with_parameters(meaning: Interpretation, system: TransitionSystem) -> Inter
 class CounterexampleSearch:
     """Searches for counterexamples in the cells of one table.
 
-    where      opens the contexts of Z3.
     on_search  is called before each search that has not failed before.
     """
 
@@ -91,10 +89,9 @@ class CounterexampleSearch:
         system: TransitionSystem,
         candidate: CandidateInvariant,
         checker: Checker,
-        where: Open,
         on_search: Callable[[], None],
     ) -> None:
-        self._system, self._checker, self._where, self._on_search = system, checker, where, on_search
+        self._system, self._checker, self._on_search = system, checker, on_search
         self._formulas: Final = {c.name: c.formula for c in candidate.conjuncts}
         self._columns: Final = list_columns(system)
         self._nearby: Final = NearbySearch(system)
@@ -142,7 +139,7 @@ class CounterexampleSearch:
         def search() -> Counterexample | None:
             self._on_search()
             bounds, from_models = (QUICK, 0) if scopes is Scopes.SMALLEST else (SCOPES[-1:], 1)
-            found = find_counterexample(obligation, bounds, _QUICK_BUDGET, from_models, self._where)
+            found = find_in_worker(self._checker.prover.pool, obligation, bounds, _QUICK_BUDGET, from_models)
             if found or scopes is not Scopes.LARGER or self._columns[key.column].action is None:
                 return found
             target = self._formulas[key.conjunct]

@@ -211,9 +211,7 @@ class _Run:
         self._module = TableProof(
             self._builder, self._trials, candidate, list_properties(context, given), file
         )
-        search = CounterexampleSearch(
-            self._system, candidate, self._checker, prover.pool.open_context, self._on_ask
-        )
+        search = CounterexampleSearch(self._system, candidate, self._checker, self._on_ask)
         self._fixed = FixedCells(decider, invariant, search, self._show_progress, self._on_refuted)
         last = load_round(cache.modules, self._problem) if cache else Round()
         if options.wants_proof:  # the file must not depend on earlier rounds

@@ -34,7 +34,6 @@ from tlaverify.kernel.verdict import (
 from tlaverify.kernel.work import OutOfWork
 from tlaverify.obligations.ptl.decide import Exhausted, Satisfiable
 from tlaverify.solvers.driver import Driver, OptionValue
-from tlaverify.solvers.remote import ContextRequest, Contexts
 from tlaverify.solvers.request import Request, reason_text, request_key, unknown
 from tlaverify.solvers.schedule.cache import disagreement, is_cacheable, is_reusable
 from tlaverify.solvers.schedule.calls import WorkerCall
@@ -123,15 +122,11 @@ def cost(attempt: Attempt, driver: Driver) -> float:
 
 
 def make_runner(plan: Plan) -> Callable[[object, Progress], object]:
-    """Create a worker's message handler, which accepts Tasks and requests for Z3 contexts."""
+    """Create a worker's message handler, which accepts a Task or a WorkerCall."""
     receiver = Receiver()
     tools = Tools(plan)
-    contexts = Contexts()
 
     def handle(message: object, progress: Progress) -> object:
-        if isinstance(message, ContextRequest):
-            return contexts.answer(message, progress)
-        contexts.clear()  # a worker gets a task only when none of its contexts is in use
         if isinstance(message, WorkerCall):
             return message.answer(progress)
         task = cast(Task, message)

@@ -52,7 +52,7 @@ class _Stream:
         """Raises RecursionError or PicklingError, after which the stream is useless."""
         self._buffer.seek(0)
         self._buffer.truncate()
-        self._pickler.dump(_without_hints(obligation))
+        self._pickler.dump(without_hints(obligation))
         packed = PackedObligation(self._buffer.getvalue(), first=not self._first_bytes)
         if packed.first:
             self._first_bytes = len(packed.data)
@@ -61,7 +61,8 @@ class _Stream:
         return packed
 
 
-def _without_hints(obligation: Obligation) -> Obligation:
+def without_hints(obligation: Obligation) -> Obligation:
+    """The obligation without the parts that only serve for advice."""
     assumed = (*obligation.unused_assumptions, *obligation.uncited_assumptions)
     return replace(obligation, hidden=assumed, around=(), rests_on=(), names=None)
 

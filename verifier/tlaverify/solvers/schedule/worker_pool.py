@@ -10,9 +10,7 @@ from typing import TYPE_CHECKING, Final
 from tlaverify.solvers.schedule.workers import RUNNER, Workers
 
 if TYPE_CHECKING:  # not imported at run time: not needed if the cache has all results
-    from tlaverify.solvers.incremental import SolverContext
     from tlaverify.solvers.pool import Pool
-    from tlaverify.solvers.remote import Remote
     from tlaverify.solvers.schedule.cache import Cache
     from tlaverify.solvers.schedule.cancel import Cancellation
     from tlaverify.solvers.schedule.options import Options
@@ -42,7 +40,6 @@ class WorkerPool:
         self._cache: Final = cache
         self._workers: Workers | None = None
         self._sender: Sender | None = None
-        self._remote: Remote | None = None
         self.token: Cancellation | None = None
         """If set, cancelling this token ends all work of the pool."""
 
@@ -71,30 +68,7 @@ class WorkerPool:
         """The running workers, or new ones.  Raises ClusterProblem, a ValueError."""
         if self._workers is None:
             self._workers = self._created_workers()
-        if self._remote is not None and not self._remote.in_use:
-            self._reclaim_worker(self._remote)
         return self._workers
-
-    def _reclaim_worker(self, remote: Remote) -> None:
-        """A short run needs only one worker, if that serves the contexts and the proofs in turn."""
-        from tlaverify.solvers.pool import Pool
-
-        if isinstance(self._workers, Pool) and self._workers.take_worker(remote.pool):
-            self._remote = None
-
-    def open_context(self) -> SolverContext:
-        """A Z3 context in a separate worker process, for use by an incremental solver.
-
-        All these contexts share one worker, in which Z3 may crash without harm.  It runs on this machine
-        even if a cluster proves the obligations.
-        """
-        if self._remote is None:
-            from tlaverify.solvers.pool import Pool
-            from tlaverify.solvers.remote import Remote
-
-            mine = self._workers
-            self._remote = Remote(mine.split() if isinstance(mine, Pool) else self._local_pool().split())
-        return self._remote.open()
 
     def ahead(self) -> None:
         """Start some workers now, so that they are ready when the modules have been read.
@@ -109,9 +83,6 @@ class WorkerPool:
 
     def close(self) -> None:
         """End the workers, even those that are busy."""
-        if self._remote is not None:
-            self._remote.close()
-            self._remote = None
         if self._workers is not None:
             self._workers.close()
             self._workers = None

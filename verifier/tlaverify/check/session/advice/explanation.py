@@ -87,7 +87,7 @@ class Explainer:
 
     def refuted(self, obligation: Obligation, result: Result) -> Explanation:
         """The explanation with a counterexample, if there is one."""
-        from tlaverify.explain.counterexample.finite_search import find_counterexample
+        from tlaverify.explain.counterexample.finite_search import find_in_worker
         from tlaverify.explain.counterexample.names import with_short_names
         from tlaverify.explain.counterexample.reading import read_counterexample
         from tlaverify.explain.refute import Refutation
@@ -96,7 +96,7 @@ class Explainer:
         if isinstance(result.verdict, Refuted) and isinstance(result.verdict.counterexample, Refutation):
             known = result.verdict.counterexample
             return Explanation(obligation, result, known.counterexample, known.reading)
-        counterexample = find_counterexample(obligation, where=self._pool.open_context)
+        counterexample = find_in_worker(self._pool, obligation)
         if counterexample is None:
             return Explanation(obligation, result)
         counterexample = with_short_names(obligation, counterexample)

@@ -10,7 +10,7 @@ Source: Beer et al., "Efficient detection of vacuity in temporal model checking"
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Final
@@ -58,7 +58,6 @@ from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.models.systems.verification_conditions import initiation
 from tlaverify.obligations.replace import terms_of
-from tlaverify.solvers.incremental import LocalContext
 from tlaverify.solvers.minimal import shrink
 from tlaverify.solvers.schedule.options import REFUTER, Options
 from tlaverify.solvers.schedule.portfolio import load_portfolio
@@ -238,11 +237,11 @@ class VacuityCheck:
     def _has_small_model(self, context: Obligation) -> bool:
         """A solver finds relations such as an order or a ring, of which there are too many to list."""
         from tlaverify.encodings.finite.scope import SearchBounds
-        from tlaverify.explain.counterexample.finite_search import find_counterexample  # few proofs get here
+        from tlaverify.explain.counterexample.finite_search import find_in_worker  # few proofs get here
 
         scopes = [SearchBounds(size, 2, steps=_MODEL_FORMULAS) for size in (1, *SIZES)]
-        where = LocalContext if self._pool is None else self._pool.open_context
-        return find_counterexample(context, scopes, _MODEL_BUDGET, candidates=0, where=where) is not None
+        with nullcontext(self._pool) if self._pool else WorkerPool(self._options) as pool:
+            return find_in_worker(pool, context, scopes, _MODEL_BUDGET, candidates=0) is not None
 
     def _check_initial_state(self, system: TransitionSystem) -> Vacuity | None:
         whole = initiation(system, builtin("FALSE"))
