@@ -31,7 +31,7 @@ from tlaverify.encodings.finite.symbolic import (
     decode,
 )
 from tlaverify.encodings.finite.type_facts import TypeFacts
-from tlaverify.encodings.finite.unconstrained import actions_of, any_similar_value
+from tlaverify.encodings.finite.unconstrained import any_similar_value
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
@@ -124,7 +124,10 @@ class Unknowns:
         self._definitions: Final = definitions
         self._tables: dict[Symbol, dict[tuple[Value, ...], Symbolic]] = {}
         self._type_facts: Final = TypeFacts(facts, goal, definitions)
+        self._actions: Final = self._type_facts.list_actions()
         self.free_sets = False
+        self.free_variables = False
+        """Whether the action leaves a variable without a next value in one of its cases."""
         self.sizes: list[Lit] = []
         self.as_model_values: list[Lit] = []
         """The literals that give a model value to each constant without a type, such as ``NULL``."""
@@ -160,10 +163,11 @@ class Unknowns:
         self.now.views.clear()
         if self.now.state:
             builder = StepBuilder(self.grounder, [*self.now.state], self.now.state, self._free, self._widen)
-            self.next.state.update(builder.build(conjunction(actions_of(self._type_facts))).state)
+            self.next.state.update(builder.build(conjunction(self._actions)).state)
 
     def _free(self, variable: Symbol) -> Symbolic:
         """The next value of a variable that the action does not assign."""
+        self.free_variables = bool(self._actions)
         if not self.scope.free:
             return self._widen(variable)
         return any_similar_value(

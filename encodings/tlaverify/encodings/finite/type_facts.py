@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator, Mapping
+from functools import cached_property
 from typing import Final
 
 from tlaverify.kernel.binders import bind, open_bind
-from tlaverify.kernel.mentions import reached, symbols_in
+from tlaverify.kernel.mentions import mentions_next, reached, reached_subterms, symbols_in
 from tlaverify.kernel.operators import OPERATORS
-from tlaverify.kernel.rewrite import conjuncts, expand_call, subterms
+from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
     Apply,
@@ -23,6 +24,7 @@ from tlaverify.kernel.term import (
     is_builtin,
     is_builtin_of,
 )
+from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 
 
 class TypeFacts:
@@ -34,37 +36,24 @@ class TypeFacts:
 
     def __init__(self, facts: Iterable[Term], goal: Term, definitions: Mapping[Symbol, Definition]) -> None:
         self.definitions: Final = definitions
-        self._hinted: list[Term] | None = None
         known = [*facts]
         self.terms: Final = [*known, goal]
-        self.conjuncts: Final = list(self._flat([*known, *self._antecedents(goal)]))
+        self.conjuncts: Final = self._split([*known, *self._antecedents(goal)])
 
     def _antecedents(self, goal: Term) -> Iterator[Term]:
         """The antecedents of the goal: A and B for ``A => (B => C)``."""
-        unfolded = self.unfold_head(goal)
-        while is_builtin(unfolded, "=>"):
-            yield unfolded.args[0]
-            unfolded = self.unfold_head(unfolded.args[1])
+        while is_builtin(goal := unfold_head(goal, self.definitions), "=>"):
+            antecedent, goal = goal.args
+            yield antecedent
 
-    def _flat(self, facts: Iterable[Term]) -> Iterator[Term]:
+    def _split(self, facts: Iterable[Term]) -> list[Term]:
         """The conjuncts of the facts, with the definitions at their roots expanded."""
-        for fact in facts:
-            unfolded = self.unfold_head(fact)
-            if is_builtin(unfolded, "/\\"):
-                yield from self._flat(unfolded.args)
-            else:
-                yield unfolded
+        parts = (part for fact in facts for part in all_conjuncts(fact, self.definitions))
+        return [unfold_head(part, self.definitions) for part in parts]
 
-    def unfold_head(self, term: Term) -> Term:
-        """Expand the definition at the root of the term, repeatedly."""
-        for _ in range(50):
-            if not isinstance(term, Apply) or term.op.kind is not Kind.DEFINED:
-                break
-            definition = self.definitions.get(term.op)
-            if definition is None or definition.recursive or any(p.arity for p in definition.params):
-                break
-            term = expand_call(definition, term.args)
-        return term
+    def list_actions(self) -> list[Term]:
+        """The conjuncts that describe the step.  A fact ``Inv'`` is only a property of the next state."""
+        return [c for c in self.conjuncts if not is_builtin(c, "'") and mentions_next(c, self.definitions)]
 
     def typing_fact(self, symbol: Symbol) -> tuple[str, Term] | None:
         r"""Find the fact that types the symbol: ``("\in", S)``, ``("\subseteq", S)`` or ``("=", e)``.
@@ -74,19 +63,18 @@ class TypeFacts:
         """
         fact = self._typing_in(symbol, self.conjuncts)
         if fact is None and symbol.kind is Kind.VARIABLE:
-            fact = self._typing_in(symbol, self._hints(), ("\\in", "\\subseteq"))
+            fact = self._typing_in(symbol, self._hints, ("\\in", "\\subseteq"))
         return fact
 
+    @cached_property
     def _hints(self) -> list[Term]:
         """The conjuncts of state-level definitions without parameters."""
-        if self._hinted is None:
-            bodies = [
-                d.body
-                for d in self.definitions.values()
-                if not d.params and not d.recursive and d.symbol.level is Level.STATE
-            ]
-            self._hinted = list(self._flat(b for b in bodies if isinstance(b, Apply)))
-        return self._hinted
+        bodies = [
+            d.body
+            for d in self.definitions.values()
+            if not d.params and not d.recursive and d.symbol.level is Level.STATE
+        ]
+        return self._split(b for b in bodies if isinstance(b, Apply))
 
     def _typing_in(
         self, symbol: Symbol, facts: Iterable[Term], relations: Container[str] = ("\\in", "\\subseteq", "=")
@@ -144,16 +132,13 @@ class TypeFacts:
 
     def strings(self) -> list[str]:
         """The string literals in the terms and the definitions that they use."""
-        parts = (t for whole in reached(self.terms, self.definitions) for t in subterms(whole))
+        parts = reached_subterms(self.terms, self.definitions)
         return list(dict.fromkeys(t.value for t in parts if isinstance(t, Str)))[:60]
 
     def ends_interval(self, symbol: Symbol) -> bool:
         """Whether the interval ``1..symbol`` occurs, so that the number is the size of a set."""
-        return any(
-            is_builtin(t, "..") and is_symbol(t.args[1], symbol)
-            for whole in reached(self.terms, self.definitions)
-            for t in subterms(whole)
-        )
+        parts = reached_subterms(self.terms, self.definitions)
+        return any(is_builtin(t, "..") and is_symbol(t.args[1], symbol) for t in parts)
 
     def is_set(self, symbol: Symbol) -> bool:
         """Whether the symbol is used as a set."""

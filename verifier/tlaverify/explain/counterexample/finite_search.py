@@ -12,8 +12,6 @@ from typing import Final
 from tlaverify.encodings.finite.circuit import FALSE, Lit
 from tlaverify.encodings.finite.scope import Candidate, SearchBounds, Unknowns, formula_of
 from tlaverify.encodings.finite.symbolic import TooLarge
-from tlaverify.encodings.finite.type_facts import TypeFacts
-from tlaverify.encodings.finite.unconstrained import PrimedMentions, actions_of
 from tlaverify.explain.counterexample.models import scopes_of_models
 from tlaverify.explain.counterexample.skolemise import SkolemisedGoal, skolemise_goal
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
@@ -182,15 +180,15 @@ def _search(
 _TOO_LARGE: Final = (TooLarge, OverflowError, RecursionError)
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class _FiniteSearch:
     """The search for a counterexample, whether or not it satisfies uncited assumptions of enclosing steps.
 
     stated               the hypotheses as formulas.
     extra                uncited ASSUMEs of modules, by name.  None of them may be FALSE.
     budget, work         as for ``find_counterexample``.
-    sizes                the numbers of nodes of the circuits so far.
     costly               the hypotheses whose evaluation has run out of steps.
+    has_free_variables   whether a circuit has shown that the action does not determine a next value.
     """
 
     obligation: Obligation
@@ -198,8 +196,8 @@ class _FiniteSearch:
     extra: list[tuple[str, Term]]
     budget: int
     work: int
-    sizes: list[int] = field(default_factory=list)
     costly: set[Term] = field(default_factory=set)
+    has_free_variables: bool = False
 
     def run(self, scopes: Sequence[SearchBounds], candidates: int) -> Counterexample | None:
         """The first counterexample in these scopes, in others that the obligation suggests, or in
@@ -209,23 +207,18 @@ class _FiniteSearch:
         numerals = list(dict.fromkeys(t.value for t in parts if isinstance(t, Num)))
         chooses = any(isinstance(t, Bind) and t.binder is Binder.CHOOSE for t in parts)
         too_large: list[SearchBounds] = []
-        free = self._scopes_of_free(scopes[0])
-        wider = _scopes_of_numerals(numerals, scopes)
-        also = [replace(s, free=2) for s in wider if free]
-        assumed = (*self._scopes_of_orders(scopes), *self._scopes_of_bounds([*scopes, *wider]))
-        for scope in (scopes[0], *free, *scopes[1:], *wider, *also, *assumed):
+        for scope in self._list_small_scopes(scopes, numerals):
             if (scope.descending and not chooses) or any(_within(small, scope) for small in too_large):
                 continue
             try:
                 found = self._in_scope(SkolemisedGoal((), (), goal), scope)
             except _TOO_LARGE:
-                self.sizes.append(self.work)
                 too_large += [] if scope.free else [scope]
                 found = None
             if found is not None:
                 return found
         opened = skolemise_goal(goal, definitions)
-        base = free[-1] if free else scopes[0]
+        base = replace(scopes[0], free=2) if self.has_free_variables else scopes[0]
         for scope in islice(scopes_of_models(self.obligation, numerals, base), candidates):
             with suppress(*_TOO_LARGE):
                 found = self._in_scope(opened, scope)
@@ -237,6 +230,20 @@ class _FiniteSearch:
             with suppress(*_TOO_LARGE, OutOfWork):
                 return self._in_scope(SkolemisedGoal((), (), goal), replace(scopes[0], depth=_DEEP_RECURSION))
         return None
+
+    def _list_small_scopes(
+        self, scopes: Sequence[SearchBounds], numerals: Sequence[int]
+    ) -> Iterator[SearchBounds]:
+        """The given scopes, and those that the obligation suggests.  The first shows the free variables."""
+        yield scopes[0]
+        if self.has_free_variables:
+            yield from (replace(scopes[0], free=n) for n in (1, 2))
+        wider = _scopes_of_numerals(numerals, scopes)
+        yield from (*scopes[1:], *wider)
+        if self.has_free_variables:
+            yield from (replace(scope, free=2) for scope in wider)
+        yield from self._scopes_of_orders(scopes)
+        yield from self._scopes_of_bounds([*scopes, *wider])
 
     def _scopes_of_orders(self, scopes: Sequence[SearchBounds]) -> list[SearchBounds]:
         """A scope for assumptions such as ``Skew < Timeout``.
@@ -258,16 +265,6 @@ class _FiniteSearch:
         numerals = [t.value for whole in wholes for t in subterms(whole) if isinstance(t, Num)]
         return _scopes_of_numerals(numerals, scopes)[:1]
 
-    def _scopes_of_free(self, scope: SearchBounds) -> tuple[SearchBounds, ...]:
-        """Scopes that allow variables to change if the step does not determine their next value."""
-        obligation = self.obligation
-        type_facts = TypeFacts(self.stated, obligation.goal, obligation.definitions)
-        actions = actions_of(type_facts)
-        mentions = PrimedMentions(type_facts, obligation.definitions).always(actions)
-        if not actions or all(s in mentions for s in obligation.declared if s.kind is Kind.VARIABLE):
-            return ()
-        return tuple(replace(scope, free=n) for n in (1, 2))
-
     def _in_scope(self, opened: SkolemisedGoal, scope: SearchBounds) -> Counterexample | None:
         """Search one scope.  Raises one of ``_TOO_LARGE``."""
         obligation = self.obligation
@@ -282,6 +279,7 @@ class _FiniteSearch:
             scope=scope,
             work=self.work,
         )
+        self.has_free_variables |= unknowns.free_variables
         if not unknowns.free_sets and (scope.loose or scope.models == 0):
             return None
         asserted = [formula_of(unknowns, f).holds for f in stated]
@@ -289,7 +287,6 @@ class _FiniteSearch:
             truth_of = formula_of(unknowns, t)
             asserted.append(-truth_of.fails if truth_of.holds == FALSE else truth_of.holds)
         asserted.append(formula_of(unknowns, opened.goal).fails)
-        self.sizes.append(len(unknowns.circuit))
         if FALSE in asserted:
             return None
 

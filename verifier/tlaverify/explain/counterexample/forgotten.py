@@ -11,12 +11,13 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from tlaverify.encodings.finite.type_facts import TypeFacts
-from tlaverify.encodings.finite.unconstrained import PrimedMentions, actions_of
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of, statements
-from tlaverify.kernel.mentions import mentions_next
+from tlaverify.kernel.mentions import mentions_next, variables_in
+from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.kernel.term import Kind, Level, Symbol, Term
+from tlaverify.kernel.term import Kind, Level, Symbol, Term, is_builtin_of
 from tlaverify.models.evaluate.evaluate import truth
+from tlaverify.models.systems.unfold import unfold_head
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,12 +47,9 @@ def forgotten(obligation: Obligation, found: Counterexample, action: str) -> Unc
     stated = statements(obligation)
     if stated is None or not found.next_state:
         return None
-    type_facts = TypeFacts(stated, obligation.goal, obligation.definitions)
-    actions = actions_of(type_facts)
+    actions = TypeFacts(stated, obligation.goal, obligation.definitions).list_actions()
     if not actions or not _is_whole(obligation):
         return None
-    mentions = PrimedMentions(type_facts, obligation.definitions)
-    always = mentions.always(actions)
     meaning = interpretation_of(found, obligation)
 
     def is_open(variable: Symbol) -> bool:
@@ -59,15 +57,26 @@ def forgotten(obligation: Obligation, found: Counterexample, action: str) -> Unc
         return all(truth(a, replace(meaning, next_state=rest)) is True for a in actions)
 
     variables = [v for v in obligation.declared if v.kind is Kind.VARIABLE and v in found.next_state]
-    free = [v for v in variables if v not in always and is_open(v)]
+    free = [v for v in variables if is_open(v)]
     if not any(found.state.get(v) != found.next_state[v] for v in free):
         return None
     unchanged = {**found.next_state, **{v: found.state[v] for v in free if v in found.state}}
     if truth(obligation.goal, replace(meaning, next_state=unchanged)) is False:
         return None  # the goal is false for another reason
     named = (d for s, d in obligation.definitions.items() if s.name == action and s.level is Level.ACTION)
-    partly = any(v in mentions.anywhere(d.body) for d in named for v in free)
+    partly = any(_primes(d.body, v, obligation) for d in named for v in free)
     return UnconstrainedVariables(tuple(v.name for v in free), partly)
+
+
+def _primes(action: Term, variable: Symbol, obligation: Obligation) -> bool:
+    """Whether some part of the action mentions the variable's next value."""
+    definitions = obligation.definitions
+    if not mentions_next(action, definitions):
+        return False
+    head = unfold_head(action, definitions)
+    if is_builtin_of(head, ("'", "UNCHANGED")):
+        return variable in variables_in(head, definitions)
+    return any(_primes(part, variable, obligation) for part in children(head))
 
 
 def _is_whole(obligation: Obligation) -> bool:
