@@ -95,6 +95,7 @@ FOR_HOLDS = (
     "models/systems/actions",
     "encodings/finite/*",
     "solvers/circuits",
+    "solvers/circuit_search",
     "solvers/sat",
     "solvers/incremental",
     "induction/finite/*",

@@ -1,4 +1,4 @@
-"""Random theorems: what is refuted over a model of an exact query is confirmed anew, and never provable."""
+"""Random theorems: what is refuted in a wider scope is confirmed anew, and never provable."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ pytestmark = pytest.mark.slow
 
 MODULES = int(os.environ.get("TLAVERIFY_CANDIDATES", "12"))
 SMALLEST = (SearchBounds(1, 1, steps=5_000),)
-"""So small that most has to come from models."""
+"""So small that most has to come from the wider scopes."""
 
 LIBRARY = KnownModules()
 Z3 = make_engine(load_driver("z3"))
@@ -127,7 +127,7 @@ def modules(draw: st.DrawFn) -> str:
 
 
 FOUND: list[str] = []
-"""What was refuted over a model and not in a small scope."""
+"""What was refuted in a wider scope and not in a small one."""
 
 
 @seed(0)
@@ -145,10 +145,10 @@ def test_nothing_of_any_kind_is_refuted_and_provable(drawn: Theorems) -> None:
 
 
 def check(text: str) -> None:
-    """What a model helps to refute in the module is confirmed anew, and no encoding proves it."""
+    """What is refuted in the module is confirmed anew, and no encoding proves it."""
     note(text)
     for obligation in obligations_in(text):
-        found = find_counterexample(obligation, SMALLEST, budget=500_000)
+        found = find_counterexample(obligation, SMALLEST)
         if found is None:
             continue
         if found.scope not in SMALLEST:

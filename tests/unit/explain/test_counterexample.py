@@ -145,7 +145,7 @@ def test_a_step_that_is_not_inductive(tmp_path: Path) -> None:
 def test_sequences_over_many_values(tmp_path: Path) -> None:
     """Of the 10,101 sequences of at most two numbers of 1..100 some will do."""
     kept = obligation(ACCOUNT, "Kept", tmp_path)
-    found = values(check(find_counterexample(kept, candidates=0), kept))
+    found = values(check(find_counterexample(kept, is_wide=False), kept))
     assert int(found["balance'"]) < 0 < int(found["balance"])
 
 
@@ -233,7 +233,7 @@ def test_a_constant_without_a_type_can_be_compared_with_a_record(naturals: int, 
     shutil.copy(Path(__file__).parents[2] / "data/reviews/lease/LeaseElection.tla", tmp_path)
     about = obligation(LEASE_STEP, "Kept", tmp_path)
     sizes = tuple((symbol, 1) for symbol in about.declared if symbol.name == "MaxSkew")
-    found = check(find_counterexample(about, [SearchBounds(2, naturals, sizes=sizes)], candidates=0), about)
+    found = check(find_counterexample(about, [SearchBounds(2, naturals, sizes=sizes)], is_wide=False), about)
     assert found.scope.naturals == naturals
 
 
@@ -303,7 +303,7 @@ def suite(folder: str) -> tuple[Obligation, ...]:
 
 def refuted(obligations: Sequence[Obligation], models: bool) -> list[Obligation]:
     """What is refuted in small scopes; with ``models``, in those of exact queries, too, for longer."""
-    small = partial(find_counterexample, budget=2_000_000, candidates=0)
+    small = partial(find_counterexample, is_wide=False)
     search = find_counterexample if models else small
     return [o for o in obligations if search(o) is not None]
 

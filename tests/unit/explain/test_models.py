@@ -1,4 +1,4 @@
-"""Counterexamples over what an exact query's model has, where small scopes do not reach."""
+"""Counterexamples with large numbers, long sequences or more elements, where small scopes do not reach."""
 
 from __future__ import annotations
 
@@ -128,9 +128,9 @@ def values(found: Counterexample) -> dict[str, str]:
 
 
 @pytest.mark.parametrize("name", names(FALSE))
-def test_what_no_small_scope_refutes_a_model_does(large: Mapping[str, Obligation], name: str) -> None:
+def test_what_no_small_scope_refutes_a_wider_one_does(large: Mapping[str, Obligation], name: str) -> None:
     about = large[name]
-    assert find_counterexample(about, candidates=0) is None
+    assert find_counterexample(about, is_wide=False) is None
     found = find_counterexample(about)
     assert found is not None
     assert confirmed(about, found, interpretation_of(found, about))

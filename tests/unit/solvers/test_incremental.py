@@ -1,4 +1,4 @@
-"""The incremental solver: assertions, push and pop, and Ctrl-C."""
+"""The incremental solver: assertions, values, and Ctrl-C."""
 
 from __future__ import annotations
 
@@ -15,31 +15,26 @@ BUDGET = 100_000
 OPTIONS = {"smt.auto_config": False, "smt.mbqi": False}
 
 
-def test_assertions_stay_and_pushed_ones_are_removed() -> None:
-    dialogue = IncrementalSolver(BUDGET, options=OPTIONS)
-    dialogue.add("(declare-const x Int)(declare-const p Bool)(assert (=> p (< x 3)))")
-    assert dialogue.ask() is Answer.SAT
-    dialogue.push()
-    dialogue.add("(assert (< 5 x))")
-    assert dialogue.ask(["p"]) is Answer.UNSAT
+def test_assertions_stay_and_assumed_literals_do_not() -> None:
+    dialogue = IncrementalSolver(BUDGET, OPTIONS)
+    dialogue.add("(declare-const x Int)(declare-const p Bool)(declare-const q Bool)")
+    dialogue.add("(assert (= p (< x 3)))(assert (= q (< 5 x)))")
+    assert dialogue.ask(["p", "q"]) is Answer.UNSAT
     assert dialogue.ask(["(not p)"]) is Answer.SAT
-    dialogue.pop()
-    assert dialogue.ask(["p"]) is Answer.SAT
-    assert dialogue.true_among(["p"]) == {"p"}
     dialogue.add("(assert (= x (- 7)))")
     assert dialogue.ask() is Answer.SAT
-    assert dialogue.values(["x", "(< x 3)"]) == [["-", "7"], "true"]
+    assert dialogue.read_values(["x", "p", "q"]) == {"x": -7, "p": 1, "q": 0}
 
 
 def test_text_that_is_not_accepted_is_reported() -> None:
-    dialogue = IncrementalSolver(BUDGET)
+    dialogue = IncrementalSolver(BUDGET, OPTIONS)
     with pytest.raises(Refused):
         dialogue.add("(declare-const x Int)(assert (< y 3))")
     assert dialogue.ask() is Answer.SAT
 
 
 def test_contexts_know_nothing_of_one_another() -> None:
-    one, other = IncrementalSolver(BUDGET), IncrementalSolver(BUDGET, "QF_FD")
+    one, other = IncrementalSolver(BUDGET, OPTIONS), IncrementalSolver(BUDGET, OPTIONS)
     one.add("(declare-const x Int)(assert (< x x))")
     other.add("(declare-const x Bool)(assert x)")
     assert (one.ask(), other.ask()) == (Answer.UNSAT, Answer.SAT)
@@ -55,7 +50,7 @@ text = [f"(declare-const {name} Bool)" for row in holes for name in row]
 text += [f"(assert (or {' '.join(row)}))" for row in holes]
 pairs = [(one, other) for i, one in enumerate(holes) for other in holes[:i]]
 text += [f"(assert (not (and {p} {q})))" for one, other in pairs for p, q in zip(one, other)]
-dialogue = IncrementalSolver(2_000_000_000, "QF_FD")
+dialogue = IncrementalSolver(2_000_000_000, {})
 dialogue.add("\\n".join(text))
 threading.Timer(0.1, os.kill, (os.getpid(), signal.SIGINT)).start()
 try:

@@ -17,7 +17,6 @@ from tlaverify.kernel.sequent import Obligation
 _MAX_STEPS: Final = 60_000
 """This search runs for every failing step of every run, so it must be short; ``verify explain`` goes
 further."""
-_MAX_MODEL_SCOPES: Final = 3
 QUICK: Final = (
     SearchBounds(2, 2, steps=_MAX_STEPS),
     SearchBounds(2, 2, loose=True, steps=_MAX_STEPS),
@@ -55,8 +54,8 @@ class Refutation:
 
 
 def refute(obligation: Obligation) -> Refutation | None:
-    """A counterexample in the smallest scopes, or in scopes derived from a few models; or None."""
-    found = find_counterexample(obligation, QUICK, budget=4_000_000, candidates=_MAX_MODEL_SCOPES)
+    """A counterexample in the smallest scopes, or in a few wider ones; or None."""
+    found = find_counterexample(obligation, QUICK)
     if found is None:
         return None
     found = with_short_names(obligation, found)

@@ -14,26 +14,18 @@ from tlaverify.solvers.sat import SatSolver
 _CONFLICTS: Final = 400_000
 _RESOURCES: Final = 60_000_000
 """The work of CaDiCaL and of Z3 for one query: about half a minute."""
-_WITH_CORES: Final = {"produce-unsat-cores": True}
 
 
-class Solver:
-    """Searches for models of a circuit in which given literals are true.
+class _IntegerSolver:
+    """Searches for models of a circuit with integers.
 
     budget  Z3's resource units for each query.  They are deterministic, unlike time.
-    cores   whether ``read_core`` is needed.
     """
 
-    def __init__(self, circuit: Circuit, asserted: Sequence[Lit], budget: int, cores: bool = False) -> None:
-        self._solver = IncrementalSolver(
-            budget,
-            "ALL" if circuit.arithmetic or circuit.integer_inputs else "QF_FD",
-            _WITH_CORES if cores else {},
-        )
+    def __init__(self, circuit: Circuit, budget: int) -> None:
+        self._solver = IncrementalSolver(budget, {"produce-unsat-cores": True})
         self._circuit = circuit
         self._written: set[int] = set()
-        self._bounds: dict[tuple[int, ...], str] = {}
-        self.require(asserted)
 
     def require(self, asserted: Sequence[Lit]) -> None:
         """Require these literals to be true in all further models."""
@@ -47,57 +39,15 @@ class Solver:
 
     def read_assignment(self) -> Assignment:
         """The last model, with its integers."""
-        nodes = self._circuit.integer_inputs
-        found = self._solver.values(list(map(name_of, nodes)))
-        numbers = [int(value) if isinstance(value, str) else -int(str(value[1])) for value in found]
-        return Assignment(self._circuit, self.last_model(), dict(zip(nodes, numbers, strict=True)))
+        circuit = self._circuit
+        values = self._solver.read_values([*map(name_of, (*circuit.inputs, *circuit.integer_inputs))])
+        true = frozenset(lit for lit in circuit.inputs if values[name_of(lit)])
+        return Assignment(circuit, true, {node: values[name_of(node)] for node in circuit.integer_inputs})
 
     def read_core(self) -> frozenset[Lit]:
         """The assumed literals that the last unsatisfiable query has needed."""
         found = re.findall(r"(not )?x(\d+)", self._solver.read_core())
         return frozenset(-int(node) if negated else int(node) for negated, node in found)
-
-    def satisfiable(self, assumed: Iterable[Lit], also: Iterable[str] = ()) -> bool:
-        """Whether a model is found within the budget in which the literals hold."""
-        return self._solver.ask([*dict.fromkeys(map(name_of, assumed)), *also]) is Answer.SAT
-
-    def model(self, assumed: Iterable[Lit], also: Iterable[str] = ()) -> frozenset[Lit] | None:
-        """The true inputs of a model in which the literals hold; None if none is found within the budget."""
-        return self.last_model() if self.satisfiable(assumed, also) else None
-
-    def last_model(self) -> frozenset[Lit]:
-        """The true inputs of the model that was found last."""
-        inputs = self._circuit.inputs
-        true = self._solver.true_among(list(map(name_of, inputs)))
-        return frozenset(i for i in inputs if name_of(i) in true)
-
-    def at_most(self, number: int, counted: Sequence[Lit]) -> str:
-        """A literal for the assumption that at most ``number`` of the inputs are true."""
-        bound = self._bounds.get((number, *counted))
-        if bound is None:
-            bound = self._bounds[number, *counted] = f"bound{len(self._bounds)}"
-            most = f"((_ at-most {number}) {' '.join(map(name_of, counted))})" if counted else "true"
-            self._solver.add(f"(declare-const {bound} Bool)(assert (=> {bound} {most}))")
-        return bound
-
-    def minimised(self, model: frozenset[Lit], wanted_false: Sequence[Lit]) -> frozenset[Lit]:
-        """A model in which the set of true inputs among ``wanted_false`` is minimal."""
-        wanted = list(dict.fromkeys(wanted_false))
-        low = [-i for i in wanted if i not in model]
-        for i in wanted:
-            if i in model and i not in low:
-                better = self.model([*low, -i])
-                if better is None:
-                    low.append(i)
-                else:
-                    model = better
-                    low = [*[x for x in low if x > 0], *(-j for j in wanted if j not in model)]
-        return model
-
-    def exclude(self, model: frozenset[Lit]) -> None:
-        """Rule this model out."""
-        clause = [name_of(-i if i in model else i) for i in self._circuit.inputs]
-        self._solver.add(f"(assert (or false {' '.join(clause)}))")
 
 
 class CircuitSolver:
@@ -111,7 +61,7 @@ class CircuitSolver:
         self._circuit, self._budget = circuit, budget
         self._required: list[Lit] = []
         conflicts = None if budget is None else max(1, int(budget * _CONFLICTS))
-        self._solver: SatSolver | Solver = SatSolver(circuit, (), conflicts)
+        self._solver: SatSolver | _IntegerSolver = SatSolver(circuit, conflicts)
         self._sent = 0
 
     def require(self, *lits: Lit) -> None:
@@ -127,11 +77,11 @@ class CircuitSolver:
         if (circuit.arithmetic or circuit.integer_inputs) and isinstance(self._solver, SatSolver):
             if self._budget is None:
                 return None
-            self._solver = Solver(circuit, (), max(1, int(self._budget * _RESOURCES)), cores=True)
+            self._solver = _IntegerSolver(circuit, max(1, int(self._budget * _RESOURCES)))
             self._sent = 0
         new, self._sent = self._required[self._sent :], len(self._required)
         lits = [lit for lit in assumed if lit != TRUE]
-        if isinstance(self._solver, Solver):
+        if isinstance(self._solver, _IntegerSolver):
             self._solver.require(new)
             return self._solver.is_satisfiable(lits)
         for lit in new:

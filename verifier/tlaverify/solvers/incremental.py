@@ -18,33 +18,31 @@ from typing import Final
 from tlaverify.kernel.verdict import Answer
 from tlaverify.solvers.driver import OptionValue
 from tlaverify.solvers.request import option_text
-from tlaverify.solvers.sexpr import Sexpr, read
 from tlaverify.solvers.z3_library import Refused, Z3Context, load_library
 
 _ANSWERS: Final = {"sat": Answer.SAT, "unsat": Answer.UNSAT}
 _INTERRUPTED: Final = "interrupted from keyboard"
-_TRUE: Final = re.compile(r"\((\|[^|]*\||[^\s()|]+)\s+true\)")
+_VALUE: Final = re.compile(r"\((\w+)\s+(\(-\s+)?(\w+)\)")
+"""``(p true)``, ``(n 7)`` or ``(n (- 7))``."""
+_TRUTH_VALUES: Final = {"true": 1, "false": 0}
 
 
 class IncrementalSolver:
     """An incremental session with one context.
 
     budget   resource units for each question (``units_per_second`` of a driver converts them to seconds).
-    logic    the SMT-LIB logic; for ``QF_FD`` Z3 has a special solver for Boolean circuits.
     options  set before anything else.
 
     The context is closed when nothing refers to the session any more.  All methods raise Refused for text
     that Z3 does not accept.
     """
 
-    def __init__(
-        self, budget: int, logic: str = "ALL", options: Mapping[str, OptionValue] | None = None
-    ) -> None:
+    def __init__(self, budget: int, options: Mapping[str, OptionValue]) -> None:
         self._library: Final = load_library()
         self._context: Final = self._library.run(self._open_context)
         weakref.finalize(self, self._library.later, self._context.close).atexit = False
-        lines = [f"(set-option :{name} {option_text(value)})" for name, value in (options or {}).items()]
-        self.add("\n".join([*lines, f"(set-option :rlimit {budget})", f"(set-logic {logic})"]))
+        lines = [f"(set-option :{name} {option_text(value)})" for name, value in options.items()]
+        self.add("\n".join([*lines, f"(set-option :rlimit {budget})", "(set-logic ALL)"]))
 
     def _open_context(self) -> Z3Context:
         self._library.forget_options(0)
@@ -54,18 +52,10 @@ class IncrementalSolver:
         return self._library.run(lambda: self._context.execute(text))
 
     def add(self, text: str) -> None:
-        """Add declarations and assertions; they stay until the next ``pop``."""
+        """Add declarations and assertions."""
         output = self._execute(text) if text.strip() else ""
         if output.strip():  # Z3 skips what it cannot parse, and continues
             raise Refused(output)
-
-    def push(self) -> None:
-        """Open a scope for declarations and assertions."""
-        self.add("(push)")
-
-    def pop(self) -> None:
-        """Remove everything that was added since the last ``push``."""
-        self.add("(pop)")
 
     def ask(self, assumed: Iterable[str] = ()) -> Answer:
         """Whether the assertions are satisfiable together with the literals ``assumed``.
@@ -87,14 +77,11 @@ class IncrementalSolver:
         """The last model, as SMT-LIB text.  Raises Refused if there is none."""
         return self._execute("(get-model)")
 
-    def true_among(self, names: Sequence[str]) -> frozenset[str]:
-        """Return the Boolean constants in ``names`` that are true in the last model."""
+    def read_values(self, names: Sequence[str]) -> dict[str, int]:
+        """The values of Boolean and integer constants in the last model.  A Boolean is 1 or 0."""
         output = self._execute(f"(get-value ({' '.join(names)}))") if names else ""
-        return frozenset(_TRUE.findall(output))
-
-    def values(self, terms: Sequence[str]) -> list[Sexpr]:
-        """The values of the terms in the last model.  Raises Refused if there is none."""
-        if not terms:
-            return []
-        output = read(self._execute(f"(get-value ({' '.join(terms)}))"))
-        return [pair[1] for pair in output[0] if len(pair) == 2]
+        values = {}
+        for name, minus, word in _VALUE.findall(output):
+            number = _TRUTH_VALUES[word] if word in _TRUTH_VALUES else int(word)
+            values[name] = -number if minus else number
+        return values

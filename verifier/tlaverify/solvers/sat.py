@@ -25,13 +25,13 @@ _FOR_REFUTATIONS: Final = {"stabilize": 0, "walk": 0}
 
 
 class SatSolver:
-    """Searches for models of a circuit in which the literals ``asserted`` are true.
+    """Searches for models of a circuit.
 
     conflicts  the budget for hard queries, which CaDiCaL gets.  It cannot be interrupted, so it must run in a
                worker process.  By default, Glucose answers many easy queries.
     """
 
-    def __init__(self, circuit: Circuit, asserted: Iterable[Lit], conflicts: int | None = None) -> None:
+    def __init__(self, circuit: Circuit, conflicts: int | None = None) -> None:
         from pysat.solvers import Cadical195, Glucose4  # imported late: many proofs need no SAT solver
 
         self._circuit: Final = circuit
@@ -42,8 +42,6 @@ class SatSolver:
         self._conflicts: Final = conflicts
         self._defined: Final = {TRUE}
         self._propagations = 0
-        for literal in asserted:
-            self.require(literal)
 
     def require(self, *clause: Lit) -> None:
         """Require one of these literals to be true in all further models."""
@@ -86,13 +84,11 @@ class SatSolver:
                 return bool(answer)
         return None
 
-    def read_last_model(self) -> frozenset[Lit]:
-        """The true inputs of the model that was found last."""
-        model = self._solver.get_model()
-        return frozenset(i for i in self._circuit.inputs if i <= len(model) and model[i - 1] > 0)
-
     def read_assignment(self) -> Assignment:
-        return Assignment(self._circuit, self.read_last_model())
+        """The model that was found last."""
+        model = self._solver.get_model()
+        true = frozenset(i for i in self._circuit.inputs if i <= len(model) and model[i - 1] > 0)
+        return Assignment(self._circuit, true)
 
     def read_core(self) -> frozenset[Lit]:
         """The unsat core of the last query, which must have been unsatisfiable."""

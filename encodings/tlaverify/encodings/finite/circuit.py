@@ -163,15 +163,22 @@ class Circuit:
         """Like ``or_``, but it uses the recorded covers."""
         return TRUE if self.covers(cases) else self.or_(cases)
 
-    def count(self, counted: Iterable[Lit]) -> list[Lit]:
-        """For each n, the literal that says that exactly n of the literals are true.
+    def count_up_to(self, counted: Iterable[Lit], most: int | None = None) -> list[Lit]:
+        """For each n up to ``most``, the literal that says that at least n of the literals are true.
 
         Source: C. Sinz, "Towards an optimal CNF encoding of Boolean cardinality constraints", CP 2005.
         """
-        at_least = [TRUE, FALSE]
+        at_least = [TRUE]
         for lit in counted:
+            if most is None or len(at_least) <= most:
+                at_least.append(FALSE)
             grown = (self.or_((more, self.and_((fewer, lit)))) for fewer, more in pairwise(at_least))
-            at_least = [TRUE, *grown, FALSE]
+            at_least = [TRUE, *grown]
+        return at_least
+
+    def count(self, counted: Iterable[Lit]) -> list[Lit]:
+        """For each n, the literal that says that exactly n of the literals are true."""
+        at_least = [*self.count_up_to(counted), FALSE]
         exactly = [self.and_((reached, -exceeded)) for reached, exceeded in pairwise(at_least)]
         self._ranks.update((lit, (at_least, n)) for n, lit in enumerate(exactly))
         self.note_cover(exactly)

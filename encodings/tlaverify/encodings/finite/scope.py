@@ -17,14 +17,14 @@ from typing import Final
 from tlaverify.encodings.finite.circuit import TRUE, Assignment, Circuit, Lit
 from tlaverify.encodings.finite.elements import pick_among, pick_element
 from tlaverify.encodings.finite.environment import SymbolicFrame
-from tlaverify.encodings.finite.ground import Grounder, Limits
-from tlaverify.encodings.finite.quantifiers import list_refinements
+from tlaverify.encodings.finite.ground import Grounder, Limits, Precision
 from tlaverify.encodings.finite.step import StepBuilder
 from tlaverify.encodings.finite.symbolic import (
     Choice,
     Space,
     Symbolic,
     SymbolicFunction,
+    SymbolicInt,
     SymbolicSet,
     Ternary,
     TooLarge,
@@ -51,14 +51,12 @@ class SearchBounds:
     steps       the largest number of ground formulas.
     descending  whether CHOOSE takes the last value instead of the first, as in ``evaluate.Interpretation``.
     depth       the largest nesting of recursive calls.
-
-    Models of exact queries suggest further values (``explain.counterexample.models``):
-
-    numbers     additional integers.
     sizes       for single constants, the number of elements of a set, or the value of a number that is an
                 interval's bound.
-    longest     the largest length of sequences; 0 for the default.
-
+    longest     the largest length of sequences, and the largest size of a subset of an infinite set.
+    unbounded   whether an unknown integer may have any value.  ``naturals`` then only limits the numbers that
+                must be listed, such as the arguments of a function.  If the scope is also ``loose``, the
+                bounds of intervals are such unknowns, too.
     free        the possible next values of a variable that the action does not determine in all its cases.
                 0: any value of its type.  1: any value of the same kind.  2: any
                 value.
@@ -70,14 +68,14 @@ class SearchBounds:
     steps: int = 250_000
     descending: bool = False
     depth: int = Limits().depth
-    numbers: tuple[int, ...] = ()
     sizes: tuple[tuple[Symbol, int], ...] = ()
-    longest: int = 0
+    longest: int = Limits().length
+    unbounded: bool = False
     free: int = 0
 
     def integers(self, more: int = 0) -> tuple[int, ...]:
         """The integers that stand in for Int. ``more`` extends the range beyond the naturals in scope."""
-        return tuple(sorted({*range(-2, self.naturals + more), *self.numbers}))
+        return tuple(range(-2, self.naturals + more))
 
     def size(self, symbol: Symbol) -> int:
         """The number of elements of the constant set."""
@@ -116,9 +114,10 @@ class Unknowns:
     ) -> None:
         self.circuit: Final = Circuit(work=work)
         self.scope = scope
-        self.grounder: Final = Grounder(self.circuit, definitions, scope.integers(), scope.steps)
+        precision = Precision.INTEGERS if scope.unbounded else Precision.FINITE
+        self.grounder: Final = Grounder(self.circuit, definitions, scope.integers(), scope.steps, precision)
         self.grounder.descending = scope.descending
-        self.grounder.limits = Limits(length=scope.longest or Limits().length, depth=scope.depth)
+        self.grounder.limits = Limits(length=scope.longest, elements=scope.longest, depth=scope.depth)
         self.next: Final = SymbolicFrame({}, None)
         self.now: Final = SymbolicFrame({}, self.next)
         self._definitions: Final = definitions
@@ -144,7 +143,11 @@ class Unknowns:
         used = self._type_facts.symbols_of(self._type_facts.terms)
         left = [s for s in symbols if s in used and s.arity == 0]
         for s in [s for s in left if s.kind is Kind.CONSTANT and self._type_facts.ends_interval(s)]:
-            self.grounder.constants[s] = self.scope.size(s)
+            if self.scope.unbounded and self.scope.loose:
+                self.free_sets = True
+                self.grounder.constants[s] = SymbolicInt(self.circuit.new_integer())
+            else:
+                self.grounder.constants[s] = self.scope.size(s)
             left.remove(s)
         untyped = [s for s in left if s.kind is Kind.CONSTANT and self._type_facts.typing_fact(s) is None]
         for s in [s for s in untyped if self._type_facts.is_set(s)]:
@@ -265,16 +268,8 @@ class Unknowns:
             table[args] = pick_among(self.grounder, options)
         return table[args]
 
-    def learn(self, true: frozenset[Lit]) -> list[Lit]:
-        """Return clauses that refute the wrong guesses of the model with the true inputs ``true``."""
-        try:
-            return list_refinements(self.grounder, Assignment(self.circuit, true))
-        except (TooLarge, OverflowError, RecursionError):
-            return []
-
-    def read(self, true: frozenset[Lit]) -> Candidate:
-        """Decode the model whose set of true inputs is ``true``."""
-        model = Assignment(self.circuit, true)
+    def read(self, model: Assignment) -> Candidate:
+        """The values of all symbols in the model."""
         value = partial(decode, model=model)
         candidate = Candidate(
             {s: value(v) for s, v in self.grounder.constants.items()},
@@ -286,7 +281,6 @@ class Unknowns:
         charge(Operation.GATE, len(model.known))
         return candidate
 
-
-def formula_of(unknowns: Unknowns, term: Term) -> Ternary:
-    """The formula's truth value in the unknown states."""
-    return unknowns.grounder.formula(term, {}, unknowns.now)
+    def ground(self, formula: Term) -> Ternary:
+        """The formula's truth value in the unknown states."""
+        return self.grounder.formula(formula, {}, self.now)

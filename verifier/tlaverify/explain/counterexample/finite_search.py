@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -9,23 +10,35 @@ from functools import partial
 from itertools import islice
 from typing import Final
 
-from tlaverify.encodings.finite.circuit import FALSE, Lit
-from tlaverify.encodings.finite.scope import Candidate, SearchBounds, Unknowns, formula_of
+from tlaverify.encodings.finite.circuit import FALSE, Assignment, Lit
+from tlaverify.encodings.finite.scope import Candidate, SearchBounds, Unknowns
 from tlaverify.encodings.finite.symbolic import TooLarge
-from tlaverify.explain.counterexample.models import scopes_of_models
+from tlaverify.explain.counterexample.models import list_model_sizes
 from tlaverify.explain.counterexample.skolemise import SkolemisedGoal, skolemise_goal
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import mentions_next, reached, reached_subterms, symbols_in
 from tlaverify.kernel.meter import METER, Operation, charge
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import New, Obligation, Sequent
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Num, Symbol, Term, is_builtin
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Kind,
+    Level,
+    Num,
+    Symbol,
+    Term,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
 from tlaverify.kernel.work import OutOfWork, at_most
 from tlaverify.models.evaluate.evaluate import OUT_OF_STEPS, Interpretation, truth
 from tlaverify.models.evaluate.values import Undefined, Value, to_text
 from tlaverify.obligations.formula import close, matrix
 from tlaverify.obligations.replace import terms_of
-from tlaverify.solvers.circuits import Solver
+from tlaverify.solvers.circuit_search import CircuitSearch, Core, NoAnswer
 from tlaverify.solvers.schedule.calls import CallFailure, WorkerCall
 from tlaverify.solvers.schedule.run import run_calls
 from tlaverify.solvers.schedule.wire import without_hints
@@ -41,12 +54,17 @@ SCOPES: Final = (
 )
 """The scopes that are searched, smallest first."""
 
-_BUDGET: Final = 20_000_000
+_INTEGER_BUDGET: Final = 0.015
+"""The share of a cell's budget for a query with integers.  A nonlinear one uses it in half a second."""
 _MAX_GATES: Final = 600_000
 """Maximum conjunctions in one scope's circuit (about four seconds). The tests need 130,000."""
 _MAX_STEPS: Final = 2_000_000
 """Step limit for collecting an obligation's terms. The tests need 2,048."""
 _MAX_TRIES: Final = 10
+_MAX_MODELS: Final = 2
+"""So many models of the query with sorts may suggest a scope."""
+_MAX_ELEMENTS: Final = 7
+"""Of a constant set or a sequence.  The circuit of a set of subsets doubles with each element."""
 _LARGEST_NUMERAL: Final = 24
 """A circuit has inputs for each number in its scope, so the scope does not grow to larger numerals."""
 _DEEP_RECURSION: Final = 400
@@ -83,14 +101,12 @@ class Counterexample:
 def find_counterexample(
     obligation: Obligation,
     scopes: Sequence[SearchBounds] = SCOPES,
-    budget: int = _BUDGET,
-    candidates: int = 6,
+    is_wide: bool = True,
     work: int = _MAX_GATES,
 ) -> Counterexample | None:
     """A confirmed counterexample with small sets, or None.
 
-    budget      Z3's resource units for each query about a circuit.
-    candidates  the number of further scopes to try, which are taken from models of the exact queries.
+    is_wide     whether to go on with larger sets, longer sequences and all integers.
     work        the limit on conjunctions in a scope.  A scope that exceeds it is skipped, with all larger
                 ones.
     """
@@ -100,7 +116,7 @@ def find_counterexample(
         with at_most(_MAX_STEPS, "look for a counterexample"):
             if _depends_on_all_next_states(obligation):
                 return None
-            found = _search(obligation, scopes, budget, candidates, work)
+            found = _search(obligation, scopes, is_wide, work)
             own = obligation.unused_assumptions
             if found is None or not own:
                 return found
@@ -114,25 +130,21 @@ def find_counterexample(
                 return found
             # a counterexample that satisfies the step's assumptions is more informative
             cited = replace(obligation, hypotheses=(*own, *obligation.hypotheses))
-            better = _search(cited, scopes=scopes, budget=budget, candidates=0, work=work)
+            better = _search(cited, scopes=scopes, is_wide=False, work=work)
             return better or replace(found, unused=tuple(dict.fromkeys(broken)))
     except OutOfWork:
         return None
 
 
 def find_in_worker(
-    pool: WorkerPool,
-    obligation: Obligation,
-    scopes: Sequence[SearchBounds] = SCOPES,
-    budget: int = _BUDGET,
-    candidates: int = 6,
+    pool: WorkerPool, obligation: Obligation, scopes: Sequence[SearchBounds] = SCOPES, is_wide: bool = True
 ) -> Counterexample | None:
     """Like ``find_counterexample``, but a solver that crashes or fills the memory ends only a worker.
 
     Raises KeyboardInterrupt, and DiagnosticError for a defect of the search.
     """
     sent = replace(without_hints(obligation), rests_on=obligation.rests_on)  # ``statements`` needs that
-    call = WorkerCall(_run_metered, partial(find_counterexample, sent, scopes, budget, candidates))
+    call = WorkerCall(_run_metered, partial(find_counterexample, sent, scopes, is_wide))
     results: list[tuple[Counterexample | None, int] | CallFailure] = []
     run_calls([call], pool, lambda _, result: results.append(result))
     if isinstance(result := results[0], CallFailure):
@@ -167,14 +179,12 @@ def _depends_on_all_next_states(obligation: Obligation) -> bool:
 
 
 def _search(
-    obligation: Obligation, scopes: Sequence[SearchBounds], budget: int, candidates: int, work: int
+    obligation: Obligation, scopes: Sequence[SearchBounds], is_wide: bool, work: int
 ) -> Counterexample | None:
     stated = statements(obligation)
     if stated is None:
         return None
-    return _FiniteSearch(obligation, stated, extra=_assumptions(obligation), budget=budget, work=work).run(
-        scopes, candidates
-    )
+    return _FiniteSearch(obligation, stated, extra=_assumptions(obligation), work=work).run(scopes, is_wide)
 
 
 _TOO_LARGE: Final = (TooLarge, OverflowError, RecursionError)
@@ -186,7 +196,7 @@ class _FiniteSearch:
 
     stated               the hypotheses as formulas.
     extra                uncited ASSUMEs of modules, by name.  None of them may be FALSE.
-    budget, work         as for ``find_counterexample``.
+    work                 as for ``find_counterexample``.
     costly               the hypotheses whose evaluation has run out of steps.
     has_free_variables   whether a circuit has shown that the action does not determine a next value.
     """
@@ -194,14 +204,12 @@ class _FiniteSearch:
     obligation: Obligation
     stated: list[Term]
     extra: list[tuple[str, Term]]
-    budget: int
     work: int
     costly: set[Term] = field(default_factory=set)
     has_free_variables: bool = False
 
-    def run(self, scopes: Sequence[SearchBounds], candidates: int) -> Counterexample | None:
-        """The first counterexample in these scopes, in others that the obligation suggests, or in
-        ``candidates`` scopes from models."""
+    def run(self, scopes: Sequence[SearchBounds], is_wide: bool) -> Counterexample | None:
+        """The first counterexample in these scopes, or in others that the obligation suggests."""
         goal, definitions = self.obligation.goal, self.obligation.definitions
         parts = list(reached_subterms((*self.stated, goal), definitions))
         numerals = list(dict.fromkeys(t.value for t in parts if isinstance(t, Num)))
@@ -219,7 +227,7 @@ class _FiniteSearch:
                 return found
         opened = skolemise_goal(goal, definitions)
         base = replace(scopes[0], free=2) if self.has_free_variables else scopes[0]
-        for scope in islice(scopes_of_models(self.obligation, numerals, base), candidates):
+        for scope in self._list_wide_scopes(base, opened, parts) if is_wide else ():
             with suppress(*_TOO_LARGE):
                 found = self._in_scope(opened, scope)
                 if found is not None:
@@ -244,6 +252,28 @@ class _FiniteSearch:
             yield from (replace(scope, free=2) for scope in wider)
         yield from self._scopes_of_orders(scopes)
         yield from self._scopes_of_bounds([*scopes, *wider])
+
+    def _list_wide_scopes(
+        self, base: SearchBounds, opened: SkolemisedGoal, parts: Sequence[Term]
+    ) -> Iterator[SearchBounds]:
+        """The sizes in models of the query, and then all integers.  ``parts`` are the obligation's terms."""
+        larger = (sizes for sizes in list_model_sizes(self.obligation) if set(sizes.values()) - {base.models})
+        for sizes in islice(larger, _MAX_MODELS):
+            yield replace(base, sizes=tuple((s, min(n, _MAX_ELEMENTS)) for s, n in sizes.items()))
+        # ``Len(q) < 4`` needs four elements, and ``f[4]`` four arguments.
+        small = max((t.value for t in parts if isinstance(t, Num) and t.value <= _MAX_ELEMENTS), default=0)
+        longest = max(base.longest, small) + 1
+        wide = replace(base, naturals=longest + 1, longest=longest, unbounded=True)
+        if any(isinstance(t, Num) or is_builtin_of(t, ("Nat", "Int", "Seq")) for t in parts):
+            yield wide
+        elif opened.symbols:  # without its quantifiers, the goal may show an action
+            yield base
+        # Each ``NEW a \in S`` may need an element of its own.
+        facts = (part for fact in (*self.stated, *opened.stated) for part in conjuncts(fact))
+        named = Counter(fact.args[1] for fact in facts if is_builtin(fact, "\\in"))
+        many = {s: named[ref(s)] for s in self.obligation.declared if named[ref(s)] > base.models}
+        if many or any(is_builtin(t, "..") for t in parts):
+            yield replace(wide, loose=True, sizes=tuple((s, min(n, _MAX_ELEMENTS)) for s, n in many.items()))
 
     def _scopes_of_orders(self, scopes: Sequence[SearchBounds]) -> list[SearchBounds]:
         """A scope for assumptions such as ``Skew < Timeout``.
@@ -282,36 +312,35 @@ class _FiniteSearch:
         self.has_free_variables |= unknowns.free_variables
         if not unknowns.free_sets and (scope.loose or scope.models == 0):
             return None
-        asserted = [formula_of(unknowns, f).holds for f in stated]
+        asserted = [unknowns.ground(f).holds for f in stated]
         for _, t in self.extra:
-            truth_of = formula_of(unknowns, t)
+            truth_of = unknowns.ground(t)
             asserted.append(-truth_of.fails if truth_of.holds == FALSE else truth_of.holds)
-        asserted.append(formula_of(unknowns, opened.goal).fails)
+        asserted.append(unknowns.ground(opened.goal).fails)
         if FALSE in asserted:
             return None
+        search = CircuitSearch(unknowns.grounder, _INTEGER_BUDGET if scope.unbounded else None)
+        search.solver.require(*asserted)
 
-        def read(true: frozenset[Lit]) -> tuple[Candidate, Candidate]:
-            """Decode a model twice: with the Skolem constants, and with their values as witnesses instead."""
-            found = unknowns.read(true)
-            numbers = tuple(scope.numbers)
-            constants = {s: v for s, v in found.constants.items() if s not in opened.symbols}
-            own = tuple(v for s, v in found.constants.items() if s in opened.symbols)
-            whole = replace(found, constants=constants, witnesses=own + numbers)
-            return replace(found, witnesses=numbers), whole
-
-        def good(true: frozenset[Lit]) -> bool:
-            instance, candidate = read(true)
+        def confirm(model: Assignment) -> Candidate | None:
+            """The model's values.  Those of the Skolem constants become witnesses."""
+            found = replace(unknowns.read(model), witnesses=search.read_witnesses(model))
             if opened.symbols:  # a single instance is refuted faster than the whole goal
-                meaning = interpretation_of(instance, obligation)
+                meaning = interpretation_of(found, obligation)
                 if truth(opened.goal, meaning) is not False:
-                    return False
+                    return None
                 if any(truth(t, meaning) is not True for t in opened.stated):
-                    return False
+                    return None
+            constants = {s: v for s, v in found.constants.items() if s not in opened.symbols}
+            own = (v for s, v in found.constants.items() if s in opened.symbols)
+            candidate = replace(found, constants=constants, witnesses=(*own, *found.witnesses))
             meaning = interpretation_of(candidate, obligation)
-            return self._confirms(candidate) and all(truth(t, meaning) is not False for _, t in self.extra)
+            if self._confirms(candidate) and all(truth(t, meaning) is not False for _, t in self.extra):
+                return candidate
+            return None
 
-        model = _confirmed_model(unknowns, Solver(unknowns.circuit, asserted, self.budget), good)
-        return None if model is None else self._build_minimal_counterexample(read(model)[1], scope)
+        found = _find_smallest(search, unknowns, confirm)
+        return None if found is None else self._build_minimal_counterexample(found, scope)
 
     def _confirms(self, candidate: Candidate | Counterexample) -> bool:
         """Whether the evaluator finds the goal FALSE and every hypothesis TRUE.
@@ -418,41 +447,36 @@ def _assumptions(obligation: Obligation) -> list[tuple[str, Term]]:
     ]
 
 
-def _confirmed_model(
-    unknowns: Unknowns, solver: Solver, good: Callable[[frozenset[Lit]], bool], is_retry: bool = False
-) -> frozenset[Lit] | None:
-    """Find a model that the evaluator confirms, preferring small sets in the state."""
-    best: frozenset[Lit] | None = None
-    too_few, enough, tries = -1, 0, _MAX_TRIES
-    while tries and (best is None or too_few + 1 < enough):
-        middle = (too_few + enough) // 2
-        true = solver.model((), [] if best is None else [solver.at_most(middle, unknowns.sizes)])
-        if true is None and best is None:
-            return None
-        if true is None:
-            too_few = middle
-            continue
-        if not good(true):
-            learnt = unknowns.learn(true)
-            solver.require(learnt)
-            if learnt:
-                continue
-            tries -= 1
-            solver.exclude(true)
-            true = solver.minimised(true, unknowns.memberships)
-            if not good(true):
-                continue
-        number = sum(i in true for i in unknowns.sizes)
-        if best is None or number < enough:
-            best, enough = true, number
-    if best is None:
-        if is_retry or not unknowns.as_model_values:
-            return None
+def _find_smallest(
+    search: CircuitSearch, unknowns: Unknowns, confirm: Callable[[Assignment], Candidate | None]
+) -> Candidate | None:
+    """The confirmed model with the fewest elements in the sets of its state."""
+    circuit, best, size = search.circuit, None, 0
+
+    def keep_or_exclude(model: Assignment) -> Candidate | None:
+        nonlocal best, size
+        if (candidate := confirm(model)) is None:
+            search.solver.require(-circuit.and_(lit if lit in model.true else -lit for lit in circuit.inputs))
+        else:
+            best, size = candidate, sum(lit in model.true for lit in unknowns.sizes)
+        return candidate
+
+    def find(wishes: Sequence[Lit]) -> Candidate | Core | NoAnswer:
+        """The circuit only approximates the obligation, so a few further models follow a spurious one."""
+        for _ in range(_MAX_TRIES):
+            if (found := search.find(wishes, keep_or_exclude, unknowns.memberships)) is not NoAnswer.SPURIOUS:
+                return found
+        return NoAnswer.SPURIOUS
+
+    if find(()) is NoAnswer.SPURIOUS and unknowns.as_model_values:
         # The solver may stick to NULL = 3, although the evaluator cannot compare that with a record.
-        solver.require(unknowns.as_model_values)
-        return _confirmed_model(unknowns, solver, good, is_retry=True)
-    small = solver.minimised(best, [*unknowns.sizes, *unknowns.memberships])
-    return small if good(small) else best
+        search.solver.require(*unknowns.as_model_values)
+        find(())
+    with suppress(*_TOO_LARGE):
+        at_least = circuit.count_up_to(unknowns.sizes, size)
+        while size and isinstance(find([-at_least[size]]), Candidate):
+            pass
+    return best
 
 
 def interpretation_of(found: Candidate | Counterexample, obligation: Obligation) -> Interpretation:

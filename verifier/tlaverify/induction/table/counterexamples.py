@@ -42,18 +42,12 @@ from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.verification_conditions import consecution, initiation, stuttering_consecution
 
-_QUICK_BUDGET: Final = 4_000_000
-"""Z3's resource units for a query in the smallest scopes.
-
-That is about a second, which each open cell may cost.
-"""
-
 
 class Scopes(Enum):
     """Where to search. The values name the failures in the cache."""
 
     SMALLEST = "smallest scopes"
-    LARGER = "three elements and three numbers, the sizes in a model of the query, and near reachable states"
+    LARGER = "three elements and three numbers, the sizes in a model, all integers, and near reachable states"
 
 
 @dataclass(frozen=True, slots=True)
@@ -138,8 +132,8 @@ class CounterexampleSearch:
 
         def search() -> Counterexample | None:
             self._on_search()
-            bounds, from_models = (QUICK, 0) if scopes is Scopes.SMALLEST else (SCOPES[-1:], 1)
-            found = find_in_worker(self._checker.prover.pool, obligation, bounds, _QUICK_BUDGET, from_models)
+            bounds, is_wide = (QUICK, False) if scopes is Scopes.SMALLEST else (SCOPES[-1:], True)
+            found = find_in_worker(self._checker.prover.pool, obligation, bounds, is_wide)
             if found or scopes is not Scopes.LARGER or self._columns[key.column].action is None:
                 return found
             target = self._formulas[key.conjunct]

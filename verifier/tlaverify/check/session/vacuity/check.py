@@ -70,8 +70,7 @@ _SHARES: Final = (0.1, 0.3, 1.0)
 _AXIOM_STEPS: Final = 20_000
 """The evaluator's steps for each assumption: about 50 ms."""
 _MODEL_FORMULAS: Final = 20_000
-_MODEL_BUDGET: Final = 500_000
-"""The ground formulas and Z3's resource units for a small model: about 0.2 s each."""
+"""The ground formulas for a small model: about 0.2 s."""
 _LARGE_SIZE: Final = 6
 """With a faulty process, ``N > 3 * F`` needs four processes, and ``N > 5 * F`` six."""
 _MAX_INITIAL_ITERATIONS: Final = 100_000
@@ -241,7 +240,7 @@ class VacuityCheck:
 
         scopes = [SearchBounds(size, 2, steps=_MODEL_FORMULAS) for size in (1, *SIZES)]
         with nullcontext(self._pool) if self._pool else WorkerPool(self._options) as pool:
-            return find_in_worker(pool, context, scopes, _MODEL_BUDGET, candidates=0) is not None
+            return find_in_worker(pool, context, scopes, is_wide=False) is not None
 
     def _check_initial_state(self, system: TransitionSystem) -> Vacuity | None:
         whole = initiation(system, builtin("FALSE"))
