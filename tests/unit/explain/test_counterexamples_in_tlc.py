@@ -12,7 +12,6 @@ from obligation_for_tlc import write_for_tlc
 
 from tlaverify.encodings.finite.scope import SearchBounds
 from tlaverify.explain.counterexample.finite_search import Counterexample, find_counterexample
-from tlaverify.explain.counterexample.names import with_short_names
 from tlaverify.explain.counterexample.reading import read_counterexample
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Obligation
@@ -119,13 +118,13 @@ def shop(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Obligation]:
 def test_the_module_shows_the_same(name: str, shop: dict[str, Obligation], tmp_path: Path) -> None:
     found = find_counterexample(shop[name], [SearchBounds(2, 4), SearchBounds(2, 3), SearchBounds(2, 2)])
     assert found is not None
-    check(shop[name], with_short_names(shop[name], found), tmp_path)
+    check(shop[name], found, tmp_path)
 
 
 def test_the_module_declares_the_model_values(shop: dict[str, Obligation], tmp_path: Path) -> None:
     found = find_counterexample(shop["Owned"])
     assert found is not None
-    text = check(shop["Owned"], with_short_names(shop["Owned"], found), tmp_path)
+    text = check(shop["Owned"], found, tmp_path)
     # a value of CHOOSE for which TLC would have to look everywhere is a model value of that name
     assert re.search(r"^CONSTANTS p1, (\w+, )*None$", text, re.MULTILINE)  # the solver chooses how many
     assert "CHOOSE" not in text
@@ -188,4 +187,4 @@ def test_paxos(mutant: str, tmp_path: Path) -> None:
             for obligation in theorem.obligations:
                 found = find_counterexample(obligation)
                 assert found is not None
-                check(obligation, with_short_names(obligation, found), tmp_path)
+                check(obligation, found, tmp_path)

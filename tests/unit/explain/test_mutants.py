@@ -18,7 +18,6 @@ from tlaverify.explain.counterexample.finite_search import (
     find_counterexample,
     interpretation_of,
 )
-from tlaverify.explain.counterexample.names import with_short_names
 from tlaverify.explain.counterexample.reading import read_counterexample
 from tlaverify.explain.render.text import reading_lines
 from tlaverify.kernel.sequent import Obligation
@@ -114,7 +113,7 @@ def test_what_a_mutant_breaks_has_a_small_counterexample(
         assert all(number <= mutant.get("messages", 4) for number in sent)
         text = "\n".join(reading_lines(read_counterexample(obligation, counterexample)))
         assert all(len(line) <= 80 for line in text.split("\n"))
-        assert violated(tlc, obligation, with_short_names(obligation, counterexample), tmp_path)
+        assert violated(tlc, obligation, counterexample, tmp_path)
     holds = set(mutant.get("holds", ()))
     assert {step for step, ok in found.items() if not ok} == {s for s in found if _named(s) & holds}
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 
 from tlaverify.explain.counterexample.finite_search import find_counterexample
-from tlaverify.explain.counterexample.names import with_short_names
 from tlaverify.explain.counterexample.reading import Reading, read_counterexample
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.json_object import counterexample_object
@@ -51,7 +50,7 @@ def readings(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Reading]:
         for obligation in theorem.obligations:
             found = find_counterexample(obligation)
             assert found is not None, theorem.name
-            out[theorem.name] = read_counterexample(obligation, with_short_names(obligation, found))
+            out[theorem.name] = read_counterexample(obligation, found)
     return out
 
 

@@ -7,7 +7,6 @@ from typing import Final
 
 from tlaverify.encodings.finite.scope import SearchBounds
 from tlaverify.explain.counterexample.finite_search import Counterexample, find_counterexample
-from tlaverify.explain.counterexample.names import with_short_names
 from tlaverify.explain.counterexample.reading import Reading, read_counterexample
 from tlaverify.explain.render.json_object import counterexample_object
 from tlaverify.explain.render.json_types import CounterexampleObject
@@ -58,5 +57,4 @@ def refute(obligation: Obligation) -> Refutation | None:
     found = find_counterexample(obligation, QUICK)
     if found is None:
         return None
-    found = with_short_names(obligation, found)
     return Refutation(found, read_counterexample(obligation, found))

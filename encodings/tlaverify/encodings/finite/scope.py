@@ -32,6 +32,7 @@ from tlaverify.encodings.finite.symbolic import (
 )
 from tlaverify.encodings.finite.type_facts import TypeFacts
 from tlaverify.encodings.finite.unconstrained import any_similar_value
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
@@ -150,9 +151,11 @@ class Unknowns:
                 self.grounder.constants[s] = self.scope.size(s)
             left.remove(s)
         untyped = [s for s in left if s.kind is Kind.CONSTANT and self._type_facts.typing_fact(s) is None]
-        for s in [s for s in untyped if self._type_facts.is_set(s)]:
+        sets = [s for s in untyped if self._type_facts.is_set(s)]
+        prefixes = self._choose_prefixes(sets, symbols)
+        for s in sets:
             self.free_sets = True
-            name = "e" if self.scope.loose else s.name
+            name = "e" if self.scope.loose else prefixes[s]
             names = frozenset(Model(f"{name}{i}") for i in range(1, self.scope.size(s) + 1))
             self.grounder.constants[s] = self._subset_of(names) if self.scope.loose else names
             left.remove(s)
@@ -167,6 +170,19 @@ class Unknowns:
         if self.now.state:
             builder = StepBuilder(self.grounder, [*self.now.state], self.now.state, self._free, self._widen)
             self.next.state.update(builder.build(conjunction(self._actions)).state)
+
+    def _choose_prefixes(self, sets: Iterable[Symbol], declared: Iterable[Symbol]) -> dict[Symbol, str]:
+        """The elements of Acceptors are ``a1, a2``, or ``acc1, acc2`` if the obligation has a name ``a1``."""
+        used = symbols_in(conjunction(self._type_facts.terms), self._definitions)
+        taken = {s.name.partition("!")[0] for s in (*declared, *used)}  # a Skolem constant is ``a1!0``
+        prefixes = {}
+        for s in sorted(sets, key=lambda s: (len(s.name), s.name)):
+            word = s.name.rpartition("!")[2].lower()
+            numbers = range(1, self.scope.size(s) + 1)
+            short = (word[:n] for n in (1, 3, 4, 6) if n < len(s.name) and word[:n].isidentifier())
+            prefixes[s] = next((p for p in short if taken.isdisjoint(f"{p}{i}" for i in numbers)), s.name)
+            taken.update(f"{prefixes[s]}{i}" for i in numbers)
+        return prefixes
 
     def _free(self, variable: Symbol) -> Symbolic:
         """The next value of a variable that the action does not assign."""

@@ -22,7 +22,6 @@ from tlaverify.explain.counterexample.finite_search import (
     find_in_worker,
     interpretation_of,
 )
-from tlaverify.explain.counterexample.names import with_short_names
 from tlaverify.explain.counterexample.reading import read_counterexample
 from tlaverify.explain.refute import QUICK, Refutation
 from tlaverify.explain.render.text import action_text
@@ -103,7 +102,7 @@ class CounterexampleSearch:
             if false is None:
                 if key.column and (apart := [*self._list_separations(found)]):
                     found = self._search(key, [*self._formulas], Scopes.SMALLEST, apart) or found
-                return Refinement(premises, self._read_refutation(key, whole, with_short_names(whole, found)))
+                return Refinement(premises, self._read_refutation(key, whole, found))
             premises = tuple(name for name in self._formulas if name == false or name in premises)
         return Refinement(premises)
 

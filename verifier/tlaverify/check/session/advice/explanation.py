@@ -88,7 +88,6 @@ class Explainer:
     def refuted(self, obligation: Obligation, result: Result) -> Explanation:
         """The explanation with a counterexample, if there is one."""
         from tlaverify.explain.counterexample.finite_search import find_in_worker
-        from tlaverify.explain.counterexample.names import with_short_names
         from tlaverify.explain.counterexample.reading import read_counterexample
         from tlaverify.explain.refute import Refutation
         from tlaverify.kernel.verdict import Refuted
@@ -99,7 +98,6 @@ class Explainer:
         counterexample = find_in_worker(self._pool, obligation)
         if counterexample is None:
             return Explanation(obligation, result)
-        counterexample = with_short_names(obligation, counterexample)
         reading = read_counterexample(obligation, counterexample)
         return Explanation(obligation, result, counterexample, reading)
 
