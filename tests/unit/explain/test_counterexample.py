@@ -154,7 +154,7 @@ def test_the_action_s_parameters_are_named(tmp_path: Path) -> None:
     found = check(find_counterexample(about), about)
     assert len(values(found)["sent"].split("kind")) == 2  # one message suffices
     text = "\n".join(reading_lines(read_counterexample(about, found)))
-    assert "Tell(Proc" in text
+    assert "Tell(p" in text
     assert '\n      + [kind |-> "tell", from |->' in text
 
 
