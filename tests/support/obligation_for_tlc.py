@@ -16,7 +16,6 @@ from typing import Final
 
 from tlaverify.explain.counterexample.blame import why_false
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of, statements
-from tlaverify.explain.counterexample.machine import machine_of
 from tlaverify.explain.counterexample.names import chosen_names, field_order, models_of, rename_model_values
 from tlaverify.explain.counterexample.reading import read_counterexample
 from tlaverify.explain.layout import Layout
@@ -51,6 +50,7 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.language.semantics.printing import show
+from tlaverify.models.evaluate.evaluate import set_up_machine
 from tlaverify.models.evaluate.frames import Frame
 from tlaverify.models.evaluate.machine import Machine
 from tlaverify.models.evaluate.values import ORDER, Model, Undefined, Value, atoms_of, to_text
@@ -124,7 +124,7 @@ def write_for_tlc(obligation: Obligation, found: Counterexample, name: str) -> T
 
 def _find_false_instance(obligation: Obligation, found: Counterexample) -> tuple[Term, dict[Symbol, Value]]:
     """The smallest false part of the goal, with a new constant for each of its bound variables."""
-    machine, frame = machine_of(interpretation_of(found, obligation))
+    machine, frame = set_up_machine(obligation.goal, interpretation_of(found, obligation))
     reason = [r for r in why_false(machine, obligation.goal, frame) if not r.holds][-1]
     constants = {name: Symbol(name, Kind.CONSTANT, scope="case") for name, _ in reason.values}
     goal = replace_terms(reason.term, {ref(s): ref(constants[s.name]) for s in reason.term.free})
@@ -137,7 +137,7 @@ class _Writer:
         self.obligation, self.found, self.name = obligation, found, name
         self.reading = read_counterexample(obligation, found)
         self.layout = Layout(_WIDTH, field_order(obligation))
-        self.machine, self.frame = machine_of(interpretation_of(found, obligation))
+        self.machine, self.frame = set_up_machine(obligation.goal, interpretation_of(found, obligation))
         facts = statements(obligation) or []
         self.facts = [f for f in facts if self.evaluable(f)]
         self.left_out = [f for f in facts if f not in self.facts]

@@ -23,6 +23,7 @@ from tlaverify.kernel.term import (
     builtin,
     is_builtin,
     is_builtin_of,
+    ref,
 )
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 
@@ -84,9 +85,9 @@ class TypeFacts:
             if is_builtin_of(fact, relations):
                 left, right = fact.args
                 if (
-                    is_symbol(left, symbol)
+                    left == ref(symbol)
                     and symbol not in self.symbols_of([right])
-                    and not is_primed(right)
+                    and not mentions_next(right, self.definitions)
                 ):
                     return fact.op.name, right
         return self._pointwise_typing(symbol, facts) or self._family_typing(symbol, facts)
@@ -97,11 +98,11 @@ class TypeFacts:
             if not isinstance(fact, Bind) or fact.binder is not Binder.FORALL or len(fact.bounds) != 1:
                 continue
             (bound,), body = open_bind(fact)
-            if bound.domain is None or not is_symbol(bound.domain, symbol):
+            if bound.domain != ref(symbol):
                 continue
             for member, base in (part.args for part in conjuncts(body) if is_builtin(part, "\\subseteq")):
                 used = symbols_in(base, self.definitions)
-                if is_symbol(member, bound.symbol) and symbol not in used and bound.symbol not in used:
+                if member == ref(bound.symbol) and symbol not in used and bound.symbol not in used:
                     return "\\subseteq", builtin("SUBSET", base)
         return None
 
@@ -119,9 +120,9 @@ class TypeFacts:
                 left, right = part.args
                 if not is_builtin(left, "APPLY"):
                     continue
-                if not is_symbol(left.args[0], symbol):
+                if left.args[0] != ref(symbol):
                     continue
-                if is_symbol(left.args[1], bound.symbol) and symbol not in self.symbols_of([right]):
+                if left.args[1] == ref(bound.symbol) and symbol not in self.symbols_of([right]):
                     return "pointwise", bind(Binder.FUNCTION, (bound,), right)
         return None
 
@@ -138,35 +139,23 @@ class TypeFacts:
     def ends_interval(self, symbol: Symbol) -> bool:
         """Whether the interval ``1..symbol`` occurs, so that the number is the size of a set."""
         parts = reached_subterms(self.terms, self.definitions)
-        return any(is_builtin(t, "..") and is_symbol(t.args[1], symbol) for t in parts)
+        return any(is_builtin(t, "..") and t.args[1] == ref(symbol) for t in parts)
 
     def is_set(self, symbol: Symbol) -> bool:
         """Whether the symbol is used as a set."""
         for whole in [*self.terms, *(d.body for d in self.definitions.values())]:
             for t in subterms(whole):
-                if isinstance(t, Bind) and any(
-                    b.domain is not None and is_symbol(b.domain, symbol) for b in t.bounds
-                ):
+                if isinstance(t, Bind) and any(b.domain == ref(symbol) for b in t.bounds):
                     return True
                 # The library defines these two, so OPERATORS does not have the kinds of their arguments.
                 if (
                     isinstance(t, Apply)
                     and t.op.name in ("IsFiniteSet", "Cardinality")
-                    and any(is_symbol(a, symbol) for a in t.args)
+                    and ref(symbol) in t.args
                 ):
                     return True
                 if is_builtin_of(t, OPERATORS):
                     kinds = OPERATORS[t.op.name].kinds(len(t.args))
-                    if any(k == "set" and is_symbol(a, symbol) for k, a in zip(kinds, t.args, strict=True)):
+                    if any(k == "set" and a == ref(symbol) for k, a in zip(kinds, t.args, strict=True)):
                         return True
         return False
-
-
-def is_symbol(term: Term, symbol: Symbol) -> bool:
-    """Whether the term is just that symbol."""
-    return isinstance(term, Apply) and term.op == symbol and not term.args
-
-
-def is_primed(term: Term) -> bool:
-    """Whether the term itself refers to the next state."""
-    return any(is_builtin_of(t, ("'", "UNCHANGED")) for t in subterms(term))

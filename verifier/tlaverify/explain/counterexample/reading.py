@@ -9,7 +9,6 @@ from tlaverify.explain.counterexample.action import action_taken
 from tlaverify.explain.counterexample.blame import Blame, why_false
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of
 from tlaverify.explain.counterexample.forgotten import UnconstrainedVariables, forgotten
-from tlaverify.explain.counterexample.machine import machine_of
 from tlaverify.explain.counterexample.names import chosen_names, field_order, models_of, rename_model_values
 from tlaverify.explain.layout import Layout
 from tlaverify.kernel.binders import placeholder
@@ -19,6 +18,7 @@ from tlaverify.kernel.sequent import Naming, Obligation
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, is_builtin, ref
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.action_taken import ActionTaken
+from tlaverify.models.evaluate.evaluate import set_up_machine
 from tlaverify.models.evaluate.values import Value, to_text
 from tlaverify.models.evaluate.work import OutOfFuel
 
@@ -84,7 +84,7 @@ class Reading:
 
 def read_counterexample(obligation: Obligation, found: Counterexample, conjunct: str = "") -> Reading:
     """If the goal is a named conjunct, no proof step is shown, so its bound variables keep their names."""
-    machine, frame = machine_of(interpretation_of(found, obligation))
+    machine, frame = set_up_machine(obligation.goal, interpretation_of(found, obligation))
     stated, _ = stated_and_goal(obligation)
     try:
         reasons = why_false(machine, obligation.goal, frame)

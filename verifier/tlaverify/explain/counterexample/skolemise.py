@@ -10,9 +10,9 @@ from dataclasses import dataclass
 from itertools import count
 
 from tlaverify.kernel.binders import open_bind
-from tlaverify.kernel.rewrite import expand_call
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.models.systems.unfold import unfold_head
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,18 +45,7 @@ def skolemise_goal(goal: Term, definitions: Mapping[Symbol, Definition]) -> Skol
         elif is_builtin(goal, "=>"):
             stated.append(goal.args[0])
             goal = goal.args[1]
-        else:
-            unfolded = _unfold_head_once(goal, definitions)
-            if unfolded is None:
-                return SkolemisedGoal(tuple(symbols), tuple(stated), goal)
+        elif (unfolded := unfold_head(goal, definitions)) is not goal:
             goal = unfolded
-
-
-def _unfold_head_once(term: Term, definitions: Mapping[Symbol, Definition]) -> Term | None:
-    """Expand the defined operator at the root; None if there is none that can be expanded."""
-    if not isinstance(term, Apply) or term.op.kind is not Kind.DEFINED:
-        return None
-    definition = definitions.get(term.op)
-    if definition is None or definition.recursive or any(p.arity for p in definition.params):
-        return None
-    return expand_call(definition, term.args)
+        else:
+            return SkolemisedGoal(tuple(symbols), tuple(stated), goal)

@@ -71,27 +71,30 @@ def evaluate(term: Term, interpretation: Interpretation) -> Value | Undefined:
     Undefined if TLA+ does not determine the value, if a symbol has no interpretation, or if the budget is
     used up.
     """
-    values = candidate_values(interpretation)
-    ints = _integers(term, values)
-    work = Work(
-        steps=interpretation.steps,
-        ints=ints,
-        models=values,
-        witnesses=interpretation.witnesses,
-        apart=interpretation.apart,
-        order=interpretation.order,
-    )
-    following = None if interpretation.next_state is None else Frame(dict(interpretation.next_state), None)
-    frame = Frame(dict(interpretation.state), following)
-    machine = Machine(interpretation, work)
+    machine, frame = set_up_machine(term, interpretation)
     try:
         value = machine.value(term, dict(interpretation.bound), frame)
     except OutOfFuel:
         value = OUT_OF_STEPS
     except RecursionError:
         value = Undefined("nested too deeply to be evaluated")
-    charge(Operation.EVALUATION, interpretation.steps - max(work.steps, 0) + len(values))
+    charge(Operation.EVALUATION, interpretation.steps - max(machine.work.steps, 0) + len(machine.work.models))
     return value
+
+
+def set_up_machine(term: Term, interpretation: Interpretation) -> tuple[Machine, Frame]:
+    """The evaluator for the term and its parts, and the first state."""
+    values = _candidate_values(interpretation)
+    work = Work(
+        steps=interpretation.steps,
+        ints=_integers(term, values),
+        models=values,
+        witnesses=interpretation.witnesses,
+        apart=interpretation.apart,
+        order=interpretation.order,
+    )
+    following = None if interpretation.next_state is None else Frame(dict(interpretation.next_state), None)
+    return Machine(interpretation, work), Frame(dict(interpretation.state), following)
 
 
 def truth(term: Term, interpretation: Interpretation) -> bool | Undefined:
@@ -113,7 +116,7 @@ def _atoms(value: Value, out: dict[Value, None], depth: int = 0) -> None:
             _atoms(v, out, depth + 1)
 
 
-def candidate_values(interpretation: Interpretation) -> tuple[Value, ...]:
+def _candidate_values(interpretation: Interpretation) -> tuple[Value, ...]:
     """Candidate values: those in the interpretation, a few small numbers, and one fresh value."""
     out: dict[Value, None] = {}
     state, following = interpretation.state, interpretation.next_state or {}
