@@ -83,19 +83,19 @@ class SearchBounds:
         return dict(self.sizes).get(symbol, self.models)
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Candidate:
     """Values for all symbols, from a model of the circuit.
 
-    witnesses  values for the goal's quantified variables.
+    witnesses  values that the evaluator tries for quantifiers over infinite sets.
     """
 
     constants: Mapping[Symbol, Value]
     tables: Mapping[Symbol, Mapping[tuple[Value, ...], Value]]
     state: Mapping[Symbol, Value]
     next_state: Mapping[Symbol, Value]
+    scope: SearchBounds
     witnesses: tuple[Value, ...] = ()
-    descending: bool = False
 
 
 class Unknowns:
@@ -292,7 +292,7 @@ class Unknowns:
             {s: {a: value(v) for a, v in t.items()} for s, t in self._tables.items()},
             {s: value(v) for s, v in self.now.state.items()},
             {s: value(v) for s, v in self.next.state.items()},
-            descending=self.scope.descending,
+            self.scope,
         )
         charge(Operation.GATE, len(model.known))
         return candidate

@@ -16,9 +16,9 @@ from tlaverify.encodings.finite.symbolic import TooLarge
 from tlaverify.explain.counterexample.models import list_model_sizes
 from tlaverify.explain.counterexample.skolemise import SkolemisedGoal, skolemise_goal
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.kernel.mentions import mentions_next, reached, reached_subterms, symbols_in
+from tlaverify.kernel.mentions import mentions_next, reached_subterms, symbols_in
 from tlaverify.kernel.meter import METER, Operation, charge
-from tlaverify.kernel.rewrite import conjuncts, subterms
+from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import New, Obligation, Sequent
 from tlaverify.kernel.term import (
     Apply,
@@ -71,29 +71,20 @@ _DEEP_RECURSION: Final = 400
 """The depth of a last scope, for recursions on large numerals.  It comes last as it is often too large."""
 
 
-@dataclass(frozen=True, slots=True)
-class Counterexample:
+@dataclass(frozen=True)
+class Counterexample(Candidate):
     """Values for which all hypotheses of the obligation are TRUE and its goal is FALSE.
 
     The evaluator has confirmed this with all definitions expanded.  No ASSUME of the module is FALSE, whether
     it is cited or not: a model that an uncited ASSUME excludes is not a counterexample.
 
     undecided   the names of the uncited ASSUMEs whose truth the evaluator cannot determine.
-    witnesses   values that the evaluator tries for quantifiers over infinite sets.
-    descending  whether CHOOSE is the second choice operator of ``evaluate.Interpretation``.
     unused      the enclosing steps with an uncited assumption that is not TRUE.  The step itself may then be
                 true, and only its proof lacks a citation.
     model       the meanings of operators, if they are those of a TLC model.
     """
 
-    constants: Mapping[Symbol, Value]
-    tables: Mapping[Symbol, Mapping[tuple[Value, ...], Value]]
-    state: Mapping[Symbol, Value]
-    next_state: Mapping[Symbol, Value]
-    scope: SearchBounds
     undecided: tuple[str, ...] = ()
-    witnesses: tuple[Value, ...] = ()
-    descending: bool = False
     unused: tuple[str, ...] = ()
     model: Interpretation | None = None
 
@@ -250,8 +241,6 @@ class _FiniteSearch:
         yield from (*scopes[1:], *wider)
         if self.has_free_variables:
             yield from (replace(scope, free=2) for scope in wider)
-        yield from self._scopes_of_orders(scopes)
-        yield from self._scopes_of_bounds([*scopes, *wider])
 
     def _list_wide_scopes(
         self, base: SearchBounds, opened: SkolemisedGoal, parts: Sequence[Term]
@@ -274,26 +263,6 @@ class _FiniteSearch:
         many = {s: named[ref(s)] for s in self.obligation.declared if named[ref(s)] > base.models}
         if many or any(is_builtin(t, "..") for t in parts):
             yield replace(wide, loose=True, sizes=tuple((s, min(n, _MAX_ELEMENTS)) for s, n in many.items()))
-
-    def _scopes_of_orders(self, scopes: Sequence[SearchBounds]) -> list[SearchBounds]:
-        """A scope for assumptions such as ``Skew < Timeout``.
-
-        In the others, a constant that ends an interval has the largest value, so no constant can exceed it.
-        """
-        facts = (part for fact in (*self.stated, *(t for _, t in self.extra)) for part in conjuncts(fact))
-        constants: dict[Term, Symbol] = {
-            Apply(s): s for s in self.obligation.declared if s.kind is Kind.CONSTANT and not s.arity
-        }
-        orders = (f.args for f in facts if is_builtin(f, "<") and all(a in constants for a in f.args))
-        sizes = tuple({constants[smaller]: 1 for smaller, _ in orders}.items())
-        naturals = max(3, *(scope.naturals for scope in scopes))
-        return [replace(scopes[0], naturals=naturals, sizes=sizes)] if sizes else []
-
-    def _scopes_of_bounds(self, scopes: Sequence[SearchBounds]) -> tuple[SearchBounds, ...]:
-        """A scope for an uncited ASSUME such as ``Timeout >= 10``, which may exclude all the others."""
-        wholes = reached((t for _, t in self.extra), self.obligation.definitions)
-        numerals = [t.value for whole in wholes for t in subterms(whole) if isinstance(t, Num)]
-        return _scopes_of_numerals(numerals, scopes)[:1]
 
     def _in_scope(self, opened: SkolemisedGoal, scope: SearchBounds) -> Counterexample | None:
         """Search one scope.  Raises one of ``_TOO_LARGE``."""
@@ -340,9 +309,9 @@ class _FiniteSearch:
             return None
 
         found = _find_smallest(search, unknowns, confirm)
-        return None if found is None else self._build_minimal_counterexample(found, scope)
+        return None if found is None else self._build_minimal_counterexample(found)
 
-    def _confirms(self, candidate: Candidate | Counterexample) -> bool:
+    def _confirms(self, candidate: Candidate) -> bool:
         """Whether the evaluator finds the goal FALSE and every hypothesis TRUE.
 
         Raises OutOfWork if it takes too many steps to evaluate the goal, or a hypothesis for the second time.
@@ -364,19 +333,11 @@ class _FiniteSearch:
                 return False
         return True
 
-    def _build_minimal_counterexample(self, candidate: Candidate, scope: SearchBounds) -> Counterexample:
+    def _build_minimal_counterexample(self, candidate: Candidate) -> Counterexample:
         """Build the counterexample, and undo each change of a variable that it does not need."""
         meaning = interpretation_of(candidate, self.obligation)
-        found = Counterexample(
-            candidate.constants,
-            candidate.tables,
-            candidate.state,
-            candidate.next_state,
-            scope,
-            undecided=tuple(n for n, t in self.extra if isinstance(truth(t, meaning), Undefined)),
-            witnesses=candidate.witnesses,
-            descending=candidate.descending,
-        )
+        undecided = tuple(name for name, t in self.extra if isinstance(truth(t, meaning), Undefined))
+        found = Counterexample(**vars(candidate), undecided=undecided)
         for variable, value in found.state.items():
             if found.next_state.get(variable, value) != value:
                 fewer = replace(found, next_state={**found.next_state, variable: value})
@@ -479,7 +440,7 @@ def _find_smallest(
     return best
 
 
-def interpretation_of(found: Candidate | Counterexample, obligation: Obligation) -> Interpretation:
+def interpretation_of(found: Candidate, obligation: Obligation) -> Interpretation:
     constants: dict[Symbol, Value | Callable[[tuple[Value, ...]], Value | Undefined]] = dict(found.constants)
     for symbol, table in found.tables.items():
         constants[symbol] = _lookup(symbol, table)
@@ -496,7 +457,7 @@ def interpretation_of(found: Candidate | Counterexample, obligation: Obligation)
         found.state,
         found.next_state,
         obligation.definitions,
-        found.descending,
+        found.scope.descending,
         witnesses=found.witnesses,
     )
 
