@@ -183,16 +183,7 @@ class Hinting:
             if plan.timeout is not None or time.monotonic() > self._announced + 1:
                 self._on_query(seconds)
                 self._announced = time.monotonic()
-            request = Request(
-                query.text,
-                budget=units,
-                seed=plan.seed + step.seed,
-                options=step.options,
-                timeout=plan.timeout,
-                memory=plan.memory,
-                core=core,
-                shared=not core,
-            )
+            request = replace(plan.make_request(step, query, units), core=core, shared=not core)
             outcome, cached = self._outcome(step, request)
             if outcome.answer is not Answer.UNSAT and request.shared and hinted:
                 outcome, cached = self._outcome(step, replace(request, shared=False))

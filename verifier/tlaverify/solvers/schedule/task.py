@@ -34,7 +34,7 @@ from tlaverify.kernel.verdict import (
 from tlaverify.kernel.work import OutOfWork
 from tlaverify.obligations.ptl.decide import Exhausted, Satisfiable
 from tlaverify.solvers.driver import Driver, OptionValue
-from tlaverify.solvers.request import Request, reason_text, request_key, unknown
+from tlaverify.solvers.request import reason_text, request_key, unknown
 from tlaverify.solvers.schedule.cache import disagreement, is_cacheable, is_reusable
 from tlaverify.solvers.schedule.calls import WorkerCall
 from tlaverify.solvers.schedule.hinted import HINT, HintedProof, Hinting
@@ -453,24 +453,13 @@ class PortfolioRun:
     def _ask_in_series(self, step: Pass, query: Query, seconds: float) -> Outcome | None:
         """None if the query needs a context of its own.  A cache hit would change what the context holds."""
         units = self.tools.plan.drivers[step.solver].units(min(seconds, _SERIES_SECONDS))
-        request = replace(self._make_request(step, query, units), shared=True, series=self.series)
+        request = replace(self.tools.plan.make_request(step, query, units), shared=True, series=self.series)
         try:
             engine = self.tools.engine(step.solver)
         except Exception:  # the ordinary query reports it
             return None
         outcome = engine.ask(request)
         return outcome if outcome.answer is Answer.UNSAT or outcome.cause is Cause.INCOMPLETE else None
-
-    def _make_request(self, step: Pass, query: Query, units: int) -> Request:
-        plan = self.tools.plan
-        return Request(
-            query.text,
-            budget=units,
-            seed=plan.seed + step.seed,
-            options=step.options,
-            timeout=plan.timeout,
-            memory=plan.memory,
-        )
 
     def _outcome(self, step: Pass, query: Query, units: int) -> tuple[Outcome, Outcome | None]:
         """The outcome to use, and the cached one.  They are the same unless the cache is being rechecked."""
@@ -479,7 +468,7 @@ class PortfolioRun:
             engine = self.tools.engine(step.solver)
         except Exception as problem:
             return Outcome(Answer.ERROR, step.solver, "unknown", f"cannot be loaded: {problem}"), None
-        request = self._make_request(step, query, units)
+        request = plan.make_request(step, query, units)
         key, kept = "", None
         if plan.cache is not None:
             key = request_key(request, plan.drivers[step.solver], engine.version)

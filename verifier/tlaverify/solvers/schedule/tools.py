@@ -11,10 +11,11 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Outcome, Query, Verdict, prove
 from tlaverify.solvers.driver import Driver
 from tlaverify.solvers.engine import Engine, make_engine
+from tlaverify.solvers.request import Request
 from tlaverify.solvers.schedule.cache import Cache
 from tlaverify.solvers.schedule.hints import Hints
 from tlaverify.solvers.schedule.options import Options
-from tlaverify.solvers.schedule.portfolio import Portfolio, drivers_of, load_portfolio, probing, select
+from tlaverify.solvers.schedule.portfolio import Pass, Portfolio, drivers_of, load_portfolio, probing, select
 from tlaverify.solvers.worker import resolve
 
 
@@ -44,6 +45,16 @@ class Plan:
     learn: bool = False
     trial: bool = False
     in_series: bool = False
+
+    def make_request(self, step: Pass, query: Query, units: int) -> Request:
+        return Request(
+            query.text,
+            budget=units,
+            seed=self.seed + step.seed,
+            options=step.options,
+            timeout=self.timeout,
+            memory=self.memory,
+        )
 
 
 def plan_of(options: Options, cache: Cache | None = None) -> Plan:
