@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Final
 
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, is_builtin, ref
 from tlaverify.models.evaluate.evaluate import Interpretation, evaluate, truth
@@ -26,26 +27,15 @@ class AssumedConstraints:
 
     def __init__(self, system: TransitionSystem) -> None:
         self._system = system
-        statements = [f.hypothesis.statement for f in system.assumptions]
         self._parts: Final[list[tuple[Term, frozenset[Symbol]]]] = [
             (part, self.constants_in(part))
-            for s in statements
-            if isinstance(s, Term)
+            for s in system.assumed
             for part in all_conjuncts(s, system.definitions)
         ]
 
     def constants_in(self, term: Term) -> frozenset[Symbol]:
         """The declared constants that the term mentions, directly or through definitions."""
-        found, seen, todo = set[Symbol](), set[Symbol](), [term]
-        while todo:
-            for t in subterms(todo.pop()):
-                if isinstance(t, Apply) and t.op not in seen:
-                    seen.add(t.op)
-                    if t.op in self._system.definitions:
-                        todo.append(self._system.definitions[t.op].body)
-                    elif t.op.kind is Kind.CONSTANT:
-                        found.add(t.op)
-        return frozenset(found)
+        return frozenset(s for s in symbols_in(term, self._system.definitions) if s.kind is Kind.CONSTANT)
 
     def verdicts(self, new: Symbol, chosen: Constants) -> Iterator[bool | None]:
         """Evaluate the conjuncts that mention the new constant and only constants with values.

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tlaverify.kernel.term import Level, Term, ref
+from tlaverify.kernel.term import Level, ref
 from tlaverify.models.evaluate.sorts import Sorts
 from tlaverify.models.systems.system import TransitionSystem
 
@@ -10,8 +10,7 @@ from tlaverify.models.systems.system import TransitionSystem
 def sorts_of(system: TransitionSystem) -> Sorts:
     """The sorts that follow from the specification, the ASSUMEs, and the state predicates of the modules."""
     sorts = Sorts(system.definitions)
-    assumed = (f.hypothesis.statement for f in system.assumptions)
-    sorts.analyse(s for s in assumed if isinstance(s, Term))
+    sorts.analyse(system.assumed)
     sorts.analyse((system.init, system.next))
     sorts.analyse(ref(s) for s in system.definitions if not s.arity and s.level is Level.STATE)
     return sorts

@@ -27,13 +27,8 @@ class Uses:
 
     def __init__(self, system: TransitionSystem) -> None:
         self._own: Final = system.own
-        assumed = [f.hypothesis.statement for f in system.assumptions]
-        self._bodies: Final = [
-            system.init,
-            system.next,
-            *(s for s in assumed if isinstance(s, Term)),
-            *(d.body for d in self._own.values()),
-        ]
+        defined = (definition.body for definition in self._own.values())
+        self._bodies: Final = [system.init, system.next, *system.assumed, *defined]
         self._parameters: Final[dict[Symbol, frozenset[int]]] = {}
         self._calculated: Final = frozenset(s for body in self._bodies for s in self._typed_uses(body))
 
