@@ -252,16 +252,8 @@ class LastCheck:
         reads = self._instance.reads(formula)
         if reads.after or self._instance.reads_run(formula):
             return partial(self._evaluate, formula)
-        read = [number for number, variable in enumerate(self._system.variables) if variable in reads.now]
-        known: dict[Row, bool | None] = {}
-
-        def evaluate(states: Sequence[Row]) -> bool | None:
-            key = tuple([states[0][number] for number in read])
-            if key not in known:
-                known[key] = self._evaluate(formula, states)
-            return known[key]
-
-        return evaluate
+        evaluate = self._instance.remembering(formula, lambda state: self._evaluate(formula, [state]))
+        return lambda states: evaluate(states[0])
 
     def _evaluate(self, formula: Term, states: Sequence[Row]) -> bool | None:
         """Each formula has a budget.  The more iterations it needs in a state, the fewer states it gets."""

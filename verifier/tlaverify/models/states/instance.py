@@ -6,8 +6,9 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, S
 from contextlib import contextmanager, suppress
 from functools import cached_property
 from math import isqrt
+from operator import itemgetter
 from pathlib import Path
-from typing import Any, Final, NamedTuple
+from typing import Any, Final, NamedTuple, TypeVar
 
 from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.meter import Operation, charge, uninterrupted
@@ -54,6 +55,8 @@ from tlaverify.models.states.problems import (
 )
 from tlaverify.models.states.tracking import KEPT, TrackedSuccessor
 from tlaverify.models.systems.system import Action, TransitionSystem
+
+T = TypeVar("T")
 
 _TLC_ERRORS = (NoValue, KeyError, Disputed)
 """The failures of a TLC model that the evaluator may not overrule."""
@@ -322,6 +325,23 @@ class Instance:
     def reads(self, term: Term) -> Reads:
         """The variables that the term reads in the current state and in the next state."""
         return self._writer.facts.reads(term)
+
+    def remembering(self, formula: Term, test: Callable[[State], T]) -> Callable[[State], T]:
+        """Test a state formula only once for each combination of the values that it reads."""
+        read = self.reads(formula).now
+        places = [i for i, variable in enumerate(self.system.variables) if variable in read]
+        select: Callable[[State], object] = itemgetter(*places) if places else lambda _: ()
+        known: dict[object, T] = {}
+
+        def remembered(state: State) -> T:
+            values = select(state)
+            try:
+                return known[values]
+            except KeyError:
+                pass  # an error of the test must not look like a consequence of this one
+            return known.setdefault(values, test(state))
+
+        return remembered
 
     @property
     def definitions(self) -> Mapping[Symbol, Definition]:

@@ -72,7 +72,8 @@ def search_instance(
 ) -> TraceSearch:
     """Search a single instance.  States for which ``keep`` is False are left out."""
     try:
-        is_violated = _violation_test(goal, instance)
+        holds = instance.predicate(goal)
+        is_violated = instance.remembering(goal, lambda state: not instance.call(holds, state))
         reached = instance.explore(limit, keep, is_violated)
         states = reached.states
         if not states or not is_violated(states[-1]):
@@ -98,21 +99,6 @@ def read_trace(goal: Term, instance: Instance, reached: Reached, last: int) -> T
         if given
         else TraceSearch(instance, trace, reached)
     )
-
-
-def _violation_test(goal: Term, instance: Instance) -> Callable[[State], bool]:
-    """Test whether the goal is false, once for each combination of values of the variables that it reads."""
-    holds, read = instance.predicate(goal), instance.reads(goal).now
-    places = [i for i, variable in enumerate(instance.system.variables) if variable in read]
-    known: dict[tuple[Value, ...], bool] = {}
-
-    def is_violated(state: State) -> bool:
-        values = tuple([state[i] for i in places])
-        if values not in known:
-            known[values] = not instance.call(holds, state)
-        return known[values]
-
-    return is_violated
 
 
 def _tlc_conditions(instance: Instance, way: Sequence[State], goal: Term) -> tuple[str, ...]:

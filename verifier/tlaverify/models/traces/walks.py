@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from itertools import islice
-from operator import itemgetter
 from random import Random
 from typing import Any, Final
 
@@ -178,20 +177,13 @@ class Walks:
         return self._tests[formula]
 
     def _compile_test(self, formula: Term) -> Callable[[State], bool]:
-        evaluate, read = self.compile_term(formula, ()), self.instance.reads(formula).now
-        places = [i for i, variable in enumerate(self.instance.system.variables) if variable in read]
-        select: Callable[[State], object] = itemgetter(*places) if places else lambda _: ()
-        known: dict[object, bool] = {}
+        evaluate = self.compile_term(formula, ())
 
         def holds(state: State) -> bool:
-            values = select(state)
-            is_true = known.get(values)
-            if is_true is None:
-                value = evaluate(state)
-                is_true = known[values] = isinstance(value, Boolean) and value.value
-            return is_true
+            value = evaluate(state)
+            return isinstance(value, Boolean) and value.value
 
-        return holds
+        return self.instance.remembering(formula, holds)
 
     def find_counterexample(self, formula: Term) -> State | None:
         """The first reachable state in which the formula is not true."""
