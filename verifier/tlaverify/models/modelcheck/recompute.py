@@ -57,17 +57,21 @@ def recompute_sample(model: FiniteModel, space: StateSpace, graph: ExploredGraph
     chance.shuffle(keys)  # the budget may end early, and the first states are the least typical
     if graph.is_started and len(graph.roots) <= _MAX_INITIAL:
         comparison.attempt("Init", comparison.compare_initial)
+    # If no state has left the queue and no walk was taken, no result rests on the code of the actions.
+    # To compile them only for this comparison would take a third of such a run on a large specification.
+    has_steps = space.has_compiled_actions or len(graph.queue) < len(graph.parents)
+    actions = model.instance.system.actions if has_steps else ()
     deadline = METER.spent + _MAX_SECONDS * SECOND
     for key in keys:
         if comparison.budget <= 0 or METER.spent > deadline:
             return
-        steps = space.transitions.steps(key)
+        steps = space.transitions.steps(key) if has_steps else []
         chosen = chance.sample(steps, min(len(steps), _STEPS_PER_STATE))
         for atom, holds in tests.items():
             following = [key ^ change for _, change in chosen] if checks.tests.is_action(atom) else [key]
             for after in following:
                 comparison.attempt(atom, partial(comparison.compare_truth, atom, holds, key, after))
-        for number, _ in enumerate(model.instance.system.actions):
+        for number, _ in enumerate(actions):
             following = [key ^ change for action, change in steps if action == number]
             comparison.attempt(number, partial(comparison.compare_steps, number, key, following))
 

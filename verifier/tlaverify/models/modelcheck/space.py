@@ -39,6 +39,10 @@ class StateSpace(KeySpace):
     def transitions(self) -> CachedTransitions:
         return CachedTransitions(self)
 
+    @property
+    def has_compiled_actions(self) -> bool:
+        return "transitions" in vars(self)
+
     def successors(self, key: int, failed: OnFailure | None = None) -> list[int]:
         """The second states of ``CachedTransitions.steps``."""
         return [key ^ change for _, change in self.transitions.steps(key, failed)]
