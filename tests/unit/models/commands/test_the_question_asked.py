@@ -89,7 +89,7 @@ def copy(case: str) -> None:
         ("wrapped-instance", "inductive M.tla", 10, "add ASSUME 0 < N"),
         ("helper-instance", "inductive M.tla", 10, "N = 0"),
         pytest.param("large-quorum", "check M.tla", 0, "vacuity is not ruled out", marks=pytest.mark.slow),
-        ("unused-instance", "inductive M.tla", 11, "it holds for N = 2"),
+        ("unused-instance", "inductive M.tla", 10, "N = 0"),
         ("operator-constant", "inductive M.tla", 11, "the ASSUMEs allow more"),
         ("excluded-label", "infer M.tla", 10, "x' = -1"),
         ("spelled-out-fairness", "check M.tla", 11, "is vacuous"),
