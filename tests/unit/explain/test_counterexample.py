@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import multiprocessing
 import shutil
 from collections.abc import Sequence
 from functools import cache, partial
@@ -13,6 +14,7 @@ from tlaverify.encodings.finite.scope import SearchBounds
 from tlaverify.explain.counterexample.finite_search import (
     Counterexample,
     find_counterexample,
+    find_in_worker,
     interpretation_of,
 )
 from tlaverify.explain.counterexample.reading import read_counterexample
@@ -24,6 +26,8 @@ from tlaverify.language.semantics.load import load_module
 from tlaverify.models.evaluate.evaluate import truth
 from tlaverify.models.evaluate.show import show_value
 from tlaverify.obligations.generate import obligations_of
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 pytestmark = pytest.mark.mostly_slow(13)
 
@@ -141,7 +145,7 @@ def test_a_step_that_is_not_inductive(tmp_path: Path) -> None:
 def test_sequences_over_many_values(tmp_path: Path) -> None:
     """Of the 10,101 sequences of at most two numbers of 1..100 some will do."""
     kept = obligation(ACCOUNT, "Kept", tmp_path)
-    found = values(check(find_counterexample(kept, candidates=0), kept))
+    found = values(check(find_counterexample(kept, is_wide=False), kept))
     assert int(found["balance'"]) < 0 < int(found["balance"])
 
 
@@ -150,7 +154,7 @@ def test_the_action_s_parameters_are_named(tmp_path: Path) -> None:
     found = check(find_counterexample(about), about)
     assert len(values(found)["sent"].split("kind")) == 2  # one message suffices
     text = "\n".join(reading_lines(read_counterexample(about, found)))
-    assert "Tell(Proc" in text
+    assert "Tell(p" in text
     assert '\n      + [kind |-> "tell", from |->' in text
 
 
@@ -229,7 +233,7 @@ def test_a_constant_without_a_type_can_be_compared_with_a_record(naturals: int, 
     shutil.copy(Path(__file__).parents[2] / "data/reviews/lease/LeaseElection.tla", tmp_path)
     about = obligation(LEASE_STEP, "Kept", tmp_path)
     sizes = tuple((symbol, 1) for symbol in about.declared if symbol.name == "MaxSkew")
-    found = check(find_counterexample(about, [SearchBounds(2, naturals, sizes=sizes)], candidates=0), about)
+    found = check(find_counterexample(about, [SearchBounds(2, naturals, sizes=sizes)], is_wide=False), about)
     assert found.scope.naturals == naturals
 
 
@@ -299,7 +303,7 @@ def suite(folder: str) -> tuple[Obligation, ...]:
 
 def refuted(obligations: Sequence[Obligation], models: bool) -> list[Obligation]:
     """What is refuted in small scopes; with ``models``, in those of exact queries, too, for longer."""
-    small = partial(find_counterexample, budget=2_000_000, candidates=0)
+    small = partial(find_counterexample, is_wide=False)
     search = find_counterexample if models else small
     return [o for o in obligations if search(o) is not None]
 
@@ -370,3 +374,15 @@ def test_a_recursion_on_an_unknown_number_is_refuted(name: str, tmp_path: Path) 
 def test_a_recursion_that_is_cut_off_refutes_no_true_theorem(name: str, tmp_path: Path) -> None:
     about = obligation(RECURSION, name, tmp_path)
     assert deeply(lambda: find_counterexample(about)) is None
+
+
+def test_the_death_of_a_worker_ends_only_its_search(tmp_path: Path) -> None:
+    text = "---- MODULE Small ----\nTHEOREM Zero == ASSUME NEW n \\in {0, 1} PROVE n = 0 OBVIOUS\n===="
+    about, others = obligation(text, "Zero", tmp_path), set(multiprocessing.active_children())
+    with WorkerPool(Options(jobs=1)) as pool:
+        assert values(check(find_in_worker(pool, about), about)) == {"n": "1"}
+        (worker,) = set(multiprocessing.active_children()) - others
+        worker.kill()
+        worker.join()
+        assert find_in_worker(pool, about) is None
+        assert find_in_worker(pool, about) is not None

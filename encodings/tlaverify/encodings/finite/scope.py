@@ -17,21 +17,22 @@ from typing import Final
 from tlaverify.encodings.finite.circuit import TRUE, Assignment, Circuit, Lit
 from tlaverify.encodings.finite.elements import pick_among, pick_element
 from tlaverify.encodings.finite.environment import SymbolicFrame
-from tlaverify.encodings.finite.ground import Grounder, Limits
-from tlaverify.encodings.finite.quantifiers import list_refinements
+from tlaverify.encodings.finite.ground import Grounder, Limits, Precision
 from tlaverify.encodings.finite.step import StepBuilder
 from tlaverify.encodings.finite.symbolic import (
     Choice,
     Space,
     Symbolic,
     SymbolicFunction,
+    SymbolicInt,
     SymbolicSet,
     Ternary,
     TooLarge,
     decode,
 )
 from tlaverify.encodings.finite.type_facts import TypeFacts
-from tlaverify.encodings.finite.unconstrained import actions_of, any_similar_value
+from tlaverify.encodings.finite.unconstrained import any_similar_value
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
@@ -51,14 +52,12 @@ class SearchBounds:
     steps       the largest number of ground formulas.
     descending  whether CHOOSE takes the last value instead of the first, as in ``evaluate.Interpretation``.
     depth       the largest nesting of recursive calls.
-
-    Models of exact queries suggest further values (``explain.counterexample.models``):
-
-    numbers     additional integers.
     sizes       for single constants, the number of elements of a set, or the value of a number that is an
                 interval's bound.
-    longest     the largest length of sequences; 0 for the default.
-
+    longest     the largest length of sequences, and the largest size of a subset of an infinite set.
+    unbounded   whether an unknown integer may have any value.  ``naturals`` then only limits the numbers that
+                must be listed, such as the arguments of a function.  If the scope is also ``loose``, the
+                bounds of intervals are such unknowns, too.
     free        the possible next values of a variable that the action does not determine in all its cases.
                 0: any value of its type.  1: any value of the same kind.  2: any
                 value.
@@ -70,33 +69,33 @@ class SearchBounds:
     steps: int = 250_000
     descending: bool = False
     depth: int = Limits().depth
-    numbers: tuple[int, ...] = ()
     sizes: tuple[tuple[Symbol, int], ...] = ()
-    longest: int = 0
+    longest: int = Limits().length
+    unbounded: bool = False
     free: int = 0
 
     def integers(self, more: int = 0) -> tuple[int, ...]:
         """The integers that stand in for Int. ``more`` extends the range beyond the naturals in scope."""
-        return tuple(sorted({*range(-2, self.naturals + more), *self.numbers}))
+        return tuple(range(-2, self.naturals + more))
 
     def size(self, symbol: Symbol) -> int:
         """The number of elements of the constant set."""
         return dict(self.sizes).get(symbol, self.models)
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Candidate:
     """Values for all symbols, from a model of the circuit.
 
-    witnesses  values for the goal's quantified variables.
+    witnesses  values that the evaluator tries for quantifiers over infinite sets.
     """
 
     constants: Mapping[Symbol, Value]
     tables: Mapping[Symbol, Mapping[tuple[Value, ...], Value]]
     state: Mapping[Symbol, Value]
     next_state: Mapping[Symbol, Value]
+    scope: SearchBounds
     witnesses: tuple[Value, ...] = ()
-    descending: bool = False
 
 
 class Unknowns:
@@ -116,15 +115,19 @@ class Unknowns:
     ) -> None:
         self.circuit: Final = Circuit(work=work)
         self.scope = scope
-        self.grounder: Final = Grounder(self.circuit, definitions, scope.integers(), scope.steps)
+        precision = Precision.INTEGERS if scope.unbounded else Precision.FINITE
+        self.grounder: Final = Grounder(self.circuit, definitions, scope.integers(), scope.steps, precision)
         self.grounder.descending = scope.descending
-        self.grounder.limits = Limits(length=scope.longest or Limits().length, depth=scope.depth)
+        self.grounder.limits = Limits(length=scope.longest, elements=scope.longest, depth=scope.depth)
         self.next: Final = SymbolicFrame({}, None)
         self.now: Final = SymbolicFrame({}, self.next)
         self._definitions: Final = definitions
         self._tables: dict[Symbol, dict[tuple[Value, ...], Symbolic]] = {}
         self._type_facts: Final = TypeFacts(facts, goal, definitions)
+        self._actions: Final = self._type_facts.list_actions()
         self.free_sets = False
+        self.free_variables = False
+        """Whether the action leaves a variable without a next value in one of its cases."""
         self.sizes: list[Lit] = []
         self.as_model_values: list[Lit] = []
         """The literals that give a model value to each constant without a type, such as ``NULL``."""
@@ -141,12 +144,18 @@ class Unknowns:
         used = self._type_facts.symbols_of(self._type_facts.terms)
         left = [s for s in symbols if s in used and s.arity == 0]
         for s in [s for s in left if s.kind is Kind.CONSTANT and self._type_facts.ends_interval(s)]:
-            self.grounder.constants[s] = self.scope.size(s)
+            if self.scope.unbounded and self.scope.loose:
+                self.free_sets = True
+                self.grounder.constants[s] = SymbolicInt(self.circuit.new_integer())
+            else:
+                self.grounder.constants[s] = self.scope.size(s)
             left.remove(s)
         untyped = [s for s in left if s.kind is Kind.CONSTANT and self._type_facts.typing_fact(s) is None]
-        for s in [s for s in untyped if self._type_facts.is_set(s)]:
+        sets = [s for s in untyped if self._type_facts.is_set(s)]
+        prefixes = self._choose_prefixes(sets, symbols)
+        for s in sets:
             self.free_sets = True
-            name = "e" if self.scope.loose else s.name
+            name = "e" if self.scope.loose else prefixes[s]
             names = frozenset(Model(f"{name}{i}") for i in range(1, self.scope.size(s) + 1))
             self.grounder.constants[s] = self._subset_of(names) if self.scope.loose else names
             left.remove(s)
@@ -160,10 +169,24 @@ class Unknowns:
         self.now.views.clear()
         if self.now.state:
             builder = StepBuilder(self.grounder, [*self.now.state], self.now.state, self._free, self._widen)
-            self.next.state.update(builder.build(conjunction(actions_of(self._type_facts))).state)
+            self.next.state.update(builder.build(conjunction(self._actions)).state)
+
+    def _choose_prefixes(self, sets: Iterable[Symbol], declared: Iterable[Symbol]) -> dict[Symbol, str]:
+        """The elements of Acceptors are ``a1, a2``, or ``acc1, acc2`` if the obligation has a name ``a1``."""
+        used = symbols_in(conjunction(self._type_facts.terms), self._definitions)
+        taken = {s.name.partition("!")[0] for s in (*declared, *used)}  # a Skolem constant is ``a1!0``
+        prefixes = {}
+        for s in sorted(sets, key=lambda s: (len(s.name), s.name)):
+            word = s.name.rpartition("!")[2].lower()
+            numbers = range(1, self.scope.size(s) + 1)
+            short = (word[:n] for n in (1, 3, 4, 6) if n < len(s.name) and word[:n].isidentifier())
+            prefixes[s] = next((p for p in short if taken.isdisjoint(f"{p}{i}" for i in numbers)), s.name)
+            taken.update(f"{prefixes[s]}{i}" for i in numbers)
+        return prefixes
 
     def _free(self, variable: Symbol) -> Symbolic:
         """The next value of a variable that the action does not assign."""
+        self.free_variables = bool(self._actions)
         if not self.scope.free:
             return self._widen(variable)
         return any_similar_value(
@@ -261,28 +284,19 @@ class Unknowns:
             table[args] = pick_among(self.grounder, options)
         return table[args]
 
-    def learn(self, true: frozenset[Lit]) -> list[Lit]:
-        """Return clauses that refute the wrong guesses of the model with the true inputs ``true``."""
-        try:
-            return list_refinements(self.grounder, Assignment(self.circuit, true))
-        except (TooLarge, OverflowError, RecursionError):
-            return []
-
-    def read(self, true: frozenset[Lit]) -> Candidate:
-        """Decode the model whose set of true inputs is ``true``."""
-        model = Assignment(self.circuit, true)
+    def read(self, model: Assignment) -> Candidate:
+        """The values of all symbols in the model."""
         value = partial(decode, model=model)
         candidate = Candidate(
             {s: value(v) for s, v in self.grounder.constants.items()},
             {s: {a: value(v) for a, v in t.items()} for s, t in self._tables.items()},
             {s: value(v) for s, v in self.now.state.items()},
             {s: value(v) for s, v in self.next.state.items()},
-            descending=self.scope.descending,
+            self.scope,
         )
         charge(Operation.GATE, len(model.known))
         return candidate
 
-
-def formula_of(unknowns: Unknowns, term: Term) -> Ternary:
-    """The formula's truth value in the unknown states."""
-    return unknowns.grounder.formula(term, {}, unknowns.now)
+    def ground(self, formula: Term) -> Ternary:
+        """The formula's truth value in the unknown states."""
+        return self.grounder.formula(formula, {}, self.now)

@@ -2,30 +2,47 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from functools import partial
 from itertools import islice
 from typing import Final
 
-from tlaverify.encodings.finite.circuit import FALSE, Lit
-from tlaverify.encodings.finite.scope import Candidate, SearchBounds, Unknowns, formula_of
+from tlaverify.encodings.finite.circuit import FALSE, Assignment, Lit
+from tlaverify.encodings.finite.scope import Candidate, SearchBounds, Unknowns
 from tlaverify.encodings.finite.symbolic import TooLarge
-from tlaverify.encodings.finite.type_facts import TypeFacts
-from tlaverify.encodings.finite.unconstrained import PrimedMentions, actions_of
-from tlaverify.explain.counterexample.models import scopes_of_models
+from tlaverify.explain.counterexample.models import list_model_sizes
 from tlaverify.explain.counterexample.skolemise import SkolemisedGoal, skolemise_goal
-from tlaverify.kernel.mentions import mentions_next, reached, reached_subterms, symbols_in
-from tlaverify.kernel.rewrite import conjuncts, subterms
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.mentions import mentions_next, reached_subterms, symbols_in
+from tlaverify.kernel.meter import METER, Operation, charge
+from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import New, Obligation, Sequent
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Num, Symbol, Term, is_builtin
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Kind,
+    Level,
+    Num,
+    Symbol,
+    Term,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
 from tlaverify.kernel.work import OutOfWork, at_most
 from tlaverify.models.evaluate.evaluate import OUT_OF_STEPS, Interpretation, truth
 from tlaverify.models.evaluate.values import Undefined, Value, to_text
 from tlaverify.obligations.formula import close, matrix
 from tlaverify.obligations.replace import terms_of
-from tlaverify.solvers.circuits import Solver
-from tlaverify.solvers.incremental import LocalContext, Open
+from tlaverify.solvers.circuit_search import CircuitSearch, Core, NoAnswer
+from tlaverify.solvers.schedule.calls import CallFailure, WorkerCall
+from tlaverify.solvers.schedule.run import run_calls
+from tlaverify.solvers.schedule.wire import without_hints
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 SCOPES: Final = (
     SearchBounds(2, 2),
@@ -37,40 +54,37 @@ SCOPES: Final = (
 )
 """The scopes that are searched, smallest first."""
 
+_INTEGER_BUDGET: Final = 0.015
+"""The share of a cell's budget for a query with integers.  A nonlinear one uses it in half a second."""
 _MAX_GATES: Final = 600_000
 """Maximum conjunctions in one scope's circuit (about four seconds). The tests need 130,000."""
 _MAX_STEPS: Final = 2_000_000
 """Step limit for collecting an obligation's terms. The tests need 2,048."""
 _MAX_TRIES: Final = 10
+_MAX_MODELS: Final = 2
+"""So many models of the query with sorts may suggest a scope."""
+_MAX_ELEMENTS: Final = 7
+"""Of a constant set or a sequence.  The circuit of a set of subsets doubles with each element."""
 _LARGEST_NUMERAL: Final = 24
 """A circuit has inputs for each number in its scope, so the scope does not grow to larger numerals."""
 _DEEP_RECURSION: Final = 400
 """The depth of a last scope, for recursions on large numerals.  It comes last as it is often too large."""
 
 
-@dataclass(frozen=True, slots=True)
-class Counterexample:
+@dataclass(frozen=True)
+class Counterexample(Candidate):
     """Values for which all hypotheses of the obligation are TRUE and its goal is FALSE.
 
     The evaluator has confirmed this with all definitions expanded.  No ASSUME of the module is FALSE, whether
     it is cited or not: a model that an uncited ASSUME excludes is not a counterexample.
 
     undecided   the names of the uncited ASSUMEs whose truth the evaluator cannot determine.
-    witnesses   values that the evaluator tries for quantifiers over infinite sets.
-    descending  whether CHOOSE is the second choice operator of ``evaluate.Interpretation``.
     unused      the enclosing steps with an uncited assumption that is not TRUE.  The step itself may then be
                 true, and only its proof lacks a citation.
     model       the meanings of operators, if they are those of a TLC model.
     """
 
-    constants: Mapping[Symbol, Value]
-    tables: Mapping[Symbol, Mapping[tuple[Value, ...], Value]]
-    state: Mapping[Symbol, Value]
-    next_state: Mapping[Symbol, Value]
-    scope: SearchBounds
     undecided: tuple[str, ...] = ()
-    witnesses: tuple[Value, ...] = ()
-    descending: bool = False
     unused: tuple[str, ...] = ()
     model: Interpretation | None = None
 
@@ -78,16 +92,12 @@ class Counterexample:
 def find_counterexample(
     obligation: Obligation,
     scopes: Sequence[SearchBounds] = SCOPES,
-    budget: int = 20_000_000,
-    candidates: int = 6,
-    where: Open = LocalContext,
+    is_wide: bool = True,
     work: int = _MAX_GATES,
 ) -> Counterexample | None:
     """A confirmed counterexample with small sets, or None.
 
-    budget      Z3's resource units for each query about a circuit.
-    candidates  the number of further scopes to try, which are taken from models of the exact queries.
-    where       opens contexts of Z3.
+    is_wide     whether to go on with larger sets, longer sequences and all integers.
     work        the limit on conjunctions in a scope.  A scope that exceeds it is skipped, with all larger
                 ones.
     """
@@ -97,7 +107,7 @@ def find_counterexample(
         with at_most(_MAX_STEPS, "look for a counterexample"):
             if _depends_on_all_next_states(obligation):
                 return None
-            found = _search(obligation, scopes, budget, candidates, where, work=work)
+            found = _search(obligation, scopes, is_wide, work)
             own = obligation.unused_assumptions
             if found is None or not own:
                 return found
@@ -111,10 +121,38 @@ def find_counterexample(
                 return found
             # a counterexample that satisfies the step's assumptions is more informative
             cited = replace(obligation, hypotheses=(*own, *obligation.hypotheses))
-            better = _search(cited, scopes=scopes, budget=budget, candidates=0, where=where, work=work)
+            better = _search(cited, scopes=scopes, is_wide=False, work=work)
             return better or replace(found, unused=tuple(dict.fromkeys(broken)))
     except OutOfWork:
         return None
+
+
+def find_in_worker(
+    pool: WorkerPool, obligation: Obligation, scopes: Sequence[SearchBounds] = SCOPES, is_wide: bool = True
+) -> Counterexample | None:
+    """Like ``find_counterexample``, but a solver that crashes or fills the memory ends only a worker.
+
+    Raises KeyboardInterrupt, and DiagnosticError for a defect of the search.
+    """
+    sent = replace(without_hints(obligation), rests_on=obligation.rests_on)  # ``statements`` needs that
+    call = WorkerCall(_run_metered, partial(find_counterexample, sent, scopes, is_wide))
+    results: list[tuple[Counterexample | None, int] | CallFailure] = []
+    run_calls([call], pool, lambda _, result: results.append(result))
+    if isinstance(result := results[0], CallFailure):
+        if result.is_defect:
+            message = f"the search for a counterexample has failed: {result.reason}"
+            raise DiagnosticError([Diagnostic("internal", message)])
+        return None
+    found, spent = result
+    charge(Operation.SOLVER_MICROSECOND, spent // Operation.SOLVER_MICROSECOND)
+    return found
+
+
+def _run_metered(search: Callable[[], Counterexample | None]) -> Iterator[tuple[Counterexample | None, int]]:
+    """The result, and its work.  That counts for the budget of the main process."""
+    began = METER.spent
+    found = search()
+    yield found, METER.spent - began
 
 
 def _depends_on_all_next_states(obligation: Obligation) -> bool:
@@ -132,70 +170,55 @@ def _depends_on_all_next_states(obligation: Obligation) -> bool:
 
 
 def _search(
-    obligation: Obligation,
-    scopes: Sequence[SearchBounds],
-    budget: int,
-    candidates: int,
-    where: Open,
-    work: int,
+    obligation: Obligation, scopes: Sequence[SearchBounds], is_wide: bool, work: int
 ) -> Counterexample | None:
     stated = statements(obligation)
     if stated is None:
         return None
-    return _FiniteSearch(
-        obligation, stated, extra=_assumptions(obligation), budget=budget, where=where, work=work
-    ).run(scopes, candidates)
+    return _FiniteSearch(obligation, stated, extra=_assumptions(obligation), work=work).run(scopes, is_wide)
 
 
 _TOO_LARGE: Final = (TooLarge, OverflowError, RecursionError)
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class _FiniteSearch:
     """The search for a counterexample, whether or not it satisfies uncited assumptions of enclosing steps.
 
     stated               the hypotheses as formulas.
     extra                uncited ASSUMEs of modules, by name.  None of them may be FALSE.
-    budget, where, work  as for ``find_counterexample``.
-    sizes                the numbers of nodes of the circuits so far.
+    work                 as for ``find_counterexample``.
     costly               the hypotheses whose evaluation has run out of steps.
+    has_free_variables   whether a circuit has shown that the action does not determine a next value.
     """
 
     obligation: Obligation
     stated: list[Term]
     extra: list[tuple[str, Term]]
-    budget: int
-    where: Open
     work: int
-    sizes: list[int] = field(default_factory=list)
     costly: set[Term] = field(default_factory=set)
+    has_free_variables: bool = False
 
-    def run(self, scopes: Sequence[SearchBounds], candidates: int) -> Counterexample | None:
-        """The first counterexample in these scopes, in others that the obligation suggests, or in
-        ``candidates`` scopes from models."""
+    def run(self, scopes: Sequence[SearchBounds], is_wide: bool) -> Counterexample | None:
+        """The first counterexample in these scopes, or in others that the obligation suggests."""
         goal, definitions = self.obligation.goal, self.obligation.definitions
         parts = list(reached_subterms((*self.stated, goal), definitions))
         numerals = list(dict.fromkeys(t.value for t in parts if isinstance(t, Num)))
         chooses = any(isinstance(t, Bind) and t.binder is Binder.CHOOSE for t in parts)
         too_large: list[SearchBounds] = []
-        free = self._scopes_of_free(scopes[0])
-        wider = _scopes_of_numerals(numerals, scopes)
-        also = [replace(s, free=2) for s in wider if free]
-        assumed = (*self._scopes_of_orders(scopes), *self._scopes_of_bounds([*scopes, *wider]))
-        for scope in (scopes[0], *free, *scopes[1:], *wider, *also, *assumed):
+        for scope in self._list_small_scopes(scopes, numerals):
             if (scope.descending and not chooses) or any(_within(small, scope) for small in too_large):
                 continue
             try:
                 found = self._in_scope(SkolemisedGoal((), (), goal), scope)
             except _TOO_LARGE:
-                self.sizes.append(self.work)
                 too_large += [] if scope.free else [scope]
                 found = None
             if found is not None:
                 return found
         opened = skolemise_goal(goal, definitions)
-        base = free[-1] if free else scopes[0]
-        for scope in islice(scopes_of_models(self.obligation, numerals, base, self.where), candidates):
+        base = replace(scopes[0], free=2) if self.has_free_variables else scopes[0]
+        for scope in self._list_wide_scopes(base, opened, parts) if is_wide else ():
             with suppress(*_TOO_LARGE):
                 found = self._in_scope(opened, scope)
                 if found is not None:
@@ -207,35 +230,39 @@ class _FiniteSearch:
                 return self._in_scope(SkolemisedGoal((), (), goal), replace(scopes[0], depth=_DEEP_RECURSION))
         return None
 
-    def _scopes_of_orders(self, scopes: Sequence[SearchBounds]) -> list[SearchBounds]:
-        """A scope for assumptions such as ``Skew < Timeout``.
+    def _list_small_scopes(
+        self, scopes: Sequence[SearchBounds], numerals: Sequence[int]
+    ) -> Iterator[SearchBounds]:
+        """The given scopes, and those that the obligation suggests.  The first shows the free variables."""
+        yield scopes[0]
+        if self.has_free_variables:
+            yield from (replace(scopes[0], free=n) for n in (1, 2))
+        wider = _scopes_of_numerals(numerals, scopes)
+        yield from (*scopes[1:], *wider)
+        if self.has_free_variables:
+            yield from (replace(scope, free=2) for scope in wider)
 
-        In the others, a constant that ends an interval has the largest value, so no constant can exceed it.
-        """
-        facts = (part for fact in (*self.stated, *(t for _, t in self.extra)) for part in conjuncts(fact))
-        constants: dict[Term, Symbol] = {
-            Apply(s): s for s in self.obligation.declared if s.kind is Kind.CONSTANT and not s.arity
-        }
-        orders = (f.args for f in facts if is_builtin(f, "<") and all(a in constants for a in f.args))
-        sizes = tuple({constants[smaller]: 1 for smaller, _ in orders}.items())
-        naturals = max(3, *(scope.naturals for scope in scopes))
-        return [replace(scopes[0], naturals=naturals, sizes=sizes)] if sizes else []
-
-    def _scopes_of_bounds(self, scopes: Sequence[SearchBounds]) -> tuple[SearchBounds, ...]:
-        """A scope for an uncited ASSUME such as ``Timeout >= 10``, which may exclude all the others."""
-        wholes = reached((t for _, t in self.extra), self.obligation.definitions)
-        numerals = [t.value for whole in wholes for t in subterms(whole) if isinstance(t, Num)]
-        return _scopes_of_numerals(numerals, scopes)[:1]
-
-    def _scopes_of_free(self, scope: SearchBounds) -> tuple[SearchBounds, ...]:
-        """Scopes that allow variables to change if the step does not determine their next value."""
-        obligation = self.obligation
-        type_facts = TypeFacts(self.stated, obligation.goal, obligation.definitions)
-        actions = actions_of(type_facts)
-        mentions = PrimedMentions(type_facts, obligation.definitions).always(actions)
-        if not actions or all(s in mentions for s in obligation.declared if s.kind is Kind.VARIABLE):
-            return ()
-        return tuple(replace(scope, free=n) for n in (1, 2))
+    def _list_wide_scopes(
+        self, base: SearchBounds, opened: SkolemisedGoal, parts: Sequence[Term]
+    ) -> Iterator[SearchBounds]:
+        """The sizes in models of the query, and then all integers.  ``parts`` are the obligation's terms."""
+        larger = (sizes for sizes in list_model_sizes(self.obligation) if set(sizes.values()) - {base.models})
+        for sizes in islice(larger, _MAX_MODELS):
+            yield replace(base, sizes=tuple((s, min(n, _MAX_ELEMENTS)) for s, n in sizes.items()))
+        # ``Len(q) < 4`` needs four elements, and ``f[4]`` four arguments.
+        small = max((t.value for t in parts if isinstance(t, Num) and t.value <= _MAX_ELEMENTS), default=0)
+        longest = max(base.longest, small) + 1
+        wide = replace(base, naturals=longest + 1, longest=longest, unbounded=True)
+        if any(isinstance(t, Num) or is_builtin_of(t, ("Nat", "Int", "Seq")) for t in parts):
+            yield wide
+        elif opened.symbols:  # without its quantifiers, the goal may show an action
+            yield base
+        # Each ``NEW a \in S`` may need an element of its own.
+        facts = (part for fact in (*self.stated, *opened.stated) for part in conjuncts(fact))
+        named = Counter(fact.args[1] for fact in facts if is_builtin(fact, "\\in"))
+        many = {s: named[ref(s)] for s in self.obligation.declared if named[ref(s)] > base.models}
+        if many or any(is_builtin(t, "..") for t in parts):
+            yield replace(wide, loose=True, sizes=tuple((s, min(n, _MAX_ELEMENTS)) for s, n in many.items()))
 
     def _in_scope(self, opened: SkolemisedGoal, scope: SearchBounds) -> Counterexample | None:
         """Search one scope.  Raises one of ``_TOO_LARGE``."""
@@ -251,41 +278,40 @@ class _FiniteSearch:
             scope=scope,
             work=self.work,
         )
+        self.has_free_variables |= unknowns.free_variables
         if not unknowns.free_sets and (scope.loose or scope.models == 0):
             return None
-        asserted = [formula_of(unknowns, f).holds for f in stated]
+        asserted = [unknowns.ground(f).holds for f in stated]
         for _, t in self.extra:
-            truth_of = formula_of(unknowns, t)
+            truth_of = unknowns.ground(t)
             asserted.append(-truth_of.fails if truth_of.holds == FALSE else truth_of.holds)
-        asserted.append(formula_of(unknowns, opened.goal).fails)
-        self.sizes.append(len(unknowns.circuit))
+        asserted.append(unknowns.ground(opened.goal).fails)
         if FALSE in asserted:
             return None
+        search = CircuitSearch(unknowns.grounder, _INTEGER_BUDGET if scope.unbounded else None)
+        search.solver.require(*asserted)
 
-        def read(true: frozenset[Lit]) -> tuple[Candidate, Candidate]:
-            """Decode a model twice: with the Skolem constants, and with their values as witnesses instead."""
-            found = unknowns.read(true)
-            numbers = tuple(scope.numbers)
-            constants = {s: v for s, v in found.constants.items() if s not in opened.symbols}
-            own = tuple(v for s, v in found.constants.items() if s in opened.symbols)
-            whole = replace(found, constants=constants, witnesses=own + numbers)
-            return replace(found, witnesses=numbers), whole
-
-        def good(true: frozenset[Lit]) -> bool:
-            instance, candidate = read(true)
+        def confirm(model: Assignment) -> Candidate | None:
+            """The model's values.  Those of the Skolem constants become witnesses."""
+            found = replace(unknowns.read(model), witnesses=search.read_witnesses(model))
             if opened.symbols:  # a single instance is refuted faster than the whole goal
-                meaning = interpretation_of(instance, obligation)
+                meaning = interpretation_of(found, obligation)
                 if truth(opened.goal, meaning) is not False:
-                    return False
+                    return None
                 if any(truth(t, meaning) is not True for t in opened.stated):
-                    return False
+                    return None
+            constants = {s: v for s, v in found.constants.items() if s not in opened.symbols}
+            own = (v for s, v in found.constants.items() if s in opened.symbols)
+            candidate = replace(found, constants=constants, witnesses=(*own, *found.witnesses))
             meaning = interpretation_of(candidate, obligation)
-            return self._confirms(candidate) and all(truth(t, meaning) is not False for _, t in self.extra)
+            if self._confirms(candidate) and all(truth(t, meaning) is not False for _, t in self.extra):
+                return candidate
+            return None
 
-        model = _confirmed_model(unknowns, Solver(unknowns.circuit, asserted, self.budget, self.where), good)
-        return None if model is None else self._build_minimal_counterexample(read(model)[1], scope)
+        found = _find_smallest(search, unknowns, confirm)
+        return None if found is None else self._build_minimal_counterexample(found)
 
-    def _confirms(self, candidate: Candidate | Counterexample) -> bool:
+    def _confirms(self, candidate: Candidate) -> bool:
         """Whether the evaluator finds the goal FALSE and every hypothesis TRUE.
 
         Raises OutOfWork if it takes too many steps to evaluate the goal, or a hypothesis for the second time.
@@ -307,19 +333,11 @@ class _FiniteSearch:
                 return False
         return True
 
-    def _build_minimal_counterexample(self, candidate: Candidate, scope: SearchBounds) -> Counterexample:
+    def _build_minimal_counterexample(self, candidate: Candidate) -> Counterexample:
         """Build the counterexample, and undo each change of a variable that it does not need."""
         meaning = interpretation_of(candidate, self.obligation)
-        found = Counterexample(
-            candidate.constants,
-            candidate.tables,
-            candidate.state,
-            candidate.next_state,
-            scope,
-            undecided=tuple(n for n, t in self.extra if isinstance(truth(t, meaning), Undefined)),
-            witnesses=candidate.witnesses,
-            descending=candidate.descending,
-        )
+        undecided = tuple(name for name, t in self.extra if isinstance(truth(t, meaning), Undefined))
+        found = Counterexample(**vars(candidate), undecided=undecided)
         for variable, value in found.state.items():
             if found.next_state.get(variable, value) != value:
                 fewer = replace(found, next_state={**found.next_state, variable: value})
@@ -390,44 +408,39 @@ def _assumptions(obligation: Obligation) -> list[tuple[str, Term]]:
     ]
 
 
-def _confirmed_model(
-    unknowns: Unknowns, solver: Solver, good: Callable[[frozenset[Lit]], bool], is_retry: bool = False
-) -> frozenset[Lit] | None:
-    """Find a model that the evaluator confirms, preferring small sets in the state."""
-    best: frozenset[Lit] | None = None
-    too_few, enough, tries = -1, 0, _MAX_TRIES
-    while tries and (best is None or too_few + 1 < enough):
-        middle = (too_few + enough) // 2
-        true = solver.model((), [] if best is None else [solver.at_most(middle, unknowns.sizes)])
-        if true is None and best is None:
-            return None
-        if true is None:
-            too_few = middle
-            continue
-        if not good(true):
-            learnt = unknowns.learn(true)
-            solver.require(learnt)
-            if learnt:
-                continue
-            tries -= 1
-            solver.exclude(true)
-            true = solver.minimised(true, unknowns.memberships)
-            if not good(true):
-                continue
-        number = sum(i in true for i in unknowns.sizes)
-        if best is None or number < enough:
-            best, enough = true, number
-    if best is None:
-        if is_retry or not unknowns.as_model_values:
-            return None
+def _find_smallest(
+    search: CircuitSearch, unknowns: Unknowns, confirm: Callable[[Assignment], Candidate | None]
+) -> Candidate | None:
+    """The confirmed model with the fewest elements in the sets of its state."""
+    circuit, best, size = search.circuit, None, 0
+
+    def keep_or_exclude(model: Assignment) -> Candidate | None:
+        nonlocal best, size
+        if (candidate := confirm(model)) is None:
+            search.solver.require(-circuit.and_(lit if lit in model.true else -lit for lit in circuit.inputs))
+        else:
+            best, size = candidate, sum(lit in model.true for lit in unknowns.sizes)
+        return candidate
+
+    def find(wishes: Sequence[Lit]) -> Candidate | Core | NoAnswer:
+        """The circuit only approximates the obligation, so a few further models follow a spurious one."""
+        for _ in range(_MAX_TRIES):
+            if (found := search.find(wishes, keep_or_exclude, unknowns.memberships)) is not NoAnswer.SPURIOUS:
+                return found
+        return NoAnswer.SPURIOUS
+
+    if find(()) is NoAnswer.SPURIOUS and unknowns.as_model_values:
         # The solver may stick to NULL = 3, although the evaluator cannot compare that with a record.
-        solver.require(unknowns.as_model_values)
-        return _confirmed_model(unknowns, solver, good, is_retry=True)
-    small = solver.minimised(best, [*unknowns.sizes, *unknowns.memberships])
-    return small if good(small) else best
+        search.solver.require(*unknowns.as_model_values)
+        find(())
+    with suppress(*_TOO_LARGE):
+        at_least = circuit.count_up_to(unknowns.sizes, size)
+        while size and isinstance(find([-at_least[size]]), Candidate):
+            pass
+    return best
 
 
-def interpretation_of(found: Candidate | Counterexample, obligation: Obligation) -> Interpretation:
+def interpretation_of(found: Candidate, obligation: Obligation) -> Interpretation:
     constants: dict[Symbol, Value | Callable[[tuple[Value, ...]], Value | Undefined]] = dict(found.constants)
     for symbol, table in found.tables.items():
         constants[symbol] = _lookup(symbol, table)
@@ -444,7 +457,7 @@ def interpretation_of(found: Candidate | Counterexample, obligation: Obligation)
         found.state,
         found.next_state,
         obligation.definitions,
-        found.descending,
+        found.scope.descending,
         witnesses=found.witnesses,
     )
 

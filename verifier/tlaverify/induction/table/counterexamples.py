@@ -19,10 +19,9 @@ from tlaverify.explain.counterexample.action import STUTTERING
 from tlaverify.explain.counterexample.finite_search import (
     SCOPES,
     Counterexample,
-    find_counterexample,
+    find_in_worker,
     interpretation_of,
 )
-from tlaverify.explain.counterexample.names import with_short_names
 from tlaverify.explain.counterexample.reading import read_counterexample
 from tlaverify.explain.refute import QUICK, Refutation
 from tlaverify.explain.render.text import action_text
@@ -41,20 +40,13 @@ from tlaverify.models.evaluate.values import Model, Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.verification_conditions import consecution, initiation, stuttering_consecution
-from tlaverify.solvers.incremental import Open
-
-_QUICK_BUDGET: Final = 4_000_000
-"""Z3's resource units for a query in the smallest scopes.
-
-That is about a second, which each open cell may cost.
-"""
 
 
 class Scopes(Enum):
     """Where to search. The values name the failures in the cache."""
 
     SMALLEST = "smallest scopes"
-    LARGER = "three elements and three numbers, the sizes in a model of the query, and near reachable states"
+    LARGER = "three elements and three numbers, the sizes in a model, all integers, and near reachable states"
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,7 +74,6 @@ def _with_parameters(meaning: Interpretation, system: TransitionSystem) -> Inter
 class CounterexampleSearch:
     """Searches for counterexamples in the cells of one table.
 
-    where      opens the contexts of Z3.
     on_search  is called before each search that has not failed before.
     """
 
@@ -91,10 +82,9 @@ class CounterexampleSearch:
         system: TransitionSystem,
         candidate: CandidateInvariant,
         checker: Checker,
-        where: Open,
         on_search: Callable[[], None],
     ) -> None:
-        self._system, self._checker, self._where, self._on_search = system, checker, where, on_search
+        self._system, self._checker, self._on_search = system, checker, on_search
         self._formulas: Final = {c.name: c.formula for c in candidate.conjuncts}
         self._columns: Final = list_columns(system)
         self._nearby: Final = NearbySearch(system)
@@ -112,7 +102,7 @@ class CounterexampleSearch:
             if false is None:
                 if key.column and (apart := [*self._list_separations(found)]):
                     found = self._search(key, [*self._formulas], Scopes.SMALLEST, apart) or found
-                return Refinement(premises, self._read_refutation(key, whole, with_short_names(whole, found)))
+                return Refinement(premises, self._read_refutation(key, whole, found))
             premises = tuple(name for name in self._formulas if name == false or name in premises)
         return Refinement(premises)
 
@@ -141,8 +131,8 @@ class CounterexampleSearch:
 
         def search() -> Counterexample | None:
             self._on_search()
-            bounds, from_models = (QUICK, 0) if scopes is Scopes.SMALLEST else (SCOPES[-1:], 1)
-            found = find_counterexample(obligation, bounds, _QUICK_BUDGET, from_models, self._where)
+            bounds, is_wide = (QUICK, False) if scopes is Scopes.SMALLEST else (SCOPES[-1:], True)
+            found = find_in_worker(self._checker.prover.pool, obligation, bounds, is_wide)
             if found or scopes is not Scopes.LARGER or self._columns[key.column].action is None:
                 return found
             target = self._formulas[key.conjunct]

@@ -34,8 +34,7 @@ from tlaverify.kernel.verdict import (
 from tlaverify.kernel.work import OutOfWork
 from tlaverify.obligations.ptl.decide import Exhausted, Satisfiable
 from tlaverify.solvers.driver import Driver, OptionValue
-from tlaverify.solvers.remote import ContextRequest, Contexts
-from tlaverify.solvers.request import Request, reason_text, request_key, unknown
+from tlaverify.solvers.request import reason_text, request_key, unknown
 from tlaverify.solvers.schedule.cache import disagreement, is_cacheable, is_reusable
 from tlaverify.solvers.schedule.calls import WorkerCall
 from tlaverify.solvers.schedule.hinted import HINT, SHARED_BUDGET_S, HintedProof, Hinting
@@ -124,15 +123,11 @@ def cost(attempt: Attempt, driver: Driver) -> float:
 
 
 def make_runner(plan: Plan) -> Callable[[object, Progress], object]:
-    """Create a worker's message handler, which accepts Tasks and requests for Z3 contexts."""
+    """Create a worker's message handler, which accepts a Task or a WorkerCall."""
     receiver = Receiver()
     tools = Tools(plan)
-    contexts = Contexts()
 
     def handle(message: object, progress: Progress) -> object:
-        if isinstance(message, ContextRequest):
-            return contexts.answer(message, progress)
-        contexts.clear()  # a worker gets a task only when none of its contexts is in use
         if isinstance(message, WorkerCall):
             return message.answer(progress)
         task = cast(Task, message)
@@ -462,7 +457,7 @@ class PortfolioRun:
         is_own = self.series != _COMMON_SERIES
         seconds = min(seconds, _SERIES_SECONDS if is_own else SHARED_BUDGET_S)
         units = self.tools.plan.drivers[step.solver].units(seconds)
-        request = replace(self._make_request(step, query, units), shared=True, series=self.series)
+        request = replace(self.tools.plan.make_request(step, query, units), shared=True, series=self.series)
         try:
             engine = self.tools.engine(step.solver)
         except Exception:  # the ordinary query reports it
@@ -472,17 +467,6 @@ class PortfolioRun:
         is_final = outcome.answer is Answer.UNSAT or (is_own and outcome.cause is Cause.INCOMPLETE)
         return outcome if is_final else None
 
-    def _make_request(self, step: Pass, query: Query, units: int) -> Request:
-        plan = self.tools.plan
-        return Request(
-            query.text,
-            budget=units,
-            seed=plan.seed + step.seed,
-            options=step.options,
-            timeout=plan.timeout,
-            memory=plan.memory,
-        )
-
     def _outcome(self, step: Pass, query: Query, units: int) -> tuple[Outcome, Outcome | None]:
         """The outcome to use, and the cached one.  They are the same unless the cache is being rechecked."""
         plan = self.tools.plan
@@ -490,7 +474,7 @@ class PortfolioRun:
             engine = self.tools.engine(step.solver)
         except Exception as problem:
             return Outcome(Answer.ERROR, step.solver, "unknown", f"cannot be loaded: {problem}"), None
-        request = self._make_request(step, query, units)
+        request = plan.make_request(step, query, units)
         key, kept = "", None
         if plan.cache is not None:
             key = request_key(request, plan.drivers[step.solver], engine.version)
