@@ -39,6 +39,8 @@ class IncrementalSolver:
 
     def __init__(self, budget: int, options: Mapping[str, OptionValue]) -> None:
         self._library: Final = load_library()
+        # Only the large tables of a context need the library's thread.  For a command, the switch between
+        # the threads would take longer than most queries about a circuit.
         self._context: Final = self._library.run(self._open_context)
         weakref.finalize(self, self._library.later, self._context.close).atexit = False
         lines = [f"(set-option :{name} {option_text(value)})" for name, value in options.items()]
@@ -48,12 +50,9 @@ class IncrementalSolver:
         self._library.forget_options(0)
         return self._library.open()
 
-    def _execute(self, text: str) -> str:
-        return self._library.run(lambda: self._context.execute(text))
-
     def add(self, text: str) -> None:
         """Add declarations and assertions."""
-        output = self._execute(text) if text.strip() else ""
+        output = self._context.execute(text) if text.strip() else ""
         if output.strip():  # Z3 skips what it cannot parse, and continues
             raise Refused(output)
 
@@ -63,23 +62,23 @@ class IncrementalSolver:
         A literal is the name of a Boolean constant, or ``(not name)``.
         Raises KeyboardInterrupt after Ctrl-C, because Z3 catches that signal while it works.
         """
-        output = self._execute(f"(check-sat-assuming ({' '.join(assumed)}))").strip()
+        output = self._context.execute(f"(check-sat-assuming ({' '.join(assumed)}))").strip()
         answer = _ANSWERS.get(output, Answer.UNKNOWN)
-        if answer is Answer.UNKNOWN and _INTERRUPTED in self._execute("(get-info :reason-unknown)"):
+        if answer is Answer.UNKNOWN and _INTERRUPTED in self._context.execute("(get-info :reason-unknown)"):
             raise KeyboardInterrupt
         return answer
 
     def read_core(self) -> str:
         """The assumed literals that the last ``unsat`` has needed, as SMT-LIB text."""
-        return self._execute("(get-unsat-core)")
+        return self._context.execute("(get-unsat-core)")
 
     def read_model(self) -> str:
         """The last model, as SMT-LIB text.  Raises Refused if there is none."""
-        return self._execute("(get-model)")
+        return self._context.execute("(get-model)")
 
     def read_values(self, names: Sequence[str]) -> dict[str, int]:
         """The values of Boolean and integer constants in the last model.  A Boolean is 1 or 0."""
-        output = self._execute(f"(get-value ({' '.join(names)}))") if names else ""
+        output = self._context.execute(f"(get-value ({' '.join(names)}))") if names else ""
         values = {}
         for name, minus, word in _VALUE.findall(output):
             number = _TRUTH_VALUES[word] if word in _TRUTH_VALUES else int(word)

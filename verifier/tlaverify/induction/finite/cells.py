@@ -312,7 +312,8 @@ class _Encoding:
         else:
             primed = {row: steps.ground(f, after=True).holds for row, f in self._task.primed.items()}
             given = self._premises | primed
-            assumed = [goal.fails, *given.values()]
+            # Without cores, the solver requires the premises already.
+            assumed = [goal.fails, *(given if self._task.wants_cores else primed).values()]
             confirm = partial(self._replay, column, name)
             found = steps.find(assumed, confirm, self._sizes)
             if found is NoAnswer.SPURIOUS and not grounder.is_exact and grounder.circuit.integer_inputs:
