@@ -62,6 +62,9 @@ THEOREM Records == ASSUME NEW r \in Seq([n : Nat, m : Int]), Len(r) > 2, \A i \i
 THEOREM Elements == ASSUME NEW a \in S, NEW b \in S, NEW c \in S, NEW d \in S
                     PROVE a = b \/ a = c \/ a = d \/ b = c \/ b = d \/ c = d OBVIOUS
 THEOREM Interval == N > 40 => \E i \in 1..N : i * i = N BY Size
+THEOREM Argument == ASSUME NEW P(_), NEW k \in Nat, P(0) PROVE k > 50 => P(k) OBVIOUS
+THEOREM Untyped == ASSUME NEW k, k > 100 PROVE k > 200 OBVIOUS
+THEOREM Domain == ASSUME NEW k \in Nat, NEW g \in [0..k -> Nat], k > 30 PROVE g[k] = 0 OBVIOUS
 THEOREM ClocksKept == Clocks /\ Next => Clocks' BY DEF Clocks, TypeOK, Tick, Send, Recv, Next
 THEOREM EvenKept == Even /\ Next => x' % 2 = 0 BY DEF Even, TypeOK, Tick, Send, Recv, Next
 THEOREM DebtKept == Debt /\ Next => Debt' BY DEF Debt, TypeOK, Tick, Send, Recv, Next

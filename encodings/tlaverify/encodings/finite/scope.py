@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from functools import partial
+from itertools import chain, count
 from typing import Final
 
 from tlaverify.encodings.finite.circuit import TRUE, Assignment, Circuit, Lit
@@ -52,6 +53,7 @@ class SearchBounds:
     steps       the largest number of ground formulas.
     descending  whether CHOOSE takes the last value instead of the first, as in ``evaluate.Interpretation``.
     depth       the largest nesting of recursive calls.
+    numbers     additional integers.
     sizes       for single constants, the number of elements of a set, or the value of a number that is an
                 interval's bound.
     longest     the largest length of sequences, and the largest size of a subset of an infinite set.
@@ -69,6 +71,7 @@ class SearchBounds:
     steps: int = 250_000
     descending: bool = False
     depth: int = Limits().depth
+    numbers: tuple[int, ...] = ()
     sizes: tuple[tuple[Symbol, int], ...] = ()
     longest: int = Limits().length
     unbounded: bool = False
@@ -76,7 +79,7 @@ class SearchBounds:
 
     def integers(self, more: int = 0) -> tuple[int, ...]:
         """The integers that stand in for Int. ``more`` extends the range beyond the naturals in scope."""
-        return tuple(range(-2, self.naturals + more))
+        return tuple(sorted({*range(-2, self.naturals + more), *self.numbers}))
 
     def size(self, symbol: Symbol) -> int:
         """The number of elements of the constant set."""
@@ -177,10 +180,12 @@ class Unknowns:
         taken = {s.name.partition("!")[0] for s in (*declared, *used)}  # a Skolem constant is ``a1!0``
         prefixes = {}
         for s in sorted(sets, key=lambda s: (len(s.name), s.name)):
-            word = s.name.rpartition("!")[2].lower()
+            name = next((part for part in reversed(s.name.split("!")) if not part.isdigit()), s.name)
+            word = name.lower()
             numbers = range(1, self.scope.size(s) + 1)
-            short = (word[:n] for n in (1, 3, 4, 6) if n < len(s.name) and word[:n].isidentifier())
-            prefixes[s] = next((p for p in short if taken.isdisjoint(f"{p}{i}" for i in numbers)), s.name)
+            short = (word[:n] for n in (1, 3, 4, 6) if n < len(name) and word[:n].isidentifier())
+            options = chain(short, (name + "_" * n for n in count()))
+            prefixes[s] = next(p for p in options if taken.isdisjoint(f"{p}{i}" for i in numbers))
             taken.update(f"{prefixes[s]}{i}" for i in numbers)
         return prefixes
 

@@ -308,3 +308,23 @@ Next == y' = 1 - y /\ x' = x
 Inv == x \in 0..3 /\ y \in 0..1 /\ (x = 1 => ENABLED (x' # x))"""
     Path("M.cfg").write_text("INIT Init NEXT Next", encoding="utf-8")
     assert ask(f"{write(text)} --fixed-constants")["exit"] == 0
+
+
+@pytest.mark.parametrize(
+    ("constants", "init"),
+    [(r"N \in Nat /\ \A k \in Nat : k < N", "TRUE"), (r"N \in 1..40", r"\A k \in Nat : k # N + 50")],
+)
+def test_a_wrong_witness_does_not_hide_that_nothing_starts(ask: Ask, constants: str, init: str) -> None:
+    text = (
+        f"CONSTANT N\nCInit == {constants}\nInit == x = 0 /\\ {init}\nNext == x' = 1 - x\nInv == x \\in 0..1"
+    )
+    assert ask(f"{write(text)} --fixed-constants --cinit CInit")["exit"] in (10, 11)
+
+
+def test_a_counterexample_may_have_a_constant_that_cannot_be_listed(ask: Ask) -> None:
+    text = r"""CONSTANT B
+ASSUME B = {n \in Nat : n > 0}
+Init == x = 1
+Next == x' = x - 1
+Inv == x \in Int /\ x \in B"""
+    assert ask(write(text))["exit"] == 10

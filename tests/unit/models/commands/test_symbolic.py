@@ -241,3 +241,36 @@ def test_a_variable_has_the_type_of_its_own_module(folder: Folder) -> None:
 def test_a_function_on_all_numbers_is_refused_as_a_constant(folder: Folder) -> None:
     folder.module("M", "CONSTANT P\nCInit == P \\in [Nat -> Nat]\nInv == P[1] < 5")
     assert folder.verify(f"{CHECK} --cinit CInit --inv Inv") == 4, folder.output
+
+
+# The circuit chooses a single subset for such a quantifier, and may choose a wrong one.
+FAILING = r"""VARIABLE up
+Init == up = 1..9
+Most == \A A \in SUBSET (1..9) : (\E a, b \in A : a # b) => A \cap up # {}
+Next == \E n \in up : up' = up \ {n}
+Guarded == Most /\ Next
+Six == \A A \in SUBSET (1..9) : A \cap up = {} => \A a, b, c \in A : a = b \/ b = c \/ a = c
+Typed == up \subseteq 1..9"""
+
+
+@pytest.mark.slow
+def test_a_violation_stays_within_a_constraint_about_all_subsets(folder: Folder) -> None:
+    folder.module("M", FAILING)
+    Path("M.cfg").write_text("INIT Init NEXT Next INVARIANT Six CONSTRAINT Most", encoding="utf-8")
+    assert folder.verify(f"{CHECK} --no-deadlock --depth 4") in (0, 11), folder.output
+    Path("M.cfg").write_text("INIT Init NEXT Next INVARIANT Six", encoding="utf-8")
+    assert folder.verify(f"{CHECK} --no-deadlock --depth 4") == 10, folder.output
+
+
+@pytest.mark.slow
+def test_a_wrong_witness_does_not_hide_the_end_of_all_behaviours(folder: Folder) -> None:
+    folder.module("M", FAILING)
+    assert folder.verify(f"{CHECK} --next Guarded --inv Typed --depth 4") in (10, 11), folder.output
+    assert folder.verify(f"{CHECK} --next Guarded --inv Typed --depth 2") == 0, folder.output
+
+
+@pytest.mark.slow
+def test_a_wrong_witness_does_not_hide_an_empty_init(folder: Folder) -> None:
+    init = r"Init == x \in 50..60 /\ \A k \in Nat : k # 2 * x"
+    folder.module("M", f"VARIABLE x\n{init}\nNext == x' = x\nInv == x \\in Nat")
+    assert folder.verify(f"{CHECK} --inv Inv") == 11, folder.output

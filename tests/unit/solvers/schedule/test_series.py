@@ -1,9 +1,11 @@
 """Easy queries share a context: those of one trial, or those of all obligations."""
 
+from dataclasses import replace
 from pathlib import Path
 
 from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
+from tlaverify.solvers.schedule.module_cache import TrialCache
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.run import run_or_raise
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
@@ -48,3 +50,16 @@ def test_only_a_context_of_its_own_can_fail_an_obligation(tmp_path: Path) -> Non
     assert [result.proved for result in results] == [True, False, True]
     assert all(attempt.in_series for attempt in results[0].attempts)
     assert not results[1].attempts[-1].in_series
+
+
+def test_a_cached_proof_from_the_common_context_serves_no_run_that_must_be_repeatable(tmp_path: Path) -> None:
+    (tmp_path / "Steps.tla").write_text(STEPS, encoding="utf-8")
+    program = load_module(tmp_path / "Steps.tla")
+    true, _ = (theorem.obligations[0] for theorem in obligations_of(program.main, program))
+    alone = Options(jobs=1, portfolio="first", trial=True)
+    sharing = replace(alone, shares_context=True)
+    for kept, asked, is_found in ((alone, sharing, True), (sharing, alone, False), (sharing, sharing, True)):
+        cache = SqliteCache(tmp_path / f"{kept is alone}-{asked is alone}")
+        TrialCache(cache).keep(true, kept, run_or_raise([true], kept)[0])
+        assert (TrialCache(cache).find(true, asked) is not None) == is_found
+        cache.close()

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pickle
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -65,6 +66,8 @@ _MAX_MODELS: Final = 2
 """So many models of the query with sorts may suggest a scope."""
 _MAX_ELEMENTS: Final = 7
 """Of a constant set or a sequence.  The circuit of a set of subsets doubles with each element."""
+_MAX_LARGE_NUMERALS: Final = 4
+_LARGEST_INTERVAL: Final = 64
 _LARGEST_NUMERAL: Final = 24
 """A circuit has inputs for each number in its scope, so the scope does not grow to larger numerals."""
 _DEEP_RECURSION: Final = 400
@@ -136,23 +139,29 @@ def find_in_worker(
     """
     sent = replace(without_hints(obligation), rests_on=obligation.rests_on)  # ``statements`` needs that
     call = WorkerCall(_run_metered, partial(find_counterexample, sent, scopes, is_wide))
-    results: list[tuple[Counterexample | None, int] | CallFailure] = []
+    results: list[tuple[Counterexample | None, bool, int] | CallFailure] = []
     run_calls([call], pool, lambda _, result: results.append(result))
     if isinstance(result := results[0], CallFailure):
         if result.is_defect:
             message = f"the search for a counterexample has failed: {result.reason}"
             raise DiagnosticError([Diagnostic("internal", message)])
         return None
-    found, spent = result
+    found, is_intact, spent = result
+    if not is_intact:  # the worker has shown that this search ends well
+        return find_counterexample(obligation, scopes, is_wide)
     charge(Operation.SOLVER_MICROSECOND, spent // Operation.SOLVER_MICROSECOND)
     return found
 
 
-def _run_metered(search: Callable[[], Counterexample | None]) -> Iterator[tuple[Counterexample | None, int]]:
-    """The result, and its work.  That counts for the budget of the main process."""
+def _run_metered(
+    search: Callable[[], Counterexample | None],
+) -> Iterator[tuple[Counterexample | None, bool, int]]:
+    """The result, whether it survives pickling, and the work.  That counts for the main process's budget."""
     began = METER.spent
     found = search()
-    yield found, METER.spent - began
+    # Of a value such as ``{n \in Nat : n > 0}``, another process receives only the text.
+    values = [*found.constants.values(), *found.state.values(), *found.next_state.values()] if found else []
+    yield found, pickle.loads(pickle.dumps(values)) == values, METER.spent - began
 
 
 def _depends_on_all_next_states(obligation: Obligation) -> bool:
@@ -245,7 +254,7 @@ class _FiniteSearch:
     def _list_wide_scopes(
         self, base: SearchBounds, opened: SkolemisedGoal, parts: Sequence[Term]
     ) -> Iterator[SearchBounds]:
-        """The sizes in models of the query, and then all integers.  ``parts`` are the obligation's terms."""
+        """The sizes in models, all integers, and large numerals.  ``parts`` are the obligation's terms."""
         larger = (sizes for sizes in list_model_sizes(self.obligation) if set(sizes.values()) - {base.models})
         for sizes in islice(larger, _MAX_MODELS):
             yield replace(base, sizes=tuple((s, min(n, _MAX_ELEMENTS)) for s, n in sizes.items()))
@@ -263,6 +272,15 @@ class _FiniteSearch:
         many = {s: named[ref(s)] for s in self.obligation.declared if named[ref(s)] > base.models}
         if many or any(is_builtin(t, "..") for t in parts):
             yield replace(wide, loose=True, sizes=tuple((s, min(n, _MAX_ELEMENTS)) for s, n in many.items()))
+        # The arguments of operators, the values of untyped constants and the elements of an interval are
+        # listed, so they need the numbers next to a large numeral.
+        large = sorted({t.value for t in parts if isinstance(t, Num) and t.value > _MAX_ELEMENTS})
+        if large := large[:_MAX_LARGE_NUMERALS]:
+            yield (near := replace(base, numbers=tuple(n + d for n in large for d in (-1, 0, 1))))
+            bounds = (t.args[1] for t in parts if is_builtin(t, ".."))
+            ends = [end.op for end in bounds if isinstance(end, Apply) and end.op.kind is Kind.CONSTANT]
+            if ends and large[0] < _LARGEST_INTERVAL:
+                yield replace(near, sizes=tuple((end, large[0] + 1) for end in dict.fromkeys(ends)))
 
     def _in_scope(self, opened: SkolemisedGoal, scope: SearchBounds) -> Counterexample | None:
         """Search one scope.  Raises one of ``_TOO_LARGE``."""

@@ -68,7 +68,7 @@ class FiniteAnswer:
     bounds      in words, what was left out.  Only a BOUNDED result has some.
     premises    the conjuncts in the unsat core.
     reason      why the result is UNKNOWN, or what has no value in a state outside the bounds.
-    is_enabled  False if the column is Init, and no state satisfies it.
+    is_enabled  False if the column is Init, and no state satisfies it; None if none could be confirmed.
     holds       is set if there is no counterexample, and only the user has chosen bounds.
     """
 
@@ -77,7 +77,7 @@ class FiniteAnswer:
     premises: tuple[str, ...] = ()
     step: ConfirmedStep | None = None
     reason: str = ""
-    is_enabled: bool = True
+    is_enabled: bool | None = True
     holds: Holds | None = None
 
 
@@ -204,7 +204,7 @@ class _Encoding:
         self._premises: dict[str, Lit] = {}
         self._untyped: list[str] = []
         self._sizes: list[Lit] = []
-        self._column: tuple[int, Ternary, bool] | None = None
+        self._column: tuple[int, Ternary, bool | None] | None = None
         self._too_large: dict[int | None, str] = {}
         self.overflow = self.doubt = ""
 
@@ -269,8 +269,8 @@ class _Encoding:
             if not solver.is_satisfiable([-before.guard.fails, *self._premises.values()]):
                 self.grounder.cut("no state of the invariant was found within them")
 
-    def _take_step(self, column: ColumnTask) -> tuple[Ternary, bool]:
-        """Let the solver require the step.  Returns its guard, and whether it may be enabled."""
+    def _take_step(self, column: ColumnTask) -> tuple[Ternary, bool | None]:
+        """Let the solver require the step.  Returns its guard, and ``FiniteAnswer.is_enabled``."""
         if self._before is None:
             self._before = self._assume_invariant()
             self._require_generated_state(self._before)
@@ -282,19 +282,20 @@ class _Encoding:
                 steps.solver.require(-own.fails if self.grounder.is_exact else own.holds)
             if not self._task.wants_cores:
                 steps.solver.require(*self._premises.values())
-            self._column = column.number, guard, not self._is_initial or self._may_have_state(column)
+            self._column = column.number, guard, not self._is_initial or self._has_state(column)
         return self._column[1:]
 
-    def _may_have_state(self, column: ColumnTask) -> bool:
-        """A model of Init is not enough, as it may have wrong witnesses for a quantifier."""
-        steps = self._steps
+    def _has_state(self, column: ColumnTask) -> bool | None:
+        """None if unknown.  A model of Init is not enough: it may have wrong witnesses for a quantifier."""
+        steps, claims = self._steps, [column.formula, *map(self._system.rename, self._system.assumed)]
 
         def confirm(model: Assignment) -> bool | None:
             state = decode_state(steps.after.state, model) | steps.read_constants(model)
             meaning = self._system.interpret(state, None, steps.read_witnesses(model))
-            return evaluate_claim(column.formula, meaning) is True or None
+            return all(evaluate_claim(claim, meaning) is True for claim in claims) or None
 
-        return not isinstance(steps.find([], confirm), Core)
+        found = steps.find([], confirm)
+        return None if isinstance(found, NoAnswer) else not isinstance(found, Core)
 
     def _solve(self, column: ColumnTask, name: str) -> FiniteAnswer | None:
         grounder, steps = self.grounder, self._steps

@@ -260,7 +260,7 @@ def _combine(decisions: Sequence[CellDecision]) -> CellDecision:
         worst.answer,
         bounds=deduplicate(bound for answer in answers for bound in answer.bounds),
         premises=deduplicate(name for answer in answers for name in answer.premises),
-        is_enabled=any(answer.is_enabled for answer in answers),
+        is_enabled=max((answer.is_enabled for answer in answers), key=(False, None, True).index),
         holds=worst.answer.holds if all(answer.holds for answer in answers) else None,
     )
     return replace(worst, answer=answer)

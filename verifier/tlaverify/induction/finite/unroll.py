@@ -143,6 +143,8 @@ class _Unrolling:
         self._states: Final[list[SymbolicState]] = []
         self._missing: Final[list[MissingValue]] = []
         self._doubt = ""
+        self._constrained = 0
+        """So many states must satisfy the constraints.  The last state of a violation need not."""
 
     def take_missing(self) -> Iterator[MissingValue]:
         while self._missing:
@@ -156,14 +158,15 @@ class _Unrolling:
         solver.require(assumed.holds)
         for depth in range(task.depth + 1):
             is_taken, state = self._build_step(task.next if depth else task.init)
-            if depth and solver.is_satisfiable([is_taken]) is False:
+            self.steps.enter(self._states[-1] if depth else {}, state)
+            self._states.append(state)
+            if not self._may_take(is_taken):
+                if not depth:
+                    raise _Stop(self._doubt or NO_INITIAL_STATE)
+                self._states.pop()
                 yield from self._end(depth - 1)
                 return
             solver.require(is_taken)
-            self.steps.enter(self._states[-1] if depth else {}, state)
-            self._states.append(state)
-            if not depth and isinstance(self.steps.find([], self._replay), Core):
-                raise _Stop(self._doubt or NO_INITIAL_STATE)
             for name in [name for name in open_ if depth or name not in task.steps]:
                 if violation := self._check(name, open_[name]):
                     del open_[name]
@@ -172,6 +175,7 @@ class _Unrolling:
                         return
             for constraint in (*task.constraints, *(task.action_constraints if depth else ())):
                 solver.require(self._ground(constraint, constraint in task.action_constraints).holds)
+            self._constrained = len(self._states)
             if task.finds_deadlock:
                 is_stuck = self._ground(builtin("ENABLED", task.next), False).fails
                 if found := self._find([is_stuck], self._replay, "a deadlock"):
@@ -186,6 +190,15 @@ class _Unrolling:
         is_clear = circuit.and_([guard.holds, *(_is_defined(circuit, value) for value in state.values())])
         self._require_value(circuit.or_((guard.fails, is_clear)))
         return guard.holds, {variable: _assume_defined(circuit, value) for variable, value in state.items()}
+
+    def _may_take(self, is_taken: Lit) -> bool:
+        """Whether some behaviour may reach the last state.  A wrong witness can make it only seem so."""
+        if not self.grounder.witnessed:
+            return self.steps.solver.is_satisfiable([is_taken]) is not False
+        found = self.steps.find([is_taken], self._replay)
+        if isinstance(found, NoAnswer):
+            self.grounder.cut("the evaluator cannot confirm that a behaviour gets so far")
+        return not isinstance(found, Core)
 
     def _end(self, longest: int) -> Iterator[UnrollEvent]:
         """No step is left.  That is no deadlock if a constraint or a bound of ours may be the cause."""
@@ -235,6 +248,9 @@ class _Unrolling:
         states = tuple(decode_state(state, model) | constants for state in self._states)
         claims = [(claim, s, s) for s in states[:1] for claim in (*task.system.assumed, task.init)]
         claims += ((task.next, *pair) for pair in pairwise(states))
+        within = states[: self._constrained]
+        claims += ((constraint, s, s) for s in within for constraint in task.constraints)
+        claims += ((constraint, *pair) for pair in pairwise(within) for constraint in task.action_constraints)
         if all(
             evaluate_claim(claim, task.system.interpret(s, t, witnesses)) is True for claim, s, t in claims
         ):

@@ -275,14 +275,18 @@ class _Run:
             self.cells.theorems.audit(
                 u.name for u in self._builder.outline.own if u.keyword and u.name.isidentifier()
             )
-        check = partial(require_consistent, self._problem, self._context.prover, work)
-        if not self._has_given_constants and (unmet := self._search_unless_failed("contradiction", check)):
-            self._warnings += (possibly_vacuous(None, unmet),)
         initial = [
             a for key, a in self._fixed.answers.items() if key.column == INIT and self._fixed.suffices(key)
         ]
-        if initial:
-            self._vacuous = "" if initial[0].is_enabled else "no state satisfies the initial predicate"
+        has_state = initial[0].is_enabled if initial else None
+        # Nothing has evaluated the assumptions about unknown constants, unless a state is confirmed.
+        is_doubtful = has_state is None and bool(self._fixed.decider.constants.unknowns)
+        if is_doubtful or not self._has_given_constants:
+            check = partial(require_consistent, self._problem, self._context.prover, work)
+            if unmet := self._search_unless_failed("contradiction", check):
+                self._warnings += (possibly_vacuous(None, unmet),)
+        if has_state is not None:
+            self._vacuous = "" if has_state else "no state satisfies the initial predicate"
             return
         prover, system = self._context.prover, self._system
         found = VacuityCheck(prover.options, prover.pool, work).check(None, system)

@@ -280,6 +280,7 @@ class TrialCache:
 
     A search may ask one obligation with several budgets.  A proof serves its own budget and all larger ones;
     a failure serves only its own.  So a repeated search gets the same answers, and takes the same path.
+    A result from contexts of its own also serves a run that shares one, but not the other way round.
     """
 
     def __init__(self, cache: SqliteCache) -> None:
@@ -294,10 +295,12 @@ class TrialCache:
                 result = _result_from(obligation, verdict, key)
                 if result is None or budget > options.budget:
                     continue
+                result = replace(result, attempts=structure(attempts, tuple[Attempt, ...]), work=float(work))
+                was_shared = any(attempt.in_series for attempt in result.attempts)
+                if was_shared and not (options.in_series or options.shares_context):
+                    continue
                 if result.proved or budget == options.budget:
-                    return replace(
-                        result, attempts=structure(attempts, tuple[Attempt, ...]), work=float(work)
-                    )
+                    return result
         return None
 
     def keep(self, obligation: Obligation, options: Options, result: Result) -> None:
@@ -327,7 +330,7 @@ class TrialCache:
         """Empty if the cache must not be used.  The digest does not cover OMITTED and refusals."""
         if options.recheck or obligation.omitted or obligation.refused:
             return ""
-        options = replace(options, budget=1.0)
+        options = replace(options, budget=1.0, shares_context=False)
         if options not in self._identities:
             self._identities[options] = _identity_of(options)
         identity = self._identities[options]
