@@ -8,6 +8,7 @@ from dataclasses import replace
 from itertools import islice
 from typing import Final
 
+from tlaverify.induction.engine.turns import get_seconds_spent
 from tlaverify.induction.evidence.instances import gather_evidence
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.question.goals import SafetyGoal, choose_typing, make_problem
@@ -38,7 +39,8 @@ from tlaverify.search.infer.learn.synthesis import Synthesis
 from tlaverify.search.infer.learn.written import list_true_definitions
 from tlaverify.search.infer.mining.by_label import guess_types_by_label
 from tlaverify.search.infer.mining.mine import WALK_SHARE, Mine
-from tlaverify.search.infer.mining.selection import FactSelection
+from tlaverify.search.infer.mining.oracles import SplicingOracle
+from tlaverify.search.infer.mining.support import OutOfTime, Supply, SupportSearch
 
 _MAX_WORK_SHARE: Final = 0.2
 """Share of the work that ``verify infer`` would do.  The other strategies need time, too."""
@@ -88,10 +90,11 @@ def guess_invariants(system: TransitionSystem, always: Sequence[Term]) -> Iterat
         if labelled := tuple(islice(guess_types_by_label(mine, typing), _MAX_LABELLED)):
             yield *domains, *labelled
             yield *types, *labelled
-        selection = FactSelection(mine, goal, [typing], {}, lambda: ())
-        selection.seconds = _SELECTION_SECONDS
-        if selection.complete():
-            yield *types, *selection.lemmas
+        search = SupportSearch(mine, SplicingOracle(mine))
+        search.deadline = get_seconds_spent() + _SELECTION_SECONDS
+        with suppress(OutOfTime):
+            if support := search.find_support([goal], types, Supply.CLAUSES):
+                yield *types, *list(support)[1:]
 
 
 def infer_lemmas(system: TransitionSystem, always: Sequence[Term]) -> Iterator[Term]:

@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
-from functools import partial
 from typing import Final
 
 from tlaverify.induction.engine.turns import pause_if_due, suspend_checkpoints
 from tlaverify.induction.evidence.splicing import TRIES
+from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import Typing, build_typing
@@ -21,8 +21,7 @@ from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Symbol, Term, builtin, conjunction, is_builtin
 from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.paths import Path
-from tlaverify.search.invariance.candidates import propose_types, select_inductive
-from tlaverify.search.invariance.proposal import Feedback, Proposals
+from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals
 
 
 @dataclass(frozen=True, slots=True)
@@ -127,11 +126,19 @@ class Shapes:
     def complete(self) -> Proposals[None]:
         """Weaken the candidates until they are proved.  Several goals may do this in turns."""
         with suspend_checkpoints():
-            yield from select_inductive(self, partial(propose_types, self._problem))
+            while (facts := self._choose()) is not None:
+                feedback = yield Proposal(self._problem, facts, Depth.BRIEF, Aim.TYPES, locate=True)
+                if feedback.holds:
+                    break
+                self.unproved.update(feedback.rejected)
+                self._weaken_unproved()
+                self._failures += 1
+                if self._failures > 1:  # only failures take long, and one is common
+                    pause_if_due()
         if not self.is_complete:
             self._conclude()
 
-    def choose(self) -> Sequence[Term] | None:
+    def _choose(self) -> Sequence[Term] | None:
         """Weaken the candidates as far as that needs no prover.  Returns None if nothing is left to prove."""
         while self._candidates and not self.is_complete:
             if self._weaken_refuted():
@@ -140,14 +147,6 @@ class Shapes:
             if not self._weaken_unproved():
                 return [candidate.formula for candidate in self._candidates]
         return None
-
-    def revise(self, feedback: Feedback) -> bool:
-        self.unproved.update(feedback.rejected)
-        self._weaken_unproved()
-        self._failures += 1
-        if self._failures > 1:  # only failures take long, and one is common
-            pause_if_due()
-        return True
 
     def _weaken_refuted(self) -> bool:
         """Replace the candidates that have a counterexample.  Returns False if none has."""

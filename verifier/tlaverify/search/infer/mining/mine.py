@@ -4,15 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from functools import cached_property
-from itertools import chain, islice, product
+from itertools import chain
 from typing import Final
 
-from tlaverify.induction.evidence.splicing import Spliced, Splicer
+from tlaverify.induction.evidence.splicing import Splicer
 from tlaverify.kernel.binders import forall, open_bind
-from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.term import Bind, Binder, Symbol, Term, builtin, is_builtin
-from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.kernel.term import Bind, Binder, Term, is_builtin
 from tlaverify.models.traces.walks import Walks
 from tlaverify.search.infer.mining.clauses import ClauseMiner
 from tlaverify.search.infer.mining.conjectures import Conjectures
@@ -24,15 +22,6 @@ from tlaverify.search.infer.mining.walks import list_numerals
 
 WALK_SHARE: Final = 0.3
 """Of the usual length of walks.  With these, the conjectures cost less than the start of a learner."""
-GROUP: Final = 20
-"""The number of counterexamples against which candidates are compared.
-
-Against a single one, many clauses fit by chance.
-"""
-_NODES_PER_CONJECTURE: Final = 10
-"""The average cost of compiling a conjecture and testing it in a few states."""
-_MAX_CONJECTURES: Final = 5
-"""Each is tested in all reachable states, so only the best few are offered."""
 
 
 class Mine:
@@ -47,8 +36,6 @@ class Mine:
         self.system: Final = evidence[0].instance.system
         self.paths: Final = Paths(evidence)
         self.splicer: Final = Splicer(evidence, list_numerals(goals, self.system))
-        self.remedies: Final[dict[tuple[Term, int], list[Term]]] = {}
-        """The lemmas that were last chosen for a conjunct and an action.  Goals often share a conjunct."""
         self._goals, self._written = goals, written
 
     def is_true(self, formula: Term) -> bool:
@@ -68,43 +55,6 @@ class Mine:
         return Conjectures(self.paths, self.evidence, self._goals)
 
     @cached_property
-    def bounds(self) -> list[Term]:
-        """The user's intervals, and the true claims that a variable bounds another number or a length."""
-        found = [formula for formula in self.written if self._states_interval(formula)]
-        roots = self.paths.roots.values()
-        counters = [root.term for root in roots if all(isinstance(value, int) for _, value in root.values)]
-        for path, counter in product((path for root in roots for path in root.list_descendants()), counters):
-            kinds = {type(value) for _, value in path.values}
-            if path.term != counter and kinds in ({int}, {tuple}):
-                number = path.term if kinds == {int} else builtin("Len", path.term)
-                claims = (path.quantify(builtin(order, number, counter)) for order in ("<", "<="))
-                found += islice(filter(self.is_true, claims), 1)
-        return found
-
-    def _states_interval(self, formula: Term) -> bool:
-        while isinstance(formula, Bind) and formula.binder is Binder.FORALL:
-            formula = formula.body
-        return is_builtin(formula, "\\in") and is_builtin(unfold_head(formula.args[1], self.system.own), "..")
-
-    def find_conjectures(
-        self, states: Sequence[Spliced], variables: set[Symbol], banned: set[Term]
-    ) -> list[Term]:
-        """True conjectures about these variables that exclude most of the states, the best first."""
-        # Each instance compiles a formula anew, so a few states of one instance sift the many conjectures.
-        few = spread([spliced for spliced in states if spliced.walks is states[0].walks])
-        counts: dict[Term, int] = {}
-        for formula, read in self.conjectures.variables.items():
-            if (
-                read <= variables
-                and formula not in banned
-                and self.splicer.select_satisfying([formula], few) != few
-            ):
-                counts[formula] = len(states) - len(self.splicer.select_satisfying([formula], states))
-        charge(Operation.LEARNER_NODE, _NODES_PER_CONJECTURE * len(self.conjectures.variables))
-        ranked = sorted(counts, key=lambda formula: -counts[formula])
-        return list(islice(filter(self.is_true, ranked), _MAX_CONJECTURES))
-
-    @cached_property
     def further_walks(self) -> list[Walks]:
         """More states, for guesses that have been fitted to the evidence."""
         return [walks.walk_further(WALK_SHARE) for walks in self.evidence]
@@ -122,9 +72,3 @@ def split_universal(formula: Term) -> Iterator[Term]:
         yield from (forall(bounds, part) for whole in conjuncts(body) for part in split_universal(whole))
     else:
         yield formula
-
-
-def spread(states: list[Spliced]) -> list[Spliced]:
-    """At most half a group of the states, evenly spaced."""
-    size = GROUP // 2
-    return states[:: len(states) // size or 1][:size]

@@ -23,7 +23,6 @@ from tlaverify.search.invariance.stages.with_lemmas import (
     take_turn,
 )
 from tlaverify.search.invariance.stages.without_search import (
-    propose_fewer_types,
     propose_no_lemmas,
     propose_own_predicates,
     propose_proved_conjuncts,
@@ -110,7 +109,6 @@ STAGES: Final[tuple[Stage, ...]] = (
     Refuter("constants-from-numerals", lambda run: walks.walk_to_numerals(run.problem, run.budget)),
     LemmaSource(MINING, propose_mined, is_quick=True, is_early=suits_mining),
     LemmaSource("holding", propose_holding, is_early=suits_circuits),
-    LemmaSource("fewer-types", propose_fewer_types, for_steps=True),
     LemmaSource("quorum-sequences", _propose_for_quorums, for_steps=True),
     LemmaSource("own-predicates", propose_own_predicates, for_steps=True),
     LemmaSource(LEARNER, propose_until_late, for_steps=True, is_early=suits_general_learner),

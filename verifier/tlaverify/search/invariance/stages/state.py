@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import Final
+from typing import Final, TypeAlias
 
 from tlaverify.induction.assumptions.types_from_states import read_typing
 from tlaverify.induction.evidence.instances import gather_evidence
+from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.graph.facts.helpers import find_large_helpers, is_large
 from tlaverify.induction.graph.facts.operators import find_uses
 from tlaverify.induction.graph.trials import CellTrials
@@ -18,15 +20,19 @@ from tlaverify.induction.problem.types import Typing
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.term import Symbol, Term
+from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unread import without_unread
 from tlaverify.models.traces.trace import Trace
 from tlaverify.models.traces.walks import Walks
+from tlaverify.search.infer.clauses.lemma import Lemma
+from tlaverify.search.infer.learn.proof_graph import has_cti
 from tlaverify.search.infer.learn.space import SynthesisSpace
 from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.search.infer.learn.synthesis import Synthesis
 from tlaverify.search.infer.learn.written import list_written_predicates
 from tlaverify.search.infer.mining.mine import WALK_SHARE, Mine
+from tlaverify.search.infer.mining.oracles import CircuitOracle, SplicingOracle
 from tlaverify.search.infer.mining.support import SupportSearch
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
 from tlaverify.search.invariance.proof import GraphView
@@ -40,6 +46,8 @@ _MANY_GOALS: Final = 4
 """A learner takes about two seconds for each goal, while all goals share the mined facts."""
 _LEARNER_SECONDS: Final = 8.0
 """Four times the learner's mean for a goal of the gallery and the research list."""
+
+CircuitSearch: TypeAlias = SupportSearch[CircuitOracle]
 
 
 @dataclass
@@ -64,7 +72,7 @@ class SharedState:
     shapes: list[Shapes] = field(default_factory=list)
     domains: dict[frozenset[Symbol], Shapes] = field(default_factory=dict)
     mine: Mine | None = None
-    support: SupportSearch | None = None
+    support: CircuitSearch | None = None
     unproved: set[Term] = field(default_factory=set)
     walks: dict[str, list[Walks]] = field(default_factory=dict)
     runs: dict[Term, InferenceRun] = field(default_factory=dict)
@@ -75,6 +83,12 @@ class SharedState:
     def learns_slowly(self) -> bool:
         """Whether the learner may be enumerating clumsy lemmas, so that mining should get a turn."""
         return self.wasted.get(LEARNER, 0.0) > _LEARNER_SECONDS
+
+    @cached_property
+    def splicing(self) -> SplicingOracle:
+        """Goals often share a lemma, and so its counterexamples.  Needs ``mine``."""
+        assert self.mine is not None
+        return SplicingOracle(self.mine)
 
     def note_waste(self, source: str, seconds: float) -> None:
         self.wasted[source] = self.wasted.get(source, 0.0) + seconds
@@ -128,7 +142,6 @@ class InferenceRun:
     syntheses  the searches that have started, by strategy and index in ``variants``; None if one has ended.
     closed     the indices of the variants for which no further strategy is started.
     best       the result to report if nothing is proved.
-    supporting  lemmas with which the goal is inductive for fixed constants, if the types are.
     holding    a proposal that is inductive for fixed constants, but has resisted the first passes.
     doubtful   a violation in an instance for which an ASSUME could not be decided.
     refused    the error to raise if no search could start.
@@ -148,7 +161,6 @@ class InferenceRun:
     syntheses: dict[tuple[str, int], Synthesis | None] = field(default_factory=dict)
     closed: set[int] = field(default_factory=set)
     best: Synthesised | Inconclusive | None = None
-    supporting: list[Term] = field(default_factory=list)
     holding: Proposal | None = None
     doubtful: Trace | None = None
     refused: DiagnosticError | None = None
@@ -203,6 +215,21 @@ class InferenceRun:
                 walks, problem.related or (problem.searched,), list_written_predicates(problem)
             )
         return shared.mine
+
+    def list_related_lemmas(self, formula: Term) -> list[Term]:
+        """The proved lemmas that share a variable with the formula."""
+        definitions = self.problem.system.definitions
+        own = set(variables_in(formula, definitions))
+        return [x for x in self.shared.proved.statements if own.intersection(variables_in(x, definitions))]
+
+    def has_cti(self, target: Lemma | None) -> bool:
+        """Whether the goal or a type has a CTI in the smallest instance; False if there is no circuit."""
+        problem, space = self.problem, self.get_small_space()
+        with suppress(NotExplored, *TOO_LARGE):
+            if problem.typing.missing is None and (sample := space.get_instances(problem).sample_smallest()):
+                oracle = space.get_oracle(problem, sample, space.strategy.sizes.ground_limits[0])
+                return has_cti([oracle], (), target)
+        return False
 
     def get_walks(self, name: str, walk: Callable[[InferenceRun], Iterable[Walks]]) -> list[Walks]:
         """The first goal that asks for these walks makes them.  If its time ends, the first ones stay."""

@@ -34,8 +34,7 @@ _JUDGEMENTS: Final = {
 def explain_open_goal(run: InferenceRun, found: Inconclusive) -> Inconclusive:
     """Complete the result of a search.  This does not pause, so it can follow BudgetSpent."""
     model, problem = run.shared.proved, run.problem
-    own = set(variables_in(problem.stated, problem.system.definitions))
-    known = [f for f in model.statements if own.intersection(variables_in(f, problem.system.definitions))]
+    known = run.list_related_lemmas(problem.stated)
     with suspend_checkpoints():
         step, lemmas = found.open, [*known, *(lemma.formula for lemma in found.lemmas)]
         if step is None or not step.way.actions:

@@ -22,6 +22,7 @@ from tlaverify.kernel.verdict import Refuted
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.traces.trace import Trace, Violated, search_instance
+from tlaverify.search.infer.clauses.lemma import TypeLemma
 from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.clauses.without_numbers import make_readable
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal, split_by_action
@@ -90,6 +91,8 @@ def take_turn(
     """
     strategy = STRATEGIES[name]
     rounds = strategy.first_rounds if first else math.inf
+    if not run.syntheses:
+        _prepare_types(run)
     for variant in range(len(run.variants)):
         if first:
             pause(Cost.FALLBACK if variant else Cost.SEARCH)
@@ -109,6 +112,20 @@ def take_turn(
             if not strategy.requires and strategy.reported:
                 run.refused = error
                 run.closed.add(variant)
+
+
+def _prepare_types(run: InferenceRun) -> None:
+    """Take proved types.  Those at which the prover has failed become targets, and lose false bounds."""
+    pause(Cost.WRITTEN)
+    typing = run.problem.typing
+    if run.shared.typing is not None:
+        run.problem = replace(run.problem, typing=run.shared.typing)
+    elif typing.formula in run.shared.open_types:
+        escaping = [v for v, type_ in typing.types.items() if run.has_cti(TypeLemma(v, type_))]
+        run.problem = replace(run.problem, typing=replace(typing, open=True))
+        wider = widen_types(run.problem)
+        if any(wider.typing.types[v] != typing.types[v] for v in escaping):
+            run.problem, run.widened = wider, True
 
 
 def _search_variant(

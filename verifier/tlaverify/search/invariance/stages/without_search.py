@@ -5,31 +5,25 @@ from __future__ import annotations
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
-from typing import Final
 
 from tlaverify.induction.engine.turns import Cost, pause
-from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.graph.cells import INIT, CellKey
 from tlaverify.induction.problem.choices import find_choices
-from tlaverify.induction.problem.dependencies import get_dependencies
-from tlaverify.induction.problem.problem import NotSearched, Problem, widen_types
+from tlaverify.induction.problem.problem import NotSearched, Problem
 from tlaverify.induction.problem.types import Typing, extract_typing
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Term
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import all_conjuncts
-from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
-from tlaverify.search.infer.learn.proof_graph import has_cti
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.synthesis import Synthesis
 from tlaverify.search.infer.learn.written import list_true_definitions
 from tlaverify.search.invariance.candidates import select_predicates
 from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
+from tlaverify.search.invariance.stages.own_types import propose_own_types
 from tlaverify.search.invariance.stages.state import InferenceRun
 from tlaverify.search.invariance.stages.with_lemmas import propose_learned, propose_search
-
-_STRATEGY: Final = STRATEGIES["own-predicates"]
 
 
 def propose_no_lemmas(run: InferenceRun) -> Proposals[None]:
@@ -40,50 +34,14 @@ def propose_no_lemmas(run: InferenceRun) -> Proposals[None]:
         return
     # Once a goal has needed a circuit, asking the SAT solver is cheaper than a proof that fails.
     is_doubted = bool(shared.open_types or shared.proved.lemmas) and run.get_small_space().has_circuit
-    if (is_doubted and _has_cti(run, None)) or run.has_open_types:
+    if is_doubted and run.has_cti(None):
         return
-    proof = (yield Proposal(problem, depth=Depth.GLANCE)).proof
-    if proof.loses_types or CellKey(proof.types.name, INIT) in proof.graph.failures:
-        shared.open_types.add(problem.typing.formula)
-
-
-def propose_fewer_types(run: InferenceRun) -> Proposals[None]:
-    """The property without the types that are not inductive.  This also prepares the learner's types."""
-    problem, shared = run.problem, run.shared
-    if run.has_open_types:
-        yield from _propose_own_types(run)
-    pause(Cost.WRITTEN)
-    escaping = []
-    if shared.typing is not None:  # a related goal may have proved it in the meantime
-        run.problem = replace(problem, typing=shared.typing)
-    elif problem.typing.formula in shared.open_types:
-        escaping = [v for v, type_ in problem.typing.types.items() if _has_cti(run, TypeLemma(v, type_))]
-        run.problem = replace(problem, typing=replace(problem.typing, open=True))
-    # For several goals, a failed attempt delays the others, and the search shares its preparation with them.
-    at_once = len(problem.related) < 2
-    if at_once and not escaping and _has_cti(run, None) is False:  # no lemma seems missing
-        pause(Cost.PROOF)
-        yield Proposal(replace(run.problem, typing=shared.typing or problem.typing), depth=Depth.THOROUGH)
-        return
-    wider = widen_types(run.problem)
-    if any(wider.typing.types[v] != problem.typing.types[v] for v in escaping):
-        run.problem, run.widened = wider, True
-
-
-def _propose_own_types(run: InferenceRun) -> Proposals[None]:
-    """The goal with the types of its variables and their sources, of its variables, or with none."""
-    problem, failed = run.problem, run.shared.open_types
-    if run.has_costly_goal or _has_cti(run, None):
-        return
-    own = variables_in(problem.stated, problem.system.definitions)
-    for variables in (get_dependencies(problem.system).reach(own), own, ()):
-        typing = problem.typing.restrict(variables)
-        if typing.types == problem.typing.types or typing.formula in failed:
-            continue
-        feedback = yield Proposal(replace(problem, typing=typing), depth=Depth.GLANCE)
-        if not feedback.proof.loses_types:  # it would fail with fewer types, too
-            return
-        failed.add(typing.formula)
+    if not run.has_open_types:
+        proof = (yield Proposal(problem, depth=Depth.GLANCE)).proof
+        if proof.loses_types or CellKey(proof.types.name, INIT) in proof.graph.failures:
+            shared.open_types.add(problem.typing.formula)
+    if run.has_open_types and problem.steps:  # for an invariant, mining knows when this is worth trying
+        yield from propose_own_types(run)
 
 
 def propose_proved_conjuncts(run: InferenceRun) -> Proposals[None]:
@@ -138,16 +96,6 @@ def _derive(run: InferenceRun, names: Sequence[str]) -> Proposals[Feedback | Non
     return feedback if feedback.holds else None
 
 
-def _has_cti(run: InferenceRun, target: Lemma | None) -> bool | None:
-    """Whether the goal or a type has a CTI in the smallest instance; None if there is no circuit."""
-    problem = run.problem
-    space = run.shared.get_space(problem, _STRATEGY)
-    with suppress(NotExplored, *TOO_LARGE):
-        if problem.typing.missing is None and (sample := space.get_instances(problem).sample_smallest()):
-            return has_cti([space.get_oracle(problem, sample, _STRATEGY.sizes.ground_limits[0])], (), target)
-    return None
-
-
 def propose_own_predicates(run: InferenceRun) -> Proposals[None]:
     """Those of the module's predicates that seem to form an inductive invariant."""
     pause(Cost.WRITTEN)
@@ -162,7 +110,9 @@ def propose_own_predicates(run: InferenceRun) -> Proposals[None]:
         yield from select_predicates(replace(problem, typing=own), predicates, Depth.THOROUGH)
     elif problem.typing.missing is None:
         with suppress(NotExplored, NotSearched):
-            synthesis = Synthesis(problem, _STRATEGY, space=space, proved=run.shared.proved.lemmas)
+            synthesis = Synthesis(
+                problem, STRATEGIES["own-predicates"], space=space, proved=run.shared.proved.lemmas
+            )
             if failure := (yield from propose_learned(run, synthesis)):
                 yield from propose_search(run, failure)
 
