@@ -33,7 +33,7 @@ from tlaverify.search.answers.properties import PropertySearch
 from tlaverify.search.properties.proof.module import build_property_proof
 
 _BUDGET_SHARE: Final = 0.25
-"""Of the budget of ``verify infer``.  The strategies of ``verify prove`` have run its learner already."""
+"""Of the budget of ``verify infer``.  The strategies of ``verify prove`` have had their own before."""
 
 _FEW_THEOREMS: Final = 2
 """The types and the goal.  Further theorems are meant as lemmas, which only the strategies can cite."""

@@ -4,27 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from functools import cached_property
-from itertools import islice
-from typing import Final
 
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.term import Term, conjunction
+from tlaverify.kernel.mentions import symbols_in, variables_in
+from tlaverify.kernel.term import Kind, Symbol, Term, conjunction
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.models.systems.read import read_system
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.models.systems.unread import list_slices
 from tlaverify.obligations.generate import ProofContext
-from tlaverify.search.infer.predicates import (
-    guess_domains,
-    guess_invariants,
-    infer_lemmas,
-    infer_types,
-    select_definitions,
-)
-
-_MAX_SLICES: Final = 3
-"""Later slices are seldom much smaller than the whole system."""
+from tlaverify.search.infer.predicates import guess_invariants, infer_domains, infer_types, select_definitions
 
 
 class InferredInvariants:
@@ -35,9 +23,7 @@ class InferredInvariants:
 
     def __init__(self, theorem: ProofContext | None = None) -> None:
         self._theorem = theorem
-        self._lemmas: dict[tuple[Term, ...], tuple[Term, ...]] = {}
-        self.found: tuple[Term, ...] = ()
-        """The last result of ``find_lemmas``."""
+        self._domains: dict[tuple[Symbol, ...], tuple[Term, ...]] = {}
         self.offered: dict[Term, None] = {}
         """All results of ``offer_types``."""
 
@@ -60,7 +46,10 @@ class InferredInvariants:
         """``DOMAIN v = S`` for the functions that the formulas read."""
         if self.system is None:
             return ()
-        return guess_domains(self.system, variables_in(conjunction(formulas), self.system.definitions))
+        variables = variables_in(conjunction(formulas), self.system.definitions)
+        if variables not in self._domains:
+            self._domains[variables] = infer_domains(self.system, variables)
+        return self._domains[variables]
 
     def offer_types(self, formulas: Sequence[Term]) -> tuple[Term, ...]:
         """The types and domains that a proof of the formulas may assume, if it proves them afterwards."""
@@ -68,21 +57,19 @@ class InferredInvariants:
         self.offered |= dict.fromkeys(types)
         return types
 
-    def propose_from_slices(self, always: tuple[Term, ...]) -> Iterator[tuple[Term, ...]]:
+    def propose_from_slices(self, always: Sequence[Term]) -> Iterator[tuple[Term, ...]]:
         """Groups of predicates that may make ``always`` inductive, from growing parts of the system."""
-        if self.system is not None:
-            for part in islice(list_slices(self.system, always), _MAX_SLICES):
-                yield from guess_invariants(part, always)
-            yield from guess_invariants(self.system, always)
+        if self.system and _can_evaluate(self.system, always):
+            yield from guess_invariants(self.system, conjunction(always))
 
-    def select_written(self, always: tuple[Term, ...]) -> tuple[Term, ...]:
+    def select_written(self, always: Sequence[Term]) -> tuple[Term, ...]:
         """Return types and module predicates that make ``always`` inductive in small instances."""
-        return select_definitions(self.system, always) if self.system and self.types else ()
+        if self.system and self.types and _can_evaluate(self.system, always):
+            return select_definitions(self.system, always)
+        return ()
 
-    def find_lemmas(self, always: tuple[Term, ...]) -> tuple[Term, ...]:
-        """Return state predicates that help to prove ``[]P`` for each formula P in ``always``."""
-        if always not in self._lemmas:
-            found = infer_lemmas(self.system, always) if self.system and self.types else ()
-            self._lemmas[always] = tuple(found)
-        self.found = self._lemmas[always]
-        return self.found
+
+def _can_evaluate(system: TransitionSystem, formulas: Sequence[Term]) -> bool:
+    """False if a formula mentions a symbol that a proof declares."""
+    mentioned = {s for s in symbols_in(conjunction(formulas)) if s.kind not in (Kind.BOUND, Kind.BUILTIN)}
+    return mentioned <= {*system.constants, *system.variables, *system.definitions}

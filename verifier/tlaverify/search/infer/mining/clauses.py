@@ -7,11 +7,10 @@ reason for it excludes all counterexamples of the same action, so the search max
 
 from __future__ import annotations
 
-import functools
 from collections.abc import Container, Iterator, Sequence
 from dataclasses import dataclass, replace
-from functools import reduce
-from itertools import accumulate, islice
+from functools import cache, partial, reduce
+from itertools import accumulate, chain, islice
 from operator import and_, or_
 from typing import Final
 
@@ -20,22 +19,17 @@ from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Str, Symbol, Term, builtin, conjunction, ref
 from tlaverify.models.states.explore import State
 from tlaverify.models.traces.walks import Walks
-from tlaverify.search.infer.mining.literals import (
-    Column,
-    LiteralSet,
+from tlaverify.search.infer.mining.literals import LiteralSet
+from tlaverify.search.infer.mining.paths import close
+from tlaverify.search.infer.mining.table import (
     MinedComparison,
-    Row,
     Scope,
+    ScopeTable,
+    ScopeTables,
     compute_column,
     list_rows,
-    sample_rows,
 )
-from tlaverify.search.infer.mining.paths import close
 
-_ROWS: Final = 700
-"""The reachable rows with which a scope begins.  Rows that refute a candidate are added later."""
-_FIRST_ROWS: Final = 60
-"""A term without a value in so many rows is too rare to be worth a column."""
 _MAX_NODES: Final = 60_000
 """The largest number of cubes that one search in one scope visits.
 
@@ -79,7 +73,7 @@ class _Literal:
 
 @dataclass(frozen=True, slots=True)
 class _Cube:
-    table: _Table
+    table: ScopeTable
     literals: tuple[_Literal, ...]
     excluded: int
 
@@ -89,66 +83,10 @@ class _Cube:
         return len({v for literal in self.literals for v in literal.reads})
 
 
-class _Table:
-    """The comparisons of one scope in reachable rows."""
-
-    def __init__(self, scope: Scope, vocabulary: LiteralSet, evidence: Sequence[Walks]) -> None:
-        self.scope: Final = scope
-        rows = sample_rows(scope, evidence, _ROWS)
-        self._size = len(rows)
-        # Most helpers have no value for most arguments, which a few rows show.
-        terms = (
-            term for term in vocabulary.list_terms(scope) if compute_column(term, scope, rows[:_FIRST_ROWS])
-        )
-        columns = {term: compute_column(term, scope, rows) for term in terms}
-        comparisons = list(vocabulary.list_comparisons(columns, scope))
-        self._bits = dict(zip(comparisons, self._evaluate(comparisons, rows, columns), strict=True))
-        definitions = evidence[0].instance.system.definitions
-        self._reads = {c: {*variables_in(c.build_formula(True), definitions)} for c in comparisons}
-
-    def _evaluate(
-        self, comparisons: Sequence[MinedComparison], rows: Sequence[Row], columns: dict[Term, Column]
-    ) -> Iterator[tuple[int, int]]:
-        charge(Operation.LEARNER_NODE, len(comparisons))
-        for comparison in comparisons:
-            for term in (comparison.left, comparison.right):
-                if term not in columns:
-                    columns[term] = compute_column(term, self.scope, rows)
-            yield comparison.compute_bits(columns[comparison.left], columns[comparison.right])
-
-    def add(self, walks: Walks, state: State) -> None:
-        """Add all rows of a reachable state."""
-        rows, comparisons = list_rows(walks, state, self.scope), list(self._bits)
-        for comparison, (true, false) in zip(comparisons, self._evaluate(comparisons, rows, {}), strict=True):
-            old_true, old_false = self._bits[comparison]
-            self._bits[comparison] = old_true | true << self._size, old_false | false << self._size
-        self._size += len(rows)
-
-    def search(self, states: Sequence[tuple[Walks, State]], variables: set[Symbol]) -> _Search:
-        """Prepare the search for clauses about these variables that exclude the states."""
-        groups = [list_rows(walks, state, self.scope) for walks, state in states]
-        ends = list(accumulate(map(len, groups)))
-        masks = [(1 << end) - (1 << end - len(group)) for group, end in zip(groups, ends, strict=True)]
-        comparisons = [c for c, reads in self._reads.items() if reads <= variables]
-        given = self._evaluate(comparisons, [row for group in groups for row in group], {})
-        bare = {ref(bound.symbol) for bound in self.scope}
-        everything, literals = (1 << self._size) - 1, []
-        for comparison, (is_true, is_false) in zip(comparisons, given, strict=True):
-            true, false = self._bits[comparison]
-            literal = functools.partial(
-                _Literal, comparison, partial=true | false != everything, reads=self._reads[comparison]
-            )
-            # ``x = y => P(x, y)`` is a clumsy way to say ``P(x, x)``.
-            if comparison.relation != "=" or not {comparison.left, comparison.right} <= bare:
-                literals.append(literal(positive=True, possible=everything & ~false, true=is_true))
-            literals.append(literal(positive=False, possible=everything & ~true, true=is_false))
-        return _Search(self, literals, masks)
-
-
 class _Search:
     """The search for cubes in one scope.  ``masks`` has the rows of each given state."""
 
-    def __init__(self, table: _Table, literals: Sequence[_Literal], masks: Sequence[int]) -> None:
+    def __init__(self, table: ScopeTable, literals: Sequence[_Literal], masks: Sequence[int]) -> None:
         self._table, self._masks = table, masks
         self._least = max(1, int(_LEAST_SHARE * len(masks)))
         self._labels = [x for x in literals if x.positive and isinstance(x.comparison.right, Str)]
@@ -281,9 +219,13 @@ def _state_clause(cube: _Cube) -> Term:
 class ClauseMiner:
     """Finds clauses that are true in the evidence, and in the states of further ``tests``."""
 
-    def __init__(self, vocabulary: LiteralSet, evidence: Sequence[Walks], tests: Sequence[Walks]) -> None:
-        self._vocabulary, self._evidence, self._tests = vocabulary, evidence, tests
-        self._tables: dict[Scope, _Table] = {}
+    def __init__(self, tables: ScopeTables, vocabulary: LiteralSet, tests: Sequence[Walks]) -> None:
+        self._tables, self._vocabulary, self._evidence, self._tests = (
+            tables,
+            vocabulary,
+            tables.evidence,
+            tests,
+        )
 
     def find_excluding(
         self,
@@ -304,7 +246,7 @@ class ClauseMiner:
                 break
             for scope in scopes:
                 if scope not in searches:
-                    searches[scope] = self._get_table(scope).search(states, variables)
+                    searches[scope] = self._begin_search(self._tables[scope], states, variables)
             for _ in range(_MAX_REFUTED):
                 cubes = [cube for scope in scopes for cube in searches[scope].list_cubes(size)]
                 cubes.sort(
@@ -319,7 +261,7 @@ class ClauseMiner:
                 if not refuted:
                     break
                 for table in refuted:
-                    searches[table.scope] = table.search(states, variables)
+                    searches[table.scope] = self._begin_search(table, states, variables)
             is_clear = len(states) >= _MANY_STATES
             if is_clear and max(found.values(), default=0) >= _ENOUGH * len(states):
                 break
@@ -344,12 +286,12 @@ class ClauseMiner:
 
     def _confirm(
         self, cubes: Sequence[_Cube], banned: Container[Term], found: dict[Term, int]
-    ) -> list[_Table]:
+    ) -> list[ScopeTable]:
         """Add the first clauses that all states satisfy to ``found``.
 
         Returns the tables that got new rows.
         """
-        refuted: dict[_Table, None] = {}
+        refuted: dict[ScopeTable, None] = {}
         clauses = ((cube, clause) for cube in cubes if (clause := _state_clause(cube)) not in banned)
         for cube, clause in islice(clauses, _MAX_RESULTS):
             against = (
@@ -360,11 +302,28 @@ class ClauseMiner:
             if (row := next(against, None)) is None:
                 found.setdefault(clause, cube.excluded)
             else:
-                cube.table.add(*row)
+                cube.table.add_state(*row)
                 refuted[cube.table] = None
         return list(refuted)
 
-    def _get_table(self, scope: Scope) -> _Table:
-        if scope not in self._tables:
-            self._tables[scope] = _Table(scope, self._vocabulary, self._evidence)
-        return self._tables[scope]
+    def _begin_search(
+        self, table: ScopeTable, states: Sequence[tuple[Walks, State]], variables: set[Symbol]
+    ) -> _Search:
+        """Prepare the search for clauses about these variables that exclude the states."""
+        groups = [list_rows(walks, state, table.scope) for walks, state in states]
+        ends = list(accumulate(map(len, groups)))
+        masks = [(1 << end) - (1 << end - len(group)) for group, end in zip(groups, ends, strict=True)]
+        given = cache(partial(compute_column, scope=table.scope, rows=[*chain(*groups)]))
+        bare, literals = {ref(bound.symbol) for bound in table.scope}, []
+        for comparison in self._vocabulary.get_comparisons(table):
+            reads = set(variables_in(comparison.build_formula(True), table.system.definitions))
+            if not reads <= variables:
+                continue
+            true, false = table.compare(comparison)
+            is_true, is_false = comparison.compute_bits(given(comparison.left), given(comparison.right))
+            literal = partial(_Literal, comparison, partial=true | false != table.every, reads=reads)
+            # ``x = y => P(x, y)`` is a clumsy way to say ``P(x, x)``.
+            if comparison.relation != "=" or not {comparison.left, comparison.right} <= bare:
+                literals.append(literal(positive=True, possible=table.every & ~false, true=is_true))
+            literals.append(literal(positive=False, possible=table.every & ~true, true=is_false))
+        return _Search(table, literals, masks)

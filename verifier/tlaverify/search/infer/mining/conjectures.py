@@ -15,18 +15,13 @@ from functools import cached_property, partial, reduce
 from itertools import combinations, permutations, product
 from typing import Final, NamedTuple
 
-from tlaverify.induction.graph.facts.operators import find_uses
 from tlaverify.induction.problem.choices import find_choices
-from tlaverify.induction.problem.folds import find_folds
-from tlaverify.induction.problem.sites import Site
 from tlaverify.kernel.binders import exists, forall
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import map_children, substitute, subterms
 from tlaverify.kernel.term import (
     Apply,
-    Bind,
-    Level,
     Num,
     Str,
     Symbol,
@@ -39,13 +34,10 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.models.evaluate.values import Boolean
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.models.traces.walks import Walks
 from tlaverify.search.infer.grammar.units import TermUnits
-from tlaverify.search.infer.mining.columns import TermColumns
-from tlaverify.search.infer.mining.equations import list_constant_sides, solve_equations, write_equation
-from tlaverify.search.infer.mining.literals import MinedComparison
+from tlaverify.search.infer.mining.equations import solve_equations, write_equation
 from tlaverify.search.infer.mining.paths import Path, Paths, close
-from tlaverify.search.infer.mining.written_terms import list_written_terms
+from tlaverify.search.infer.mining.table import MinedComparison, ScopeTable, ScopeTables
 
 _MAX_VARIABLES: Final = 3
 """A scope has a row for each binding, and their number grows exponentially with the variables."""
@@ -67,24 +59,17 @@ class _Atom(NamedTuple):
 class Conjectures:
     """The conjectures about one system.  They hold in a sample of the evidence; the strongest come first."""
 
-    def __init__(self, paths: Paths, evidence: Sequence[Walks], goals: Sequence[Term]) -> None:
-        self._evidence, self._goals, self._system = evidence, goals, evidence[0].instance.system
-        self._paths = [path for root in paths.roots.values() for path in root.list_descendants()]
-        predicates = [ref(s) for s in self._system.own if not s.arity and s.level is Level.STATE]
-        sites = [site for site, _ in find_folds([*goals, self._system.next, *predicates], self._system)]
-        if sites:  # a sum often equals a product
-            sites += (Site(side, ()) for side in list_constant_sides(conjunction(goals), self._system))
-        uses = (pair for goal in goals for pair in find_uses(goal, self._system).items())
-        sites += (site for site, use in uses if isinstance(use, Bind))  # what the goals count
-        units = TermUnits(self._system, goals)
-        shifted = [
-            term for term in list_written_terms(self._system, goals, paths, units) if is_builtin(term, "+")
-        ]
-        self.shifted: Final = shifted
+    def __init__(self, tables: ScopeTables, goals: Sequence[Term]) -> None:
+        self._evidence, self._goals, self._paths = tables.evidence, goals, tables.paths.every
+        self._system = tables.evidence[0].instance.system
+        self.shifted: Final = [term for term in tables.written if is_builtin(term, "+")]
         """The numbers of the state, each plus a constant such as a timeout."""
         scopes = dict.fromkeys(path.scope for path in self._paths if len(path.scope) <= _MAX_VARIABLES)
-        tables = (TermColumns(scope, self._paths, sites, evidence) for scope in sorted(scopes, key=len))
-        self._scopes = [_ScopeConjectures(table, paths, units, shifted) for table in tables if table.every]
+        self._scopes = [
+            _ScopeConjectures(tables[scope], tables.paths, tables.units, self.shifted)
+            for scope in sorted(scopes, key=len)
+            if tables[scope].rows
+        ]
 
     @cached_property
     def laws(self) -> list[Term]:
@@ -92,15 +77,11 @@ class Conjectures:
         return [law for scope in self._scopes for law in scope.list_laws()]
 
     @cached_property
-    def unguarded(self) -> list[Term]:
-        return [formula for scope in self._scopes for formula in scope.list_unguarded()]
-
-    @cached_property
     def variables(self) -> dict[Term, set[Symbol]]:
         """All conjectures, each with the variables that it reads."""
         choices = find_choices((*self._goals, self._system.next), self._system)
         found = [*self.laws, *(choice.site.close(choice.has_candidate) for choice in choices)]
-        found += self.unguarded
+        found += (formula for scope in self._scopes for formula in scope.list_unguarded())
         found += (formula for goal in self._goals for formula in self._widen_labels(goal))
         found += (formula for scope in self._scopes for formula in scope.list_guarded())
         return {formula: set(variables_in(formula, self._system.definitions)) for formula in found}
@@ -116,7 +97,7 @@ class Conjectures:
         tests = (term for term in subterms(goal) if is_builtin(term, "="))
         for label in dict.fromkeys(t.args[1].value for t in tests if isinstance(t.args[1], Str)):
             labels = [label]
-            for other in next((own for own in map(list_labels, self._paths) if label in own), []):
+            for other in next((own for own in map(_list_labels, self._paths) if label in own), []):
                 wider = _replace_label([*labels, other], goal)
                 if other != label and all(
                     walks.find_counterexample(wider) is None for walks in self._evidence
@@ -126,18 +107,18 @@ class Conjectures:
                 yield _replace_label(labels, goal)
 
 
-def list_labels(path: Path) -> list[str]:
+def _list_labels(path: Path) -> list[str]:
     return sorted({value for _, value in path.values if isinstance(value, str)})[:_MAX_LABELS]
 
 
 def _replace_label(labels: Sequence[str], term: Term) -> Term:
     """Let each test for the first label accept all of them."""
     if is_builtin(term, "=") and term.args[1] == Str(labels[0]):
-        return state_labels(term.args[0], labels)
+        return _state_labels(term.args[0], labels)
     return map_children(term, partial(_replace_label, labels))
 
 
-def state_labels(term: Term, labels: Sequence[str]) -> Apply:
+def _state_labels(term: Term, labels: Sequence[str]) -> Apply:
     if len(labels) == 1:
         return builtin("=", term, Str(labels[0]))
     return builtin("\\in", term, builtin("{}", *map(Str, sorted(labels))))
@@ -146,7 +127,7 @@ def state_labels(term: Term, labels: Sequence[str]) -> Apply:
 class _ScopeConjectures:
     """The conjectures that quantify over one scope.  ``shifted`` are terms such as ``askedAt[c] + Term``."""
 
-    def __init__(self, table: TermColumns, paths: Paths, units: TermUnits, shifted: Sequence[Term]) -> None:
+    def __init__(self, table: ScopeTable, paths: Paths, units: TermUnits, shifted: Sequence[Term]) -> None:
         self._table, self._paths, self._units = table, paths, units
         self._shifted = [term for term in shifted if term.free <= {bound.symbol for bound in table.scope}]
         self._numbers = table.select(int)[:_MAX_NUMBERS]
@@ -218,7 +199,7 @@ class _ScopeConjectures:
                     isinstance(part, Str) and part.value in labels for part in parts
                 )
                 if labels and not is_tautology:
-                    guards.append(state_labels(term, labels))
+                    guards.append(_state_labels(term, labels))
             for guard in guards:
                 if table.is_own(guard, atom.formula):
                     yield close(table.scope, builtin("=>", guard, atom.formula))
@@ -226,7 +207,7 @@ class _ScopeConjectures:
     @cached_property
     def _atoms(self) -> list[_Atom]:
         formulas = [*self._list_prefixes(), *self._list_witnesses(), *self._tests]
-        formulas += map(negation, self._tests)
+        formulas += (*map(negation, self._tests), *self._list_narrower_types())
         atoms = [
             *self._list_equalities(),
             *self._list_label_sets(),
@@ -277,8 +258,7 @@ class _ScopeConjectures:
         return _Atom(formula, self._table.find_true_rows(formula))
 
     def _compare(self, relation: str, left: Term, right: Term) -> tuple[int, int]:
-        charge(Operation.LEARNER_NODE)
-        return MinedComparison(relation, left, right).compute_bits(self._table[left], self._table[right])
+        return self._table.compare(MinedComparison(relation, left, right))
 
     def _are_related(self, left: Term, right: Term) -> bool:
         """Whether the specification may compare the numbers.  Others are ordered only by chance."""
@@ -316,7 +296,7 @@ class _ScopeConjectures:
             sets = (tuple(str(v) for v, rows in table[term].items() if rows & region) for region in regions)
             for labels in sorted(dict.fromkeys(filter(None, sets)), key=len):
                 yield _Atom(
-                    table.add_conditions(state_labels(term, labels)), sum(table[term][v] for v in labels)
+                    table.add_conditions(_state_labels(term, labels)), sum(table[term][v] for v in labels)
                 )
 
     def _list_bounds(self) -> Iterator[_Atom]:
@@ -353,6 +333,13 @@ class _ScopeConjectures:
                 rows = zip(*(values[term] for term in (whole, *parts)), strict=True)
                 if table.is_own(whole, *parts) and all(row[0] == sum(row[1:], ()) for row in rows):
                     yield builtin("=", whole, reduce(partial(builtin, "\\o"), parts))
+
+    def _list_narrower_types(self) -> Iterator[Term]:
+        r"""``held[u] \in Doc`` for the type ``Doc \cup {None}``."""
+        named = [name for name, _ in self._paths.sets.known]
+        for path in self._table.paths:
+            if path.types and is_builtin(union := path.types[0], "\\cup"):
+                yield from (builtin("\\in", path.term, part) for part in union.args if part in named)
 
     def _list_prefixes(self) -> Iterator[Term]:
         for short, long in permutations(self._table.sequences[:_MAX_OPERANDS], 2):

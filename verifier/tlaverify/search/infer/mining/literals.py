@@ -1,19 +1,12 @@
-"""Comparisons between the parts of a state, evaluated in many states at once.
-
-A *scope* is a list of bound variables, and a *row* is a state with values for them.  The truth values of a
-literal in all rows are the bits of one integer.
-"""
+"""The comparisons from which clauses are built, and the scopes in which they are sought."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterator, Sequence
 from itertools import combinations, islice, permutations, product
-from random import Random
-from typing import Final, TypeAlias
+from typing import Final
 
 from tlaverify.kernel.mentions import symbols_in, variables_in
-from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.rewrite import substitute, subterms
 from tlaverify.kernel.term import (
@@ -30,102 +23,33 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.models.evaluate.values import Boolean, Value
-from tlaverify.models.states.explore import State
-from tlaverify.models.traces.walks import Walks
-from tlaverify.search.infer.grammar.units import TermUnits
-from tlaverify.search.infer.mining.paths import Paths
-from tlaverify.search.infer.mining.written_terms import list_written_terms
-
-Scope: TypeAlias = tuple[Bound, ...]
-Row: TypeAlias = tuple[Walks, State, tuple[Value, ...]]
-Column: TypeAlias = dict[Value, int]
-"""For each value of a term, the bits of the rows in which it has this value."""
+from tlaverify.search.infer.mining.table import (
+    MinedComparison,
+    Scope,
+    ScopeTable,
+    ScopeTables,
+    compute_column,
+)
 
 _MAX_VARIABLES: Final = 4
 """A scope has a row for each binding, and their number grows exponentially with the variables."""
-_ROWS_PER_STATE: Final = 3
-"""The rows of one state resemble each other."""
+_FIRST_ROWS: Final = 60
+"""A term without a value in so many rows is too rare to be worth a column."""
 _MAX_HELPERS: Final = 12
 """Each helper adds literals to the scopes, and each literal is evaluated in all states."""
 _MAX_LABELS: Final = 30
 """A term with more values than this is data, and comparing it with each would flood the literals."""
 
-_ROWS_PER_NODE: Final = 20
-"""For the meter: so many rows take as long as one node of a learner."""
-
-
-@dataclass(frozen=True, slots=True)
-class MinedComparison:
-    """``left relation right``, where the relation is ``=``, ``<=`` or membership.
-
-    mixed  whether it compares numbers that the specification never relates.  That is mostly true by chance.
-    """
-
-    relation: str
-    left: Term
-    right: Term
-    mixed: bool = False
-
-    def build_formula(self, positive: bool) -> Term:
-        if self.relation == "<=" and not positive:
-            return builtin("<", self.right, self.left)
-        is_flag = self.right == builtin("TRUE")
-        formula = self.left if is_flag else builtin(self.relation, self.left, self.right)
-        return formula if positive else builtin("~", formula)
-
-    def compute_bits(self, left: Column, right: Column) -> tuple[int, int]:
-        """The rows in which the comparison is true, and those in which it is false."""
-        true = 0
-        if self.relation == "=":
-            for value in left.keys() & right.keys():
-                true |= left[value] & right[value]
-            return true, _list_rows(left, object) & _list_rows(right, object) & ~true
-        if self.relation == "<=":
-            below = 0
-            for number in sorted(n for n in {*left, *right} if isinstance(n, int)):
-                below |= left.get(number, 0)
-                true |= below & right.get(number, 0)
-            return true, _list_rows(left, int) & _list_rows(right, int) & ~true
-        for whole, rows in right.items():
-            if not isinstance(whole, frozenset):
-                continue
-            for element in whole:
-                true |= rows & left.get(element, 0)
-        return true, _list_rows(left, object) & _list_rows(right, frozenset) & ~true
-
-
-def _list_rows(column: Column, kind: type) -> int:
-    return sum(rows for value, rows in column.items() if isinstance(value, kind))
-
 
 class LiteralSet:
-    """The scopes of a system, and the terms in each.
+    """The scopes of a system, and the comparisons in each."""
 
-    extra  further terms without bound variables.
-    """
-
-    def __init__(
-        self, paths: Paths, evidence: Sequence[Walks], goals: Sequence[Term], extra: Iterable[Term]
-    ) -> None:
-        self._paths, self._system = paths, evidence[0].instance.system
-        self._terms: dict[Term, None] = dict.fromkeys(extra)
-        self._sums = set(self._terms)
-        self._sets: list[Term] = []
+    def __init__(self, tables: ScopeTables, goals: Sequence[Term]) -> None:
+        self._tables, self._system = tables, tables.evidence[0].instance.system
+        self._paths = paths = tables.paths
+        self._comparisons: dict[Scope, list[MinedComparison]] = {}
         self._copies: dict[Symbol, Bound] = {}
-        own: dict[Scope, None] = {(): None}
-        for path in (p for root in paths.roots.values() for p in root.list_descendants()):
-            own[path.scope] = None
-            self._terms[path.term] = None
-            if all(isinstance(value, frozenset) for _, value in path.values):
-                self._sets.append(path.term)
-            if path.shape is None or any(isinstance(v, tuple) for _, v in path.values):
-                sequences = all(isinstance(value, tuple) for _, value in path.values)
-                if path.parts and not isinstance(path.values[0][1], frozenset):
-                    self._terms[builtin("Len" if sequences else "DOMAIN", path.term)] = None
-        numbers = (c for c, value in evidence[0].instance.constants.items() if isinstance(value, int))
-        self._terms.update(dict.fromkeys((*map(ref, numbers), Num(0))))
-        self._units = TermUnits(self._system, goals)
-        self._terms.update(dict.fromkeys(list_written_terms(self._system, goals, paths, self._units)))
+        own = dict.fromkeys([(), *(path.scope for path in paths.every)])
         joined = (tuple(dict.fromkeys((*one, *two))) for one, two in combinations(own, 2))
         doubled = (self._double_variable(scope, bound) for scope in own for bound in scope)
         scopes = {frozenset(s): s for s in (*joined, *doubled, *own) if len(s) <= _MAX_VARIABLES}
@@ -159,21 +83,27 @@ class LiteralSet:
             self._copies[bound.symbol] = self._paths.make_variable(f"{bound.symbol.name}2", bound.domain)
         return (*scope, self._copies[bound.symbol])
 
-    def list_terms(self, scope: Scope) -> list[Term]:
-        """The paths of the scope, its variables, and the module's helper operators applied to these."""
-        symbols = {bound.symbol for bound in scope}
-        found = [*(ref(bound.symbol) for bound in scope), *(t for t in self._terms if t.free <= symbols)]
+    def _list_terms(self, table: ScopeTable) -> list[Term]:
+        """The table's terms, the domains of its functions, and what the specification computes from these."""
+        scope, symbols = table.scope, {bound.symbol for bound in table.scope}
+        written = (term for term in self._tables.written if term.free <= symbols)
+        partial = (
+            p for p in table.paths if p.shape is None and p.parts and is_builtin(p.parts[-1].term, "APPLY")
+        )
+        found = [*table.terms, *(builtin("DOMAIN", path.term) for path in partial), Num(0), *written]
         for original, copy in self._copies.items():
             if copy.symbol in symbols:
                 found += [substitute(t, {original: ref(copy.symbol)}) for t in found if original in t.free]
-        sets = [term for term in self._sets if term.free <= symbols]
         for helper in self._helpers:
             if self._applies_to_sets(helper):
-                found += (Apply(helper, (term,)) for term in sets)
+                found += (Apply(helper, (term,)) for term in table.select(frozenset))
             found += (
                 Apply(helper, row) for row in permutations([ref(b.symbol) for b in scope], helper.arity)
             )
-        return list(dict.fromkeys(found))
+        # Most helpers have no value for most arguments, which a few rows show.
+        return [
+            term for term in dict.fromkeys(found) if compute_column(term, scope, table.rows[:_FIRST_ROWS])
+        ]
 
     def _applies_to_sets(self, helper: Symbol) -> bool:
         """True for ``IsMajority(votes[n])``.  False for ``Quorums(votes[n])``, which has exponential size."""
@@ -182,13 +112,18 @@ class LiteralSet:
         body = self._system.own[helper].body
         return is_formula(body) or not any(is_builtin(part, "SUBSET") for part in subterms(body))
 
-    def list_comparisons(self, columns: dict[Term, Column], scope: Scope) -> Iterator[MinedComparison]:
+    def get_comparisons(self, table: ScopeTable) -> list[MinedComparison]:
         """The comparisons between terms that have similar values."""
-        values = {term: set(column) for term, column in columns.items()}
+        if table.scope not in self._comparisons:
+            self._comparisons[table.scope] = list(self._list_comparisons(table))
+        return self._comparisons[table.scope]
+
+    def _list_comparisons(self, table: ScopeTable) -> Iterator[MinedComparison]:
+        values = {term: set(table[term]) for term in self._list_terms(table)}
         fixed = {t for t in values if not t.free and not variables_in(t, self._system.definitions)}
         numbers = [t for t, own in values.items() if any(isinstance(v, int) for v in own)]
         members = {t: {e for v in own if isinstance(v, frozenset) for e in v} for t, own in values.items()}
-        units = {term: unit for term in numbers if (unit := self._units.infer_unit(term, scope))}
+        units = {term: unit for term in numbers if (unit := self._tables.units.infer_unit(term, table.scope))}
 
         def compare(relation: str, left: Term, right: Term) -> Iterator[MinedComparison]:
             mixed = (
@@ -198,10 +133,6 @@ class LiteralSet:
             )
             sides = {left, right}
             is_bound = any(side in fixed and side in units for side in sides)
-            if not sides.isdisjoint(self._sums):  # a law of conservation, such as ``a + b = N``
-                if not (sides <= self._sums or left.free or right.free):
-                    yield MinedComparison(relation, left, right, mixed=True)
-                return
             shifted = sum(is_builtin(side, "+") for side in sides)
             # ``a # N`` and ``a + Skew # b`` hold only by chance.
             is_accidental = shifted + is_bound > (0 if relation == "=" else 1) or (shifted and mixed)
@@ -220,7 +151,7 @@ class LiteralSet:
         for left, right in permutations(numbers, 2):
             yield from compare("<=", left, right)
         for left, right in product(values, repeat=2):
-            if left not in self._sums and not values[left].isdisjoint(members[right]):
+            if not values[left].isdisjoint(members[right]):
                 yield MinedComparison("\\in", left, right)
 
     def _list_names(self, term: Term, values: set[Value]) -> Iterator[Term]:
@@ -233,43 +164,3 @@ class LiteralSet:
             yield from map(Str, labels)
         if frozenset() in values:
             yield builtin("{}")
-
-
-def list_rows(walks: Walks, state: State, scope: Scope) -> list[Row]:
-    """All values of the scope's variables in one state."""
-    rows: list[tuple[Value, ...]] = [()]
-    for number, bound in enumerate(scope):
-        assert bound.domain is not None
-        elements = walks.compile_members(bound.domain, tuple(b.symbol for b in scope[:number]))
-        rows = [(*row, element) for row in rows for element in elements(state, *row)]
-    charge(Operation.LEARNER_NODE, 1 + len(rows) // _ROWS_PER_NODE)
-    return [(walks, state, row) for row in rows]
-
-
-def sample_rows(scope: Scope, evidence: Sequence[Walks], count: int) -> list[Row]:
-    """About so many rows from random reachable states."""
-    chance, rows = Random(1), list[Row]()
-    states = [(walks, state) for walks in evidence for state in walks.states]
-    chance.shuffle(states)
-    for walks, state in states[:count]:
-        own = list_rows(walks, state, scope)
-        rows += chance.sample(own, min(len(own), _ROWS_PER_STATE))
-        if len(rows) >= count:
-            break
-    return rows
-
-
-def compute_column(term: Term, scope: Scope, rows: Sequence[Row]) -> Column:
-    """Evaluate a term in the rows.  Rows in which it has no value are in no entry."""
-    places = [i for i, bound in enumerate(scope) if bound.symbol in term.free]
-    parameters = tuple(scope[i].symbol for i in places)
-    evaluators = {
-        walks: walks.compile_term(term, parameters) for walks in dict.fromkeys(row[0] for row in rows)
-    }
-    column: Column = {}
-    for number, (walks, state, values) in enumerate(rows):
-        value = evaluators[walks](state, *[values[i] for i in places])
-        if value is not None:
-            column[value] = column.get(value, 0) | 1 << number
-    charge(Operation.LEARNER_NODE, len(rows) // _ROWS_PER_NODE)
-    return column

@@ -14,10 +14,10 @@ from tlaverify.kernel.term import Bind, Binder, Term, is_builtin
 from tlaverify.models.traces.walks import Walks
 from tlaverify.search.infer.mining.clauses import ClauseMiner
 from tlaverify.search.infer.mining.conjectures import Conjectures
-from tlaverify.search.infer.mining.counters import sum_counters
 from tlaverify.search.infer.mining.literals import LiteralSet
 from tlaverify.search.infer.mining.paths import Paths
 from tlaverify.search.infer.mining.strengthening import guess_stronger_forms
+from tlaverify.search.infer.mining.table import ScopeTables
 from tlaverify.search.infer.mining.walks import list_numerals
 
 WALK_SHARE: Final = 0.3
@@ -51,8 +51,12 @@ class Mine:
         return list(filter(self.is_true, guess_stronger_forms(goal, self.system)))
 
     @cached_property
+    def _tables(self) -> ScopeTables:
+        return ScopeTables(self.paths, self.evidence, self._goals)
+
+    @cached_property
     def conjectures(self) -> Conjectures:
-        return Conjectures(self.paths, self.evidence, self._goals)
+        return Conjectures(self._tables, self._goals)
 
     @cached_property
     def further_walks(self) -> list[Walks]:
@@ -61,8 +65,7 @@ class Mine:
 
     @cached_property
     def clauses(self) -> ClauseMiner:
-        vocabulary = LiteralSet(self.paths, self.evidence, self._goals, sum_counters(self.paths))
-        return ClauseMiner(vocabulary, self.evidence, self.further_walks)
+        return ClauseMiner(self._tables, LiteralSet(self._tables, self._goals), self.further_walks)
 
 
 def split_universal(formula: Term) -> Iterator[Term]:

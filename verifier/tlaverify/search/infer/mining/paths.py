@@ -97,6 +97,7 @@ class Paths:
         for place, variable in enumerate(system.variables):
             values = ((n, state[place]) for n, walks in enumerate(evidence) for state in walks.states)
             self.roots[variable] = self._build_path(ref(variable), (), (), values, 0)
+        self.every: Final = [path for root in self.roots.values() for path in root.list_descendants()]
 
     def choose_key(self, sort: Term, scope: Sequence[Bound] = ()) -> Bound:
         """The first variable over a constant set that is not in the scope."""

@@ -52,6 +52,7 @@ class SupportSearch(Generic[Oracle]):
     """The one loop that chooses lemmas.  The methods raise OutOfTime, and one of TOO_LARGE.
 
     list_extra  returns what the prover may need for a row, although no counterexample calls for it.
+    premises  the candidates that have excluded a counterexample.
     banned    the formulas that are false, too large, or too hard for the prover.
     deadline  for ``get_seconds_spent``, without the ``preparation`` of the conjectures, which serves all
               goals.
@@ -63,7 +64,7 @@ class SupportSearch(Generic[Oracle]):
         self.mine, self.oracle, self._list_extra = mine, oracle, list_extra
         self.banned: Final[set[Term]] = set()
         self.deadline = self.preparation = 0.0
-        self._premises: dict[Term, None] = {}
+        self.premises: dict[Term, None] = {}
         self._counterexamples: dict[Term, list[Spliced]] = {}
         self._hopeless: dict[Supply, set[Term]] = {supply: set() for supply in Supply}
         self._supply = Supply.NOTHING
@@ -105,7 +106,7 @@ class SupportSearch(Generic[Oracle]):
             return self._minimise(known, target)
         while self._collect_premises(target, known):
             states, satisfying = self._counterexamples.get(target, []), self.mine.splicer.select_satisfying
-            new = [p for p in self._premises if self.is_allowed(p) and p not in known]
+            new = [p for p in self.premises if self.is_allowed(p) and p not in known]
             new.sort(key=lambda p: (p not in self.mine.written, _counts(p), len(satisfying([p], states))))
             chosen = self._minimise([*known, *new], target)
             if false := [p for p in chosen if p not in known and not self._is_true(p)]:
@@ -117,13 +118,13 @@ class SupportSearch(Generic[Oracle]):
     def _collect_premises(self, target: Term, known: Sequence[Term]) -> bool:
         """Add premises until the row holds.  Returns False if a counterexample satisfies all candidates."""
         while states := self.oracle.find_counterexamples(
-            [*known, *filter(self.is_allowed, self._premises)], target
+            [*known, *filter(self.is_allowed, self.premises)], target
         ):
             self._check_deadline()
             self._counterexamples.setdefault(target, []).extend(states)
             if not (new := self.find_excluding(states, target)):
                 return False
-            self._premises.update(dict.fromkeys(new))
+            self.premises.update(dict.fromkeys(new))
         return True
 
     def find_excluding(self, states: Sequence[Spliced], target: Term) -> list[Term]:
@@ -178,7 +179,7 @@ class SupportSearch(Generic[Oracle]):
                     successors = reachable.walks.list_successors(reachable.state, action) or ()
                     self._reached += (Spliced(reachable.walks, successor) for successor in successors)
         for supply in (Supply.NOTHING, Supply.CLAUSES):  # such a lemma needs more of its kind
-            self._hopeless[supply].update(clause for clause in found if clause not in self._premises)
+            self._hopeless[supply].update(clause for clause in found if clause not in self.premises)
         return found
 
     def _find_refuting(self, formula: Term) -> Spliced | None:
@@ -195,7 +196,7 @@ class SupportSearch(Generic[Oracle]):
         """Each instance compiles a formula anew, so the first state sifts the many candidates."""
         charge(Operation.EVALUATION, len(candidates))
         first, satisfying = states[0], self.mine.splicer.select_satisfying
-        new = (c for c in candidates if c not in self._premises and self.is_allowed(c))
+        new = (c for c in candidates if c not in self.premises and self.is_allowed(c))
         false: Iterable[Term] = (c for c in new if not first.walks.test(c)(first.state))
         if len(states) > 1:
             false = filter(self._is_true, sorted(false, key=lambda c: len(satisfying([c], states))))

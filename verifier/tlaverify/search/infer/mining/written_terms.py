@@ -28,7 +28,7 @@ def list_written_terms(
     system: TransitionSystem, goals: Sequence[Term], paths: Paths, units: TermUnits
 ) -> list[Term]:
     """The first few such terms of the goals and the actions, with the bound variables of the paths."""
-    every = [path for root in paths.roots.values() for path in root.list_descendants()]
+    every = paths.every
     known, keys = {path.term for path in every}, {bound for path in every for bound in path.scope}
     texts = [*goals, *(action.closed for action in system.actions)]
     found: dict[Term, None] = {}

@@ -51,10 +51,10 @@ from tlaverify.search.proof_search.strategies.strengthen import (
 )
 
 _FAILED_LEAF: Final = OpenLeaf(tried=True)
-_STRENGTHENING_SHARES: Final = 0.5, 0.6, 0.75
-"""Shares of the budget for strengthening P: with module predicates, with types, and with inferred lemmas.
+_STRENGTHENING_SHARES: Final = 0.5, 0.6
+"""Shares of the budget for strengthening P: with module predicates, and with types.
 
-They are cumulative, and leave a quarter for the proof itself.
+They are cumulative, and leave the rest for the proof itself.
 """
 
 _GUESSES_SHARE: Final = 0.1
@@ -188,8 +188,6 @@ def _list_extra_predicates(
         )
         for results in (*loops, *((*integers, *r) for r in loops if integers)):
             yield _STRENGTHENING_SHARES[1], (*problem.inferred.types, *results)
-        if lemmas := problem.inferred.find_lemmas(claim.always):
-            yield _STRENGTHENING_SHARES[2], (*problem.inferred.types, *lemmas)
 
 
 def _count_failed(steps: Sequence[DraftStep]) -> int:
@@ -266,15 +264,6 @@ def _prove_from_module_predicates(
 
     most  return no steps unless the proof has fewer open steps than this.
     """
-    lemmas = problem.inferred.found  # only the lemmas found so far; no new search
-    if lemmas and {*states, *lemmas} <= {*own}:
-        mentioned = {*variables_in(conjunction((*claim.always, *lemmas)), problem.obligation.definitions)}
-        types = [p for p in own if p in problem.inferred.types and mentioned & {*variables_in(p, {})}]
-        whole = (*types, *states, *lemmas)
-        steps = [*_write_induction(problem, claim, known, whole)]
-        steps += _write_other_conclusions(problem, claim, (*known, conjunction(whole)))
-        if not _count_failed(steps):
-            return name_invariant(problem, _add_invariance_step(problem, claim, steps, whole), whole)
     every = (*known, *own)
     steps = list(_write_other_conclusions(problem, claim, every))
     wanted: list[Term] = []

@@ -1,28 +1,93 @@
-"""The terms of one scope, with their values in some reachable states."""
+"""The values of terms in many reachable states at once.  Conjectures and clauses are read from these tables.
+
+A *scope* is a list of bound variables, and a *row* is a state with values for them.  The truth values of a
+formula in all rows are the bits of one integer.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Final
+from dataclasses import dataclass
+from random import Random
+from typing import Final, TypeAlias
 
+from tlaverify.induction.graph.facts.operators import find_uses
 from tlaverify.induction.problem.finiteness import find_cardinality, is_known_finite
+from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.sites import Site
 from tlaverify.kernel.binders import bind
 from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import substitute
-from tlaverify.kernel.term import Apply, Binder, Str, Term, builtin, conjunction, ref
+from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Level, Str, Term, builtin, conjunction, ref
 from tlaverify.models.evaluate.values import Boolean, Model, Value
+from tlaverify.models.states.explore import State
 from tlaverify.models.traces.walks import Walks
-from tlaverify.search.infer.mining.literals import Column, Scope, compute_column, sample_rows
-from tlaverify.search.infer.mining.paths import Path
+from tlaverify.search.infer.grammar.units import TermUnits
+from tlaverify.search.infer.mining.equations import list_constant_sides
+from tlaverify.search.infer.mining.paths import Path, Paths
+from tlaverify.search.infer.mining.written_terms import list_written_terms
+
+Scope: TypeAlias = tuple[Bound, ...]
+Row: TypeAlias = tuple[Walks, State, tuple[Value, ...]]
+Column: TypeAlias = dict[Value, int]
+"""For each value of a term, the bits of the rows in which it has this value."""
 
 _ROWS: Final = 400
 """Enough to refute most accidents.  A conjecture is tested in all states before it is used."""
+_ROWS_PER_STATE: Final = 3
+"""The rows of one state resemble each other."""
+_ROWS_PER_NODE: Final = 20
+"""For the meter: so many rows take as long as one node of a learner."""
 _MAX_LOOKUPS: Final = 24
 """Each key fits many tables, and the comparisons grow with the square of the terms."""
 
 
-class TermColumns:
+@dataclass(frozen=True, slots=True)
+class MinedComparison:
+    """``left relation right``, where the relation is ``=``, ``<=`` or membership.
+
+    mixed  whether it compares numbers that the specification never relates.  That is mostly true by chance.
+    """
+
+    relation: str
+    left: Term
+    right: Term
+    mixed: bool = False
+
+    def build_formula(self, positive: bool) -> Term:
+        if self.relation == "<=" and not positive:
+            return builtin("<", self.right, self.left)
+        is_flag = self.right == builtin("TRUE")
+        formula = self.left if is_flag else builtin(self.relation, self.left, self.right)
+        return formula if positive else builtin("~", formula)
+
+    def compute_bits(self, left: Column, right: Column) -> tuple[int, int]:
+        """The rows in which the comparison is true, and those in which it is false."""
+        true = 0
+        if self.relation == "=":
+            for value in left.keys() & right.keys():
+                true |= left[value] & right[value]
+            return true, _list_rows(left, object) & _list_rows(right, object) & ~true
+        if self.relation == "<=":
+            below = 0
+            for number in sorted(n for n in {*left, *right} if isinstance(n, int)):
+                below |= left.get(number, 0)
+                true |= below & right.get(number, 0)
+            return true, _list_rows(left, int) & _list_rows(right, int) & ~true
+        for whole, rows in right.items():
+            if not isinstance(whole, frozenset):
+                continue
+            for element in whole:
+                true |= rows & left.get(element, 0)
+        return true, _list_rows(left, object) & _list_rows(right, frozenset) & ~true
+
+
+def _list_rows(column: Column, kind: type) -> int:
+    return sum(rows for value, rows in column.items() if isinstance(value, kind))
+
+
+class ScopeTable:
     """The paths of a scope, and the terms that are derived from them.
 
     paths     all paths of the system.
@@ -39,8 +104,8 @@ class TermColumns:
         # A lemma can mention Cardinality only if the module, or an added assumption, brings it into scope.
         has_sizes = self.system.module.scope.lookup("Cardinality") is not None
         self._cardinality: Final = find_cardinality(self.system) if has_sizes else None
-        self._rows: Final = sample_rows(scope, evidence, _ROWS)
-        self.every: Final = (1 << len(self._rows)) - 1
+        self.rows: Final = sample_rows(scope, evidence, _ROWS)
+        self.every = (1 << len(self.rows)) - 1
         self._columns: Final[dict[Term, Column]] = {}
         self._conditions: Final[dict[Term, Term]] = {}
         """For a lookup that may fail: that the key is in the domain."""
@@ -63,7 +128,8 @@ class TermColumns:
         """Many models name their processes by strings."""
         self.keys: Final = [term for term in self.terms if self._is_key(term)]
         """The terms whose values name processes or other things."""
-        self._add([*self._look_up_keys()][:_MAX_LOOKUPS])
+        if not scope or any(path.scope == scope for path in paths):  # other scopes have too many keys
+            self._add([*self._look_up_keys()][:_MAX_LOOKUPS])
         self.sequences: Final = [
             t for t in self.select(tuple) if len({len(v) for v in self[t] if isinstance(v, tuple)}) > 1
         ]
@@ -71,8 +137,22 @@ class TermColumns:
 
     def __getitem__(self, term: Term) -> Column:
         if term not in self._columns:
-            self._columns[term] = compute_column(term, self.scope, self._rows)
+            self._columns[term] = compute_column(term, self.scope, self.rows)
         return self._columns[term]
+
+    def compare(self, comparison: MinedComparison) -> tuple[int, int]:
+        """The rows in which the comparison is true, and those in which it is false."""
+        charge(Operation.LEARNER_NODE)
+        return comparison.compute_bits(self[comparison.left], self[comparison.right])
+
+    def add_state(self, walks: Walks, state: State) -> None:
+        """Add all rows of a reachable state."""
+        new = list_rows(walks, state, self.scope)
+        for term, column in self._columns.items():
+            for value, rows in compute_column(term, self.scope, new).items():
+                column[value] = column.get(value, 0) | rows << len(self.rows)
+        self.rows.extend(new)
+        self.every = (1 << len(self.rows)) - 1
 
     def select(self, kind: type) -> list[Term]:
         """The terms whose values are all of one kind."""
@@ -95,7 +175,7 @@ class TermColumns:
 
     def list_values(self, term: Term) -> list[Value | None]:
         """The term's value in each row."""
-        values: list[Value | None] = [None] * len(self._rows)
+        values: list[Value | None] = [None] * len(self.rows)
         for value, rows in self[term].items():
             for number, digit in enumerate(reversed(f"{rows:b}")):
                 if digit == "1":
@@ -162,3 +242,64 @@ class TermColumns:
                     if not self.is_constant(index.domain) or self.find_true_rows(inside) != self.every:
                         self._conditions[lookup] = inside
                     yield lookup
+
+
+class ScopeTables:
+    """A table for each scope, made on demand.  ``written`` has the terms of ``list_written_terms``."""
+
+    def __init__(self, paths: Paths, evidence: Sequence[Walks], goals: Sequence[Term]) -> None:
+        self.paths, self.evidence, system = paths, evidence, evidence[0].instance.system
+        self.units: Final = TermUnits(system, goals)
+        self.written: Final = list_written_terms(system, goals, paths, self.units)
+        predicates = [ref(s) for s in system.own if not s.arity and s.level is Level.STATE]
+        self._sites = [site for site, _ in find_folds([*goals, system.next, *predicates], system)]
+        if self._sites:  # a sum often equals a product
+            self._sites += (Site(side, ()) for side in list_constant_sides(conjunction(goals), system))
+        uses = (pair for goal in goals for pair in find_uses(goal, system).items())
+        self._sites += (site for site, use in uses if isinstance(use, Bind))  # what the goals count
+        self._tables: dict[Scope, ScopeTable] = {}
+
+    def __getitem__(self, scope: Scope) -> ScopeTable:
+        if scope not in self._tables:
+            self._tables[scope] = ScopeTable(scope, self.paths.every, self._sites, self.evidence)
+        return self._tables[scope]
+
+
+def list_rows(walks: Walks, state: State, scope: Scope) -> list[Row]:
+    """All values of the scope's variables in one state."""
+    rows: list[tuple[Value, ...]] = [()]
+    for number, bound in enumerate(scope):
+        assert bound.domain is not None
+        elements = walks.compile_members(bound.domain, tuple(b.symbol for b in scope[:number]))
+        rows = [(*row, element) for row in rows for element in elements(state, *row)]
+    charge(Operation.LEARNER_NODE, 1 + len(rows) // _ROWS_PER_NODE)
+    return [(walks, state, row) for row in rows]
+
+
+def sample_rows(scope: Scope, evidence: Sequence[Walks], count: int) -> list[Row]:
+    """About so many rows from random reachable states."""
+    chance, rows = Random(1), list[Row]()
+    states = [(walks, state) for walks in evidence for state in walks.states]
+    chance.shuffle(states)
+    for walks, state in states[:count]:
+        own = list_rows(walks, state, scope)
+        rows += chance.sample(own, min(len(own), _ROWS_PER_STATE))
+        if len(rows) >= count:
+            break
+    return rows
+
+
+def compute_column(term: Term, scope: Scope, rows: Sequence[Row]) -> Column:
+    """Evaluate a term in the rows.  Rows in which it has no value are in no entry."""
+    places = [i for i, bound in enumerate(scope) if bound.symbol in term.free]
+    parameters = tuple(scope[i].symbol for i in places)
+    evaluators = {
+        walks: walks.compile_term(term, parameters) for walks in dict.fromkeys(row[0] for row in rows)
+    }
+    column: Column = {}
+    for number, (walks, state, values) in enumerate(rows):
+        value = evaluators[walks](state, *[values[i] for i in places])
+        if value is not None:
+            column[value] = column.get(value, 0) | 1 << number
+    charge(Operation.LEARNER_NODE, len(rows) // _ROWS_PER_NODE)
+    return column
