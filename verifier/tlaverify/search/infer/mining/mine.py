@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from functools import cached_property
-from itertools import chain
+from itertools import chain, islice, product
 from typing import Final
 
 from tlaverify.induction.evidence.splicing import Splicer
 from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.term import Bind, Binder, Term, is_builtin
+from tlaverify.kernel.term import Bind, Binder, Term, builtin, is_builtin
+from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.walks import Walks
 from tlaverify.search.infer.mining.clauses import ClauseMiner
 from tlaverify.search.infer.mining.conjectures import Conjectures
@@ -57,6 +58,25 @@ class Mine:
     @cached_property
     def conjectures(self) -> Conjectures:
         return Conjectures(self._tables, self._goals)
+
+    @cached_property
+    def bounds(self) -> list[Term]:
+        """The user's intervals, and the true claims that a variable bounds another number or a length."""
+        found = [formula for formula in self.written if self._states_interval(formula)]
+        roots = self.paths.roots.values()
+        counters = [root.term for root in roots if all(isinstance(value, int) for _, value in root.values)]
+        for path, counter in product((path for root in roots for path in root.list_descendants()), counters):
+            kinds = {type(value) for _, value in path.values}
+            if path.term != counter and kinds in ({int}, {tuple}):
+                number = path.term if kinds == {int} else builtin("Len", path.term)
+                claims = (path.quantify(builtin(order, number, counter)) for order in ("<", "<="))
+                found += islice(filter(self.is_true, claims), 1)
+        return found
+
+    def _states_interval(self, formula: Term) -> bool:
+        while isinstance(formula, Bind) and formula.binder is Binder.FORALL:
+            formula = formula.body
+        return is_builtin(formula, "\\in") and is_builtin(unfold_head(formula.args[1], self.system.own), "..")
 
     @cached_property
     def further_walks(self) -> list[Walks]:

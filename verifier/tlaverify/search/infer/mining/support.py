@@ -1,4 +1,4 @@
-"""Choose lemmas by the counterexamples of a failed row, for fixed constants.
+"""Choose lemmas by the counterexamples of a failed row.  An oracle finds them.
 
 Many true formulas exclude one counterexample by chance.  So several become premises at once, and only when
 the row holds does a minimal unsat core choose among them.  Each chosen lemma gets its own row.  A lemma whose

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from itertools import chain, islice
 from typing import Final
 
 from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
@@ -17,20 +18,30 @@ from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.problem import Problem
-from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.term import Apply, Symbol, Term, conjunction, is_builtin
 from tlaverify.models.systems.unfold import all_conjuncts
-from tlaverify.search.infer.mining.mine import Mine
+from tlaverify.search.infer.mining.mine import Mine, split_universal
+from tlaverify.search.infer.mining.oracles import SplicingOracle
 from tlaverify.search.infer.mining.support import OutOfTime, Supply, SupportSearch
 from tlaverify.search.invariance.candidates import propose_lemmas
 from tlaverify.search.invariance.proposal import Feedback, Proposals
 from tlaverify.search.invariance.shapes import Shapes
-from tlaverify.search.invariance.stages.own_types import list_counted_variables, propose_own_types
+from tlaverify.search.invariance.stages.own_types import (
+    FEW_VARIABLES,
+    list_counted_variables,
+    propose_own_types,
+    propose_with_domains,
+)
 from tlaverify.search.invariance.stages.state import InferenceRun
 from tlaverify.search.invariance.stages.without_search import propose_proved_conjuncts
 
 _FEW_SOURCES: Final = 4
 """The types of so many variables cost about as much as one failed proof."""
+_ARITHMETIC: Final = ("Len", "Cardinality", "+", "-", "*", "%")
+"""These mean nothing without the types of their operands."""
+_MAX_BOUNDS: Final = 8
+"""Each costs the prover a row, whether the goal needs it or not."""
 _SECONDS_PER_VARIABLE: Final = 0.5
 """The expected cost of a goal grows with the variables that it depends on."""
 _MAX_PROOFS: Final = 10
@@ -53,27 +64,80 @@ def propose_mined(run: InferenceRun) -> Proposals[None]:
         return
     for walks in mine.evidence:
         walks.check(run.problem.goal)
-    goal, shared = run.problem.searched, run.shared
+    goal = run.problem.searched
     if not mine.is_true(goal):  # it has no value in some state
         return
-    own = variables_in(goal, mine.system.definitions)
-    types = [type_ for variable in own for type_ in mine.paths.roots[variable].list_type_facts()[:1]]
-    needs_no_lemma = shared.splicing.confirm([*types, *shared.proved.statements], goal)
-    if needs_no_lemma and run.is_large:  # the types of its sources may never be proved
-        yield from propose_own_types(run)
-    sources = get_dependencies(mine.system).reach(own)
+    is_urgent = run.is_large and _may_need_no_types(run, mine)  # the types of its sources may never be proved
+    if is_urgent:
+        yield from _propose_with_own_types(run, mine)
+    sources = get_dependencies(mine.system).reach(variables_in(goal, mine.system.definitions))
     cost = (Cost.FULL_PROOF if run.has_costly_goal else Cost.SEARCH) + _SECONDS_PER_VARIABLE * len(sources)
-    if not needs_no_lemma:
-        cost += Cost.SEARCH
     pause(cost)
+    if not _needs_no_lemma(run, mine):  # other goals may have proved what it needs
+        cost += Cost.SEARCH
+        pause(cost)
     run.on_status("mining facts from random walks")
     yield from propose_proved_conjuncts(run)
     shapes = _find_shapes(run, mine, sources if run.is_large else set(mine.system.variables))
     yield from shapes.complete()
     yield from _Revision(run, shapes, cost).propose_until_proved()
-    if needs_no_lemma and not run.is_large:
-        yield from propose_own_types(run)
+    if not is_urgent:
+        yield from _propose_with_own_types(run, mine)
     pause(Cost.LONG_SEARCH)  # the later stages seldom help, so the other goals finish this one first
+
+
+def _propose_with_own_types(run: InferenceRun, mine: Mine) -> Proposals[None]:
+    if _needs_no_lemma(run, mine):
+        yield from propose_own_types(run)
+    # The type of a recursively computed value is seldom proved, so lemmas go without it, too.
+    if (
+        not run.shared.typing
+        and _may_need_no_types(run, mine)
+        and find_folds([mine.system.next], mine.system)
+    ):
+        pause(Cost.WRITTEN)
+        if lemmas := _choose_lemmas(run, SupportSearch(mine, run.shared.splicing), (), Cost.WRITTEN):
+            with suspend_checkpoints():
+                yield from propose_with_domains(run, mine, [*_guess_types(run, mine), *lemmas], Depth.BRIEF)
+
+
+def _choose_lemmas(
+    run: InferenceRun, search: SupportSearch[SplicingOracle], types: Sequence[Term], cost: float
+) -> list[Term] | None:
+    """Lemmas with which splicing finds no counterexample, or None.  Each pause announces the cost."""
+    goals = [run.problem.searched]
+    for _ in range(_MAX_TURNS):
+        search.deadline = get_seconds_spent() - search.preparation + _TURN_SECONDS
+        with suppress(OutOfTime), suspend_checkpoints():
+            support = search.find_support(goals, [*types, *run.shared.proved.statements], Supply.CLAUSES)
+            if support is None:
+                return None
+            return [row for row in search.list_rows(goals, support) if row not in (*goals, *types)]
+        pause(cost)
+    return None
+
+
+def _needs_no_lemma(run: InferenceRun, mine: Mine) -> bool:
+    """Whether splicing finds no counterexample that has the goal's own types and all that is proved."""
+    known = [*_guess_types(run, mine), *run.shared.proved.statements]
+    return run.shared.splicing.confirm(known, run.problem.searched)
+
+
+def _guess_types(run: InferenceRun, mine: Mine) -> list[Term]:
+    own = variables_in(run.problem.searched, mine.system.definitions)
+    return [type_ for variable in own for type_ in mine.paths.roots[variable].list_type_facts()[:1]]
+
+
+def _may_need_no_types(run: InferenceRun, mine: Mine) -> bool:
+    goal, definitions = run.problem.searched, mine.system.definitions
+    own = variables_in(goal, definitions)
+    if len(own) > FEW_VARIABLES or run.has_costly_goal:
+        return False
+    paths = (path for variable in own for path in mine.paths.roots[variable].list_descendants())
+    has_sequences = any(isinstance(value, tuple) and value for path in paths for _, value in path.values)
+    terms = reached_subterms([goal], mine.system.own)
+    used = {t.op.name for t in terms if isinstance(t, Apply) and (t.free or variables_in(t, definitions))}
+    return used.isdisjoint(_ARITHMETIC) and not (has_sequences and "DOMAIN" in used)
 
 
 def _find_shapes(run: InferenceRun, mine: Mine, read: set[Symbol]) -> Shapes:
@@ -114,8 +178,10 @@ class _Revision:
     def propose_until_proved(self) -> Proposals[None]:
         run, facts = self._run, self._shapes.facts
         problem = replace(run.problem, typing=self._shapes.typing)
+        if run.has_costly_goal:  # a failure of the prover would cost more than a few needless lemmas
+            self._add_bounds([self._goal, *facts], ())
         for _ in range(_MAX_PROOFS):
-            if (lemmas := self._choose_lemmas()) is None:
+            if (lemmas := _choose_lemmas(run, self._search, facts, self._cost)) is None:
                 return
             with suspend_checkpoints():  # or several goals would work on the same lemmas at once
                 yield from propose_proved_conjuncts(run)  # other goals have had turns meanwhile
@@ -125,21 +191,6 @@ class _Revision:
                 pause(self._cost)
                 if not self._revise(feedback, [self._goal, *lemmas, *facts]):
                     return
-
-    def _choose_lemmas(self) -> list[Term] | None:
-        """Lemmas with which splicing finds no counterexample; None if there are none."""
-        search, goals, facts = self._search, [self._goal], self._shapes.facts
-        for _ in range(_MAX_TURNS):
-            search.deadline = get_seconds_spent() - search.preparation + _TURN_SECONDS
-            with suppress(OutOfTime), suspend_checkpoints():
-                support = search.find_support(
-                    goals, [*facts, *self._run.shared.proved.statements], Supply.CLAUSES
-                )
-                if support is None:
-                    return None
-                return [row for row in search.list_rows(goals, support) if row not in (*goals, *facts)]
-            pause(self._cost)
-        return None
 
     def _list_extra(self, row: Term) -> Iterator[Term]:
         """Among them is a type for each variable that the row depends on, and that the shapes lack."""
@@ -164,7 +215,12 @@ class _Revision:
         if feedback.failed is not None and feedback.failed.column != INIT:
             self._postponed.clear()
             self._extra.setdefault(target, []).extend(self._run.list_related_lemmas(target))
-            has_changed |= self._find_missed(invariant, target, feedback.failed.column)
+            column = feedback.failed.column
+            actions = self._mine.splicer.list_actions_on(target) if column == NEXT else [column - 1]
+            if self._find_missed(invariant, target, actions):
+                has_changed = True
+            elif target == goal:
+                self._add_bounds(invariant, actions)
             has_changed |= not set(invariant).issuperset(self._search.list_rows(invariant, {}))
         if has_changed:
             return True
@@ -177,10 +233,19 @@ class _Revision:
         self._extra[goal] += parts
         return is_new
 
-    def _find_missed(self, invariant: Sequence[Term], target: Term, column: int) -> bool:
+    def _add_bounds(self, invariant: Sequence[Term], actions: Sequence[int]) -> None:
+        """Add bounds that need no lemma.  The counterexamples that call for them may lie beyond all walks."""
+        mine, goal, definitions = self._mine, self._goal, self._mine.system.definitions
+        causes = mine.splicer.find_causes(goal, actions)
+        known = {*invariant, *chain(*map(split_universal, all_conjuncts(goal, definitions)))}
+        new = (b for b in mine.bounds if b not in known and causes.issuperset(variables_in(b, definitions)))
+        self._extra[goal] += islice(
+            (b for b in new if self._search.oracle.confirm(invariant, b)), _MAX_BOUNDS
+        )
+
+    def _find_missed(self, invariant: Sequence[Term], target: Term, actions: Sequence[int]) -> bool:
         """Look harder for the counterexample of a failed cell.  Returns whether the lemmas will change."""
-        splicer, oracle = self._mine.splicer, self._search.oracle
-        actions = splicer.list_actions_on(target) if column == NEXT else [column - 1]
+        oracle = self._search.oracle
         exact: list[Spliced] = []
         with suppress(*TOO_LARGE):  # splicing misses the states that need several changes at once
             if circuits := self._run.shared.support:

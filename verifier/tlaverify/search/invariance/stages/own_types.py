@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 from dataclasses import replace
+from typing import Final
 
 from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
 from tlaverify.induction.engine.turns import suspend_checkpoints
@@ -12,33 +13,48 @@ from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Apply, Symbol, Term, is_builtin, ref
+from tlaverify.kernel.term import Apply, Symbol, Term, conjunction, is_builtin, ref
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.infer.mining.mine import Mine
-from tlaverify.search.invariance.proposal import Proposal, Proposals
+from tlaverify.search.invariance.proposal import Feedback, Proposal, Proposals
 from tlaverify.search.invariance.shapes import Shapes
 from tlaverify.search.invariance.stages.state import InferenceRun
 
+FEW_VARIABLES: Final = 3
+"""A goal about more variables is mostly a type invariant, which their domains cannot prove."""
+
 
 def propose_own_types(run: InferenceRun) -> Proposals[None]:
-    """The goal without types, and then with those of its own variables, as far as they are inductive."""
-    problem, shared, system = run.problem, run.shared, run.problem.system
-    own = variables_in(problem.stated, system.definitions)
-    if shared.typing or problem.searched == problem.typing.formula or len(own) == len(system.variables):
+    """The goal without types, and then with those of its own variables."""
+    problem, system = run.problem, run.problem.system
+    if run.shared.typing or problem.searched == problem.typing.formula:
         return
+    own = variables_in(problem.stated, system.definitions)
     with suspend_checkpoints():  # or another goal would begin its long attempts halfway
         yield Proposal(replace(problem, typing=problem.typing.restrict(())), depth=Depth.GLANCE)
-        if run.has_costly_goal or (mine := run.find_mine()) is None:
+        reads_all = FEW_VARIABLES < len(own) == len(system.variables)
+        if run.has_costly_goal or reads_all or (mine := run.find_mine()) is None:
             return
-        domains = shared.domains.setdefault(
-            frozenset(own), Shapes(mine, problem, set(own), set(), only_domains=True)
-        )
-        yield from domains.complete()
-        problem = replace(problem, typing=domains.typing)
-        needed = [*list_counted_variables(problem.searched, system), *run.list_related_lemmas(problem.stated)]
-        feedback = yield Proposal(problem, [*dict.fromkeys((*_list_types(mine, own), *needed))], Depth.BRIEF)
+        feedback = yield from propose_with_domains(run, mine, [*_list_types(mine, own)], Depth.BRIEF)
         if feedback.rejected:  # the domains are often enough
-            yield Proposal(problem, [*dict.fromkeys(needed)], Depth.GLANCE)
+            yield from propose_with_domains(run, mine, [], Depth.GLANCE)
+
+
+def propose_with_domains(
+    run: InferenceRun, mine: Mine, lemmas: list[Term], depth: Depth
+) -> Proposals[Feedback]:
+    """The goal with these and the proved lemmas, and with only the domains of their functions as types."""
+    problem, domains = run.problem, run.shared.domains
+    read = frozenset(variables_in(conjunction([problem.stated, *lemmas]), mine.system.definitions))
+    if read not in domains:
+        domains[read] = Shapes(mine, problem, set(read), set(), only_domains=True)
+    yield from domains[read].complete()
+    finite, proved = (
+        list_counted_variables(problem.searched, mine.system),
+        run.list_related_lemmas(problem.stated),
+    )
+    lemmas = list(dict.fromkeys((*lemmas, *finite, *proved)))
+    return (yield Proposal(replace(problem, typing=domains[read].typing), lemmas, depth))
 
 
 def _list_types(mine: Mine, variables: Collection[Symbol]) -> Iterator[Term]:

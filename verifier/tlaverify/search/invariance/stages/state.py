@@ -60,7 +60,7 @@ class SharedState:
     shapes      the mined facts about the shapes of values, for each set of variables that a goal has needed.
     domains     the same, with only the domains of functions.
     mine, unproved  what all ``shapes`` share.
-    support     chooses lemmas of ``mine`` for fixed constants.
+    support     chooses lemmas of ``mine`` with a circuit.
     walks       those with other constants than the model's, by the name of the stage that has made them.
     runs        the last inference for each unproved goal.
     """

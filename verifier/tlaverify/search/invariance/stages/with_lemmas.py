@@ -33,7 +33,8 @@ from tlaverify.search.invariance.assumptions import refute_without_assumptions
 from tlaverify.search.invariance.open_step import open_step
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Synthesised
 from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
-from tlaverify.search.invariance.stages.state import LEARNER, InferenceRun
+from tlaverify.search.invariance.stages.own_types import propose_own_types
+from tlaverify.search.invariance.stages.state import LEARNER, MINING, InferenceRun
 
 _TURN_ROUNDS: Final = 20
 _MAX_TURNS: Final = 5
@@ -92,7 +93,7 @@ def take_turn(
     strategy = STRATEGIES[name]
     rounds = strategy.first_rounds if first else math.inf
     if not run.syntheses:
-        _prepare_types(run)
+        yield from _prepare_types(run)
     for variant in range(len(run.variants)):
         if first:
             pause(Cost.FALLBACK if variant else Cost.SEARCH)
@@ -114,8 +115,11 @@ def take_turn(
                 run.closed.add(variant)
 
 
-def _prepare_types(run: InferenceRun) -> None:
+def _prepare_types(run: InferenceRun) -> Proposals[None]:
     """Take proved types.  Those at which the prover has failed become targets, and lose false bounds."""
+    is_untried = not run.problem.steps and MINING not in run.ended
+    if is_untried and run.has_open_types and not run.has_cti(None):  # that is cheaper than their lemmas
+        yield from propose_own_types(run)
     pause(Cost.WRITTEN)
     typing = run.problem.typing
     if run.shared.typing is not None:

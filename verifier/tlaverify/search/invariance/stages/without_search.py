@@ -40,7 +40,7 @@ def propose_no_lemmas(run: InferenceRun) -> Proposals[None]:
         proof = (yield Proposal(problem, depth=Depth.GLANCE)).proof
         if proof.loses_types or CellKey(proof.types.name, INIT) in proof.graph.failures:
             shared.open_types.add(problem.typing.formula)
-    if run.has_open_types and problem.steps:  # for an invariant, mining knows when this is worth trying
+    if run.has_open_types and problem.steps:  # an invariant first gets the other sources
         yield from propose_own_types(run)
 
 
