@@ -104,19 +104,6 @@ class TypeStructure:
         elif not is_builtin_of(found, ("[->]", "Seq") if inside else ("SUBSET", "[->]", "Seq")):
             yield self.make_variable(type_)
 
-    def list_alternatives(self, type_: Term) -> Iterator[Term]:
-        """The parts of a union; each element of an enumeration is a part of its own."""
-        found = self.unfold(type_)
-        if is_builtin(found, "\\cup"):
-            for part in found.args:
-                yield from self.list_alternatives(part)
-        elif is_builtin(found, "{}"):
-            yield from (builtin("{}", element) for element in found.args)
-        elif is_builtin(found, "BOOLEAN"):
-            yield from (builtin("{}", builtin(name)) for name in ("TRUE", "FALSE"))
-        else:
-            yield type_
-
     def list_state_parts(self, types: Mapping[Symbol, Term]) -> list[tuple[Template, Term]]:
         """The parts of all variables."""
         return [part for variable, type_ in types.items() for part in self.list_parts(ref(variable), type_)]

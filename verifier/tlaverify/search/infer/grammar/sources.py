@@ -14,7 +14,7 @@ from tlaverify.kernel.term import Term, is_builtin_of
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.systems.numerals import numerals_in
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.infer.grammar import containers, from_types, tiers
+from tlaverify.search.infer.grammar import from_types, tiers
 from tlaverify.search.infer.grammar.conjuncts import propose_guards
 from tlaverify.search.infer.grammar.numbers import propose_computed_numbers
 from tlaverify.search.infer.grammar.sequences import propose_common_elements, propose_from_sequences
@@ -84,7 +84,6 @@ SOURCES: Final[Mapping[str, AtomSource]] = {
     "guards": lambda c: propose_guards(c.system, c.types),
     "computed-numbers": lambda c: propose_computed_numbers(c.system, c.texts, c.types),
     "numerals": _propose_numerals,
-    "queue-ends": lambda c: containers.propose_queue_ends(c.structure, c.types),
     "quorum-members": lambda c: propose_quorum_members(c.indexed, find_families(c.instance), c.instance),
     "quantified": lambda c: _keep_bounded(c, tiers.quantify_atoms(c.table.list_varying())),
     "pairs-in-quorums": lambda c: _keep_bounded(
