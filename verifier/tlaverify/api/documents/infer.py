@@ -122,7 +122,7 @@ def _not_checked(report: InferReport) -> Iterator[tuple[str, str]]:
 
 def _next(report: InferReport, written: bool) -> Iterator[Suggestion]:
     """The violations, the ways to ask again, and the command that saves the proofs."""
-    from tlaverify.report.answers.handover import inductive_command
+    from tlaverify.report.answers.handover import suggest_handover
     from tlaverify.report.answers.open_checks import explain_failure, is_open
     from tlaverify.report.answers.retries import suggest_retries
 
@@ -138,7 +138,7 @@ def _next(report: InferReport, written: bool) -> Iterator[Suggestion]:
         if not answer.holds and answer.status is not Status.VIOLATED and not report.interrupted:
             why = f": {explain_failure(name, answer.attempt)}" if answer.attempt and is_open(answer) else ""
             yield Suggestion(f"settle {name}, which is open: {summary(answer)}{why}")
-    if by_hand := inductive_command(report):
+    if by_hand := suggest_handover(report, infer_command(report.question)):
         yield Suggestion("go on with lemmas of your own", by_hand)
     if not written and any(a.status is Status.PROVED and a.attempt for a in answers):
         command = f"{infer_command(report.question)} --write"

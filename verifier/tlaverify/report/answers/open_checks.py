@@ -9,7 +9,7 @@ from typing import Final
 from tlaverify.kernel.term import Symbol
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.evaluate.values import Value, to_text
-from tlaverify.report.answers.handover import inductive_command
+from tlaverify.report.answers.handover import suggest_handover
 from tlaverify.report.answers.retries import NAME_PREDICATE, suggest_retries
 from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
@@ -33,7 +33,7 @@ def open_lines(report: InferReport, command: Callable[[str], str]) -> Iterator[s
             yield from (f"  or {r.advice}: {r.command(command(name))}" for r in suggest_retries(answer)[:1])
     if others := [answer.check.name for answer, _ in unsettled[_MAX_OPEN:]]:
         yield f"also not proved: {', '.join(others)}; select one with --property"
-    if unsettled and (by_hand := inductive_command(report)):
+    if unsettled and (by_hand := suggest_handover(report, command(""))):
         yield f"to go on with lemmas of your own: {by_hand}"
 
 
