@@ -40,6 +40,9 @@ _GROUP: Final = 20
 class RowOracle(Protocol):
     """Decides rows.  A row holds if each step preserves its target, given the premises before the step."""
 
+    is_exact: bool
+    """Whether it misses no counterexample in its instances."""
+
     def prepare(self, formula: Term) -> None:
         """Raises one of TOO_LARGE if the formula would make a query fail."""
 
@@ -63,6 +66,8 @@ class _Circuit(NamedTuple):
 
 class CircuitOracle:
     """The circuits of some instances, for states of these types.  The methods raise one of TOO_LARGE."""
+
+    is_exact = True
 
     def __init__(self, mine: Mine, types: Mapping[Symbol, Term]) -> None:
         self._mine, self.types = mine, types
@@ -119,6 +124,8 @@ class CircuitOracle:
 class SplicingOracle:
     """Answers from the counterexamples that it knows.  ``confirm`` and ``search_harder`` look for more."""
 
+    is_exact = False
+
     def __init__(self, mine: Mine) -> None:
         self._mine, self._splicer = mine, mine.splicer
         self._found: dict[Term, dict[int, list[Spliced]]] = {}
@@ -129,7 +136,7 @@ class SplicingOracle:
         """No formula is too large to be evaluated."""
 
     def find_counterexamples(self, premises: Sequence[Term], target: Term) -> list[Spliced]:
-        for action, states in self._found.get(target, {}).items():
+        for action, states in reversed(self._found.get(target, {}).items()):
             if kept := _spread(self._splicer.select_satisfying(premises, states)):
                 # These differ in all that does not matter, so a lemma excludes them only for a reason.
                 starts = islice(cycle(kept), _GROUP - len(kept))
@@ -147,18 +154,18 @@ class SplicingOracle:
         return None if left else needed
 
     def confirm(self, premises: Sequence[Term], target: Term) -> bool:
-        splicer, confirmed = self._splicer, self._confirmed.setdefault(target, [])
+        splicer, confirmed = self._splicer, self._confirmed.get(target, [])
         if self.find_core(premises, target) is None:
             return False
         if any(earlier.issubset(premises) for earlier in confirmed):
             return True
-        # If a premise has excluded the known counterexamples by chance, it leaves others nearby.
+        # If a premise has excluded the latest counterexamples by chance, it leaves others nearby.
         known, actions = self._found.get(target, {}), splicer.list_actions_on(target)
-        nearby = [state for states in known.values() for state in _spread(states)]
+        nearby = [state for states in known.values() for state in states[-_GROUP:]]
         splicer.splice([target, *premises], splicer.find_causes(target, [*known] or actions), TRIES, nearby)
         if self._collect(target, splicer.select_satisfying([target, *premises]), actions):
             return False
-        confirmed.append(set(premises))
+        self._confirmed.setdefault(target, []).append(set(premises))
         return True
 
     def search_harder(
@@ -182,7 +189,9 @@ class SplicingOracle:
         """Remember the states from which one of the actions breaks the target.  Returns whether any does."""
         for action in actions:
             if found := self._splicer.find_counterexamples(target, states, action):
-                self._found.setdefault(target, {}).setdefault(action, []).extend(found)
+                known = self._found.setdefault(target, {})
+                known[action] = known.pop(action, []) + found  # the latest action comes last
+                self._confirmed.pop(target, None)  # the earlier searches have overlooked this kind
                 return True
         return False
 
@@ -195,9 +204,9 @@ class SplicingOracle:
 
 
 def _spread(states: list[Spliced]) -> list[Spliced]:
-    """At most half a group of the states, evenly spaced."""
-    size = _GROUP // 2
-    return states[:: len(states) // size or 1][:size]
+    """At most half a group of the states: some evenly spaced, and the latest, which were hardest to find."""
+    size = _GROUP // 4
+    return states[: -size : len(states) // size or 1][:size] + states[-size:]
 
 
 def _decide_row(circuit: _Circuit, premises: Sequence[Term], target: Term) -> list[Term] | Spliced:

@@ -104,15 +104,23 @@ class SupportSearch(Generic[Oracle]):
         """The ``known`` formulas cost nothing, so they are preferred."""
         if self._holds(known, target):
             return self._minimise(known, target)
+        may_improve = True
         while self._collect_premises(target, known):
             states, satisfying = self._counterexamples.get(target, []), self.mine.splicer.select_satisfying
             new = [p for p in self.premises if self.is_allowed(p) and p not in known]
             new.sort(key=lambda p: (p not in self.mine.written, _counts(p), len(satisfying([p], states))))
             chosen = self._minimise([*known, *new], target)
-            if false := [p for p in chosen if p not in known and not self._is_true(p)]:
+            own = [p for p in chosen if p not in known]
+            if false := [p for p in own if not self._is_true(p)]:
                 self.banned.update(false)
+            elif may_improve and len(own) > 1 and not self.oracle.is_exact:
+                # Several weak candidates may cover the counterexamples by chance, so look for one.
+                self._add_premises(self.oracle.find_counterexamples(known, target), target)
+                may_improve = False
             elif self.oracle.confirm([*known, *chosen], target):
                 return chosen
+            else:
+                may_improve = True
         return None
 
     def _collect_premises(self, target: Term, known: Sequence[Term]) -> bool:
@@ -120,12 +128,16 @@ class SupportSearch(Generic[Oracle]):
         while states := self.oracle.find_counterexamples(
             [*known, *filter(self.is_allowed, self.premises)], target
         ):
-            self._check_deadline()
-            self._counterexamples.setdefault(target, []).extend(states)
-            if not (new := self.find_excluding(states, target)):
+            if not self._add_premises(states, target):
                 return False
-            self.premises.update(dict.fromkeys(new))
         return True
+
+    def _add_premises(self, states: Sequence[Spliced], target: Term) -> bool:
+        self._check_deadline()
+        self._counterexamples.setdefault(target, []).extend(states)
+        new = self.find_excluding(states, target)
+        self.premises.update(dict.fromkeys(new))
+        return bool(new)
 
     def find_excluding(self, states: Sequence[Spliced], target: Term) -> list[Term]:
         """New candidates that exclude counterexamples of the target, the best first.
@@ -162,7 +174,7 @@ class SupportSearch(Generic[Oracle]):
         elif self._supply is Supply.CLAUSES:
             useless = self.banned | self._hopeless[self._supply]
             rows = [(spliced.walks, spliced.state) for spliced in states]
-            yield mine.clauses.find_excluding(rows, causes, useless, is_exact=len(states) == 1)
+            yield mine.clauses.find_excluding(rows, causes, useless, self.oracle.is_exact)
 
     def _read_backwards(self, state: Spliced, target: Term, actions: Sequence[int]) -> list[Term]:
         """Clauses from the guards and the assignments of these actions."""
