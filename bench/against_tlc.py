@@ -35,7 +35,8 @@ from tlaverify.kernel.garbage import rarely_collected
 from tlaverify.models.modelcheck.resources import Resources
 from tlaverify.models.modelcheck.results import Status
 from tlaverify.search.answers.answer import CheckAnswer, InferReport
-from tlaverify.search.answers.run import InferOptions, Listener, answer_question
+from tlaverify.search.answers.options import InferOptions, Listener
+from tlaverify.search.answers.run import answer_question
 from tlaverify.solvers.schedule.options import Options
 
 VIOLATIONS = {10: "ASSUME", 11: "deadlock", 12: "safety", 13: "liveness", 14: "assertion"}

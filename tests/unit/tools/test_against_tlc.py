@@ -9,7 +9,8 @@ from against_tlc import Verdict, answer, compared, verdict_about_model
 
 from tlaverify.check.session.prove import Prover
 from tlaverify.induction.question.subject import Question
-from tlaverify.search.answers.run import Listener, answer_question
+from tlaverify.search.answers.options import Listener
+from tlaverify.search.answers.run import answer_question
 from tlaverify.solvers.schedule.options import Options
 
 MODULE = r"""---- MODULE M ----

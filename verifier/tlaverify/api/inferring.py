@@ -16,7 +16,8 @@ from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.models.modelcheck.results import Status
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 from tlaverify.search.answers.answer import CheckAnswer, Conclusion, InferReport
-from tlaverify.search.answers.run import InferOptions, Listener, answer_question
+from tlaverify.search.answers.options import InferOptions, Listener
+from tlaverify.search.answers.run import answer_question
 from tlaverify.solvers.schedule.options import REFUTER
 
 if TYPE_CHECKING:

@@ -25,7 +25,8 @@ from tlaverify.report.answers.answer_text import attempt_lines
 from tlaverify.report.answers.text import outcome_lines
 from tlaverify.report.schemas import read_schema
 from tlaverify.search.answers.answer import Conclusion
-from tlaverify.search.answers.run import Listener, answer_question
+from tlaverify.search.answers.options import Listener
+from tlaverify.search.answers.run import answer_question
 from tlaverify.search.invariance.outcome import Inconclusive, Inference, Synthesised
 from tlaverify.search.invariance.stages import infer
 from tlaverify.solvers.schedule.options import Options

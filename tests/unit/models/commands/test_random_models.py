@@ -13,7 +13,8 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.induction.question.subject import Question
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.models.modelcheck.results import Status
-from tlaverify.search.answers.run import InferOptions, answer_question
+from tlaverify.search.answers.options import InferOptions
+from tlaverify.search.answers.run import answer_question
 from tlaverify.solvers.schedule.options import Options
 
 pytestmark = pytest.mark.mostly_slow(3)

@@ -10,7 +10,8 @@ import pytest
 from tlaverify.check.session.prove import Prover
 from tlaverify.induction.question.subject import Question
 from tlaverify.search.answers.answer import CheckAnswer
-from tlaverify.search.answers.run import InferOptions, answer_question
+from tlaverify.search.answers.options import InferOptions
+from tlaverify.search.answers.run import answer_question
 from tlaverify.solvers.schedule.options import Options
 
 

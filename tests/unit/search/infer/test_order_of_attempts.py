@@ -9,7 +9,8 @@ import pytest
 from tlaverify.check.session.prove import Prover
 from tlaverify.induction.question.subject import Question
 from tlaverify.search.answers.answer import InferReport
-from tlaverify.search.answers.run import Listener, answer_question
+from tlaverify.search.answers.options import Listener
+from tlaverify.search.answers.run import answer_question
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.worker_pool import WorkerPool

@@ -1,5 +1,8 @@
 """Answer a question about a specification: ``modelcheck`` explores it, and ``infer`` proves invariants.
 
-``run`` lets exploration and proofs take turns, ``ask`` searches for one proof, and ``answer`` has
-the results.
+run       the order in which a question is answered
+jobs      lets the exploration and the searches take turns
+findings  what is known about each check meanwhile
+ask       searches for one proof
+answer    the results
 """

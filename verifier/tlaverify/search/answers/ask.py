@@ -46,7 +46,7 @@ class InvariantSearch:
     explored   returns states of the TLC model; none if replacements have changed them, and None if the
                model's constants do not fit the question.
     is_costly  tells whether the states of the TLC model are slow to compute.
-    partial    as in ``run.InferOptions``.
+    partial    as in ``InferOptions``.
     quick      as in ``infer``.
     small_graphs  the temporal properties share them, with the values of their formulas.
     """

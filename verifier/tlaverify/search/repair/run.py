@@ -419,7 +419,8 @@ class _ModuleRepairer:
         final  whether it is a property, and no lemma.  If so, a violation raises FalseProperty.
         """
         from tlaverify.induction.question.subject import Question
-        from tlaverify.search.answers.run import InferOptions, Listener, answer_question
+        from tlaverify.search.answers.options import InferOptions, Listener
+        from tlaverify.search.answers.run import answer_question
 
         bench, recipe, workspace = self._bench, recipe_of(text), Workspace()
         text = self._extend_own_model(text)

@@ -41,7 +41,7 @@ from tlaverify.report.answers.coverage import action_rows
 from tlaverify.report.answers.table import summary, title
 from tlaverify.report.document import Document
 from tlaverify.search.answers.answer import CheckAnswer, InferReport
-from tlaverify.search.answers.run import InferOptions
+from tlaverify.search.answers.options import InferOptions
 
 if TYPE_CHECKING:
     from tlaverify.frontends.cli.infer.flags import InferFlags

@@ -20,7 +20,7 @@ from tlaverify.report.answers.rows import row_lines
 from tlaverify.report.answers.table import success_line, summary, table_lines
 from tlaverify.report.answers.violations import violation_lines
 from tlaverify.search.answers.answer import CheckAnswer, Conclusion, InferReport
-from tlaverify.search.answers.run import Listener
+from tlaverify.search.answers.options import Listener
 
 _NO_WRAPPING: Final = 1_000
 _NOTICE_DELAY: Final = SECOND

@@ -1,0 +1,146 @@
+"""What a run knows about each check so far: from the exploration, and from the searches."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import cached_property
+from typing import TYPE_CHECKING
+
+from tlaverify.induction.question.pacing import PacedExploration
+from tlaverify.induction.question.subject import Question, Subject
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.models.modelcheck.decision import Proof
+from tlaverify.models.modelcheck.exploration import MAX_STATES, Exploration
+from tlaverify.models.modelcheck.results import EVALUATION, Check, CheckKind, Finding, Status
+from tlaverify.models.modelcheck.warnings import is_about_initial_states, outside_subscript
+from tlaverify.search.answers.answer import CheckAnswer, ProofAttempt
+from tlaverify.search.answers.exhaustive import is_settled_by_exploration
+from tlaverify.search.answers.options import InferOptions, Listener
+
+if TYPE_CHECKING:
+    pass
+
+
+class Findings:
+    """``small`` has the findings of small instances, and ``proofs`` says what each proof covers."""
+
+    def __init__(
+        self, question: Question, subject: Subject, options: InferOptions, listener: Listener
+    ) -> None:
+        self.question, self.subject, self.options, self.listener = question, subject, options, listener
+        self.checks = subject.checks or ((EVALUATION,) if subject.system.variables else ())
+        self.max_states = MAX_STATES if options.max_states is None else options.max_states
+        self.exploration: Exploration | None = None
+        self.unexplored = Finding(Status.NOT_CHECKED, reason="interrupted")
+        """The finding of every check as long as there is no exploration."""
+        self.vacuity: dict[Check, Finding] = {}
+        """What small instances show about the specification as a whole."""
+        self.small: dict[Check, Finding] = {}
+        self.attempts: dict[Check, ProofAttempt] = {}
+        self.proofs: dict[Check, Proof] = {}
+        self._announced: set[Check] = set()
+        self.warnings: list[Diagnostic] = []
+
+    def list_problems(self) -> dict[Check, Finding]:
+        return self.vacuity | ({} if self.exploration is None else self.exploration.problems())
+
+    @cached_property
+    def paced(self) -> PacedExploration:
+        assert self.exploration is not None
+        return PacedExploration(self.exploration, self.max_states, parallel=not self.options.prove)
+
+    def explore(self, states: int, seconds: float) -> None:
+        if self.exploration is not None:
+            self.paced.explore(states, seconds)
+
+    def stretch(self, seconds: float) -> float:
+        """A larger budget buys more states.  A smaller one only shortens the searches, so it hides no bug."""
+        return max(1, self.options.budget) * seconds
+
+    def get_finding(self, check: Check) -> Finding:
+        if check in self.small:
+            return self.small[check]
+        return self.unexplored if self.exploration is None else self.exploration.finding(check)
+
+    def answer(self, check: Check) -> CheckAnswer:
+        return CheckAnswer(
+            check,
+            self.get_finding(check),
+            self.attempts.get(check),
+            proof=self.proofs.get(check),
+            initial_only=is_about_initial_states(check, self.subject.system),
+            exhaustive=self.is_exhaustive(check),
+        )
+
+    def is_exhaustive(self, check: Check) -> bool:
+        if self.exploration is None or not self.options.prove:  # then the question is only about the model
+            return False
+        return is_settled_by_exploration(self.exploration, self.subject.system, check)
+
+    def is_violated(self, check: Check) -> bool:
+        return self.get_finding(check).status is Status.VIOLATED
+
+    def is_open(self, check: Check) -> bool:
+        """Whether the search has ended without an answer, although the check is true in the model."""
+        is_true = self.answer(check).status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR)
+        return (
+            is_true
+            and check in self.attempts
+            and check not in self.proofs
+            and not self.is_unconstrained(check)
+            and not self.is_exhaustive(check)
+        )
+
+    def fails_elsewhere(self, check: Check) -> bool:
+        """Whether the check is true in the model, and false for other constants."""
+        answer = self.answer(check)
+        if answer.status is not Status.VIOLATED or answer.finding.violation is not None:
+            return False
+        return check in self.attempts and not self.is_in_model(check, self.attempts[check])
+
+    def is_in_model(self, check: Check, attempt: ProofAttempt) -> bool:
+        """Whether the search has found a violation that the exploration has yet to reach."""
+        return attempt.violation is not None and self.get_finding(check).coverage.has(attempt.violation)
+
+    def must_stay_open(self) -> bool:
+        """Whether a check needs a proof that was not found.  More states cannot make it pass."""
+        if any(map(self._awaits_violation, self.checks)):
+            return False
+        return bool(self.subject.system.constants) and any(map(self.is_open, self.checks))
+
+    def _awaits_violation(self, check: Check) -> bool:
+        """Whether the model must violate the check, and has not yet.  Only more states can show that."""
+        model = self.subject.model
+        return model is not None and model.must_violate(check) and not self.is_violated(check)
+
+    def has_failed_for_good(self) -> bool:
+        """Whether a violation fails the run, and further states can change the verdict of no other check."""
+        model, violated = self.subject.model, [*filter(self.is_violated, self.checks)]
+        if model is None or all(map(model.must_violate, violated)):
+            return False
+        others = (check for check in self.checks if check not in violated)
+        return all(check in self.proofs and not self.proofs[check].gap for check in others)
+
+    def is_unconstrained(self, check: Check) -> bool:
+        """Whether an invariant reads a variable that a stuttering step may change.  No lemma helps then."""
+        if check.kind is not CheckKind.INVARIANT or check.formula is None:
+            return False
+        system = self.subject.system
+        return not set(variables_in(check.formula, system.definitions)).isdisjoint(outside_subscript(system))
+
+    def is_about_other_behaviours(self, check: Check) -> bool:
+        """Whether the configuration replaces temporal parts, which the search for a proof ignores."""
+        model, terms = self.subject.model, (self.subject.system.specification, check.formula)
+        return model is not None and any(model.replaces_temporal(t) for t in terms if t is not None)
+
+    def announce(self, check: Check) -> None:
+        if check not in self._announced:
+            self._announced.add(check)
+            self.listener.answered(self.answer(check))
+
+    def warn(self, warnings: Sequence[Diagnostic]) -> None:
+        for warning in warnings:
+            if warning not in self.warnings:
+                self.warnings.append(warning)
+                self.listener.warned(warning)

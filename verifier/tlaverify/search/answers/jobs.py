@@ -1,0 +1,315 @@
+"""The exploration and the search for each check, as jobs of one scheduler (``engine.turns``)."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from functools import cached_property, partial
+from typing import TYPE_CHECKING, Final
+
+from tlaverify.check.session.modules.workspace import Workspace
+from tlaverify.check.session.prove import Prover
+from tlaverify.induction.engine.turns import (
+    BudgetSpent,
+    Cost,
+    ScheduledJob,
+    Scheduler,
+    get_seconds_spent,
+    limit_seconds,
+    note_progress,
+    pause,
+)
+from tlaverify.induction.graph.facts.helpers import is_large
+from tlaverify.induction.problem.choices import find_choices
+from tlaverify.induction.problem.problem import list_guesses
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.term import Symbol, Term, builtin, is_builtin
+from tlaverify.models.evaluate.values import Value
+from tlaverify.models.modelcheck.decision import Proof
+from tlaverify.models.modelcheck.results import Check, CheckKind, Status, Violation
+from tlaverify.models.modelcheck.warnings import subscript_problem
+from tlaverify.models.states.constants.sizes import list_fixed_sizes
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.search.answers.answer import ProofAttempt
+from tlaverify.search.answers.findings import Findings
+
+if TYPE_CHECKING:
+    from tlaverify.search.answers.ask import InvariantSearch
+
+_FIRST_SECONDS: Final = 1.5
+"""If states are slow to compute, the proofs begin after this many nominal seconds."""
+_SEARCH_WEIGHT: Final = 4
+"""All searches together get four times its time, because most bugs lie in its first states."""
+_FEW_CHECKS: Final = 4
+"""With more checks, the searches begin with random walks of their own."""
+_NAMED_BUDGET: Final = 5.0
+"""The searches for named properties share this many budgets, because the user waits for each of them.
+
+With 3.5, the hardest research protocol gets its invariant, but no proof of it.
+"""
+_HEAD_START: Final = 10.0
+"""The first verdicts take this much longer, because they pay for the types, the walks and the circuits."""
+_PATIENCE: Final = 10.0
+"""The searches end after this many nominal seconds without a verdict.  Few verdicts come later."""
+_LEAST_PROPERTY_SECONDS: Final = 3.0
+"""A temporal property begins late, so it gets this much even then."""
+_NARROWING_SHARE: Final = 0.05
+"""The further share of the budget in which open invariants are tried with stronger assumptions.
+
+It is small, because most of them stay open.
+"""
+_LATE_WEIGHT: Final = 3
+"""A temporal property gets a third of the time of an invariant's search.  It is less likely to be proved."""
+_PROPERTY_DELAY: Final = 20.0
+"""A temporal property waits until each invariant has had this many nominal seconds.  It often needs them."""
+_EVIDENCE_STATES: Final = 3_000
+"""The number of the model's states in which the search tests each lemma.
+
+Each atom is evaluated in all of them.
+"""
+_BRIEF_SECONDS: Final = 1.5
+"""For a proof of freedom from deadlock, which the exploration usually settles too."""
+_NEEDLESS_PROOF_SECONDS: Final = 3.0
+"""For a proof that nobody has asked for, of a check that the exploration settles.  It is a second opinion."""
+_EXPLANATION_SECONDS: Final = 10.0
+"""For a proof of an invariant that only the model's replacements violate.  The trace is shown before."""
+EAGER_SECONDS: Final = 4.0
+"""For so long, the exploration takes turns with the searches.  Most bugs have shown by then."""
+SECONDS_BEFORE_PASSING: Final = 10.0
+"""A run that may pass explores longer, because a proof says nothing about undefined values."""
+
+
+class _Refuted(BaseException):
+    """The exploration has violated the check whose proof is being searched."""
+
+
+class ProofJobs:
+    """Searches for proofs, and enters the results into ``known``."""
+
+    def __init__(self, known: Findings, workspace: Workspace, prover: Prover) -> None:
+        self._known, self._workspace, self._prover = known, workspace, prover
+        self._question, self._subject = known.question, known.subject
+        self._options, self._listener = known.options, known.listener
+
+    @cached_property
+    def search(self) -> InvariantSearch:
+        from tlaverify.induction.question.context import QuestionContext
+        from tlaverify.search.answers.ask import InvariantSearch
+
+        options, listener = self._options, self._listener
+        context = QuestionContext(
+            self._question,
+            self._subject,
+            self._workspace,
+            self._prover,
+            options.roots,
+            proof_file=options.proof_file,
+            status=listener.status,
+            cache=options.cache,
+            # In a large system, a second search costs too much.
+            assumes_switches=not self._question.assumed and is_large(self._subject.system),
+        )
+        context.trials = replace(context.trials, in_series=True)
+        return InvariantSearch(
+            context,
+            explored=self._list_explored_states,
+            is_costly=lambda: (
+                self._known.exploration is not None
+                and (self._known.paced.is_costly or not self._known.paced.spent)
+            ),
+            partial=options.partial,
+        )
+
+    def _list_explored_states(self) -> list[dict[Symbol, Value]] | None:
+        if self._known.exploration is None or (checker := self._known.exploration.checker) is None:
+            return None
+        instance = checker.model.instance
+        if instance.replaced or instance.constants.keys() - {*instance.system.constants}:
+            return []
+        variables = instance.system.variables
+        return [dict(zip(variables, s, strict=True)) for s in checker.some_states(_EVIDENCE_STATES)]
+
+    def solve(self, checks: Sequence[Check], first_states: int) -> None:
+        """Explore ``first_states`` states, and search for proofs while the exploration goes on."""
+        checks = checks if self._options.prove else ()
+        budget = self._options.budget
+        if self._question.properties:
+            scheduler = Scheduler(_NAMED_BUDGET * budget)
+        else:
+            scheduler = Scheduler(budget, patience=budget * _PATIENCE, head_start=budget * _HEAD_START)
+
+        def explore() -> None:
+            self._known.explore(first_states, _FIRST_SECONDS)
+            # Proofs without lemmas go first.  Many goals also share random walks, which find deep bugs.
+            pause(_PROPERTY_DELAY if len(checks) > _FEW_CHECKS else Cost.FULL_PROOF)
+            # Named invariants get no further states before they pass.
+            seconds = SECONDS_BEFORE_PASSING if self._question.properties else EAGER_SECONDS
+            while scheduler.searching and self._known.exploration is not None:
+                if not self._known.paced.advance(self._known.max_states, self._known.stretch(seconds)):
+                    break
+
+        def rank(seconds: float) -> float:
+            return _SEARCH_WEIGHT * seconds / max(1, len(checks))
+
+        scheduler.add(ScheduledJob(explore, shares="states", rank=rank, budgeted=False))
+        for check in checks:
+            scheduler.add(self._make_job(check, named=len(checks) > 1))
+        scheduler.run()
+        for check in checks:
+            is_true = self._known.get_finding(check).status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR)
+            if is_true and check.formula is not None:
+                self._known.attempts.setdefault(check, ProofAttempt(has_begun=False))
+
+    def narrow(self, checks: Sequence[Check]) -> None:
+        """Search briefly for proofs that assume more about the constants."""
+        budget = self._options.budget
+
+        def run(check: Check) -> None:
+            from tlaverify.search.answers.narrowing import narrow_check
+
+            finding, failed = self._known.get_finding(check), self._known.attempts[check]
+            with suppress(DiagnosticError):  # a refusal must not replace the reason that is known
+                if attempt := narrow_check(self.search, check, finding, failed, budget):
+                    self._record(check, attempt)
+
+        scheduler = Scheduler(_NARROWING_SHARE * budget)
+        for check in checks:
+            scheduler.add(ScheduledJob(partial(run, check), shares="lemmas"))
+        scheduler.run()
+
+    def _make_job(self, check: Check, named: bool) -> ScheduledJob:
+        """The search for a proof.  It starts again when the exploration finds a violation.
+
+        named  whether messages begin with the name of the check.
+        """
+        violation = self._known.get_finding(check).violation
+
+        def follow_exploration() -> None:
+            nonlocal violation
+            if violation is None and (violation := self._known.get_finding(check).violation) is not None:
+                raise _Refuted
+            is_late = get_seconds_spent() > self._options.budget * _NEEDLESS_PROOF_SECONDS
+            if is_late and self._options.proof_file is None and self._known.is_exhaustive(check):
+                raise BudgetSpent
+
+        def report_progress(message: str) -> None:
+            self._listener.progress(f"{check.name}: {message}" if named else message)
+
+        def run() -> None:
+            nonlocal violation
+            while True:
+                violation = self._known.get_finding(check).violation
+                if violation is not None and not self._needs_explanation(violation):
+                    return
+                with suppress(_Refuted):
+                    attempt = self._attempt(check, report_progress)
+                    if attempt.violation is not None and check.kind is CheckKind.INVARIANT:
+                        self._await_exploration(check, attempt)
+                    self._record(check, attempt)
+                    return
+
+        # With choices in its actions, even the reduction to premises takes seconds.
+        system = self._subject.system
+        early = Cost.WRITTEN
+        if self._is_about_steps(check) and is_large(system):
+            early = Cost.LONG_SEARCH if find_choices((system.next,), system) else Cost.SEARCH
+
+        def rank(seconds: float) -> float:
+            if seconds < _FIRST_SECONDS and self._is_about_steps(check):
+                return early
+            return _PROPERTY_DELAY + _LATE_WEIGHT * seconds if check.kind is CheckKind.PROPERTY else seconds
+
+        job = ScheduledJob(run, shares="lemmas", rank=rank, on_resume=follow_exploration)
+        if check.kind is CheckKind.PROPERTY:
+            least = self._options.budget * _LEAST_PROPERTY_SECONDS
+            return replace(job, least_seconds=least, extend_patience=self._extend_patience)
+        return replace(job, extend_patience=self._repay_early_turns)
+
+    def _repay_early_turns(self) -> float:
+        """A late proof renews the patience.  The invariants must not lose that because it came early."""
+        is_proved = any(map(self._is_about_steps, self._known.proofs))
+        return self._options.budget * _PATIENCE if is_proved else 0.0
+
+    def _is_about_steps(self, check: Check) -> bool:
+        """Whether the check is ``[][A]_v``.  That often needs no lemma, so it gets an early turn."""
+        formula = check.formula and unfold_head(check.formula, self._subject.system.definitions)
+        return is_builtin(formula, "[]") and is_builtin(formula.args[0], "[]_")
+
+    def _extend_patience(self) -> float:
+        """A temporal property takes longer than an invariant.  That pays once all these are proved."""
+        are_proved = all(c in self._known.proofs for c in self._known.checks if c.kind is CheckKind.INVARIANT)
+        return self._options.budget * _PATIENCE if are_proved else 0.0
+
+    def _await_exploration(self, check: Check, refuted: ProofAttempt) -> None:
+        """A violation in the user's own model would be a better answer than one with other constants."""
+        if self._known.get_finding(check).status is Status.TRUE_IN_ALL:
+            return
+        if not self._known.is_about_other_behaviours(check):
+            self._known.attempts[check] = refuted  # Ctrl-C must not lose it
+        try:
+            with suppress(BudgetSpent):
+                pause(Cost.FALLBACK)
+        except _Refuted:
+            self._known.attempts.pop(check, None)
+            raise
+
+    def _needs_explanation(self, violation: Violation) -> bool:
+        """Whether a search may show that the fault lies in the model's replacements, or in the fairness."""
+        if violation.trace.given or violation.trace.loop is not None:
+            return True
+        statements = (fact.hypothesis.statement for fact in self._subject.system.assumptions)
+        assumed = [statement for statement in statements if isinstance(statement, Term)]
+        exploration = self._known.exploration
+        # The trace itself does not depend on a definition that only an ASSUME uses.
+        return exploration is not None and exploration.replaced_in(assumed) != exploration.replaced_in(())
+
+    def _attempt(self, check: Check, progress: Callable[[str], None]) -> ProofAttempt:
+        """Search for a proof; after a lasso, only for the missing fairness."""
+
+        def is_true_in_model() -> bool:
+            return self._known.get_finding(check).status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR)
+
+        finding, budget = self._known.get_finding(check), self._options.budget
+        if self._known.is_unconstrained(check):
+            return ProofAttempt(refused=(Diagnostic("weak-check", subscript_problem(self._subject.system)),))
+        if check.kind is CheckKind.PROPERTY:
+            from tlaverify.search.answers.properties import PropertySearch
+
+            return PropertySearch(self.search, check, finding, budget, progress).attempt()
+        if check.formula is None or finding.status is Status.VIOLATED:
+            formula = check.formula or builtin("ENABLED", self._subject.system.next)
+            seconds = _BRIEF_SECONDS if check.formula is None else _EXPLANATION_SECONDS
+            attempt = ProofAttempt()
+            # An error, such as an ASSUME that no small constants satisfy, must not hide a violation.
+            ignored = [DiagnosticError] if finding.status is Status.VIOLATED else []
+            with limit_seconds(budget * seconds), suppress(*ignored):
+                attempt = self.search.attempt(check.name, formula, budget, lambda: False, lambda _: None)
+            return attempt if attempt.proved else ProofAttempt(interrupted=attempt.interrupted)
+        if finding.coverage.states:
+            self._listener.progress(f"{check.name} is {finding.phrase}; looking for a proof")
+        return self.search.attempt(check.name, check.formula, budget, is_true_in_model, progress)
+
+    def _record(self, check: Check, attempt: ProofAttempt) -> None:
+        """Keep the result of a search."""
+        if attempt.violation is not None and self._known.is_about_other_behaviours(check):
+            attempt = ProofAttempt(interrupted=attempt.interrupted)
+        if attempt.proved:
+            note_progress()
+            assumed = [formula for _, formula in attempt.assumptions]
+            fixed = list_fixed_sizes(self._subject.system, assumed)
+            attempt = replace(attempt, fixed_sizes=fixed, guesses=list_guesses(attempt.assumptions))
+            self._known.proofs[check] = (
+                Proof() if self._known.exploration is None else self._known.exploration.proof(check, assumed)
+            )
+        if check.formula is not None or attempt.proved:
+            self._known.attempts[check] = attempt
+        # More states may still explain a failure, and SYMMETRY or VIEW may hide a violation in the model.
+        may_follow = self._known.get_finding(check).coverage.reductions or self._known.is_in_model(
+            check, attempt
+        )
+        if attempt.proved or (attempt.violation is not None and not may_follow):
+            self._known.announce(check)
+            self._known.warn(self.search.list_warnings(attempt))
+        if attempt.interrupted:
+            raise KeyboardInterrupt
