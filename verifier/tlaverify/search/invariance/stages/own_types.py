@@ -1,0 +1,74 @@
+"""Propose a goal without the types of other variables, which may be false or too hard to prove."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from dataclasses import replace
+from typing import Final
+
+from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
+from tlaverify.induction.engine.turns import suspend_checkpoints
+from tlaverify.induction.graph.attempts import Depth
+from tlaverify.induction.problem.counting import list_counted_sets
+from tlaverify.induction.problem.dependencies import get_dependencies
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import Apply, Symbol, Term, conjunction, is_builtin, ref
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.search.infer.mining.mine import Mine
+from tlaverify.search.invariance.proposal import Feedback, Proposal, Proposals
+from tlaverify.search.invariance.shapes import Shapes
+from tlaverify.search.invariance.stages.state import InferenceRun
+
+FEW_VARIABLES: Final = 3
+"""A goal about more variables is mostly a type invariant, which their domains cannot prove."""
+
+
+def propose_own_types(run: InferenceRun) -> Proposals[None]:
+    """The goal without types, and then with those of its own variables."""
+    problem, system = run.problem, run.problem.system
+    if run.shared.typing or problem.searched == problem.typing.formula:
+        return
+    own = variables_in(problem.stated, system.definitions)
+    with suspend_checkpoints():  # or another goal would begin its long attempts halfway
+        yield Proposal(replace(problem, typing=problem.typing.restrict(())), depth=Depth.GLANCE)
+        reads_all = FEW_VARIABLES < len(own) == len(system.variables)
+        if run.has_costly_goal or reads_all or (mine := run.find_mine()) is None:
+            return
+        feedback = yield from propose_with_domains(run, mine, [*_list_types(mine, own)], Depth.BRIEF)
+        if feedback.rejected:  # the domains are often enough
+            yield from propose_with_domains(run, mine, [], Depth.GLANCE)
+
+
+def propose_with_domains(
+    run: InferenceRun, mine: Mine, lemmas: list[Term], depth: Depth
+) -> Proposals[Feedback]:
+    """The goal with these and the proved lemmas, and with only the domains of their functions as types."""
+    problem, domains = run.problem, run.shared.domains
+    read = frozenset(variables_in(conjunction([problem.stated, *lemmas]), mine.system.definitions))
+    if read not in domains:
+        domains[read] = Shapes(mine, problem, set(read), set(), only_domains=True)
+    yield from domains[read].complete()
+    finite, proved = (
+        list_counted_variables(problem.searched, mine.system),
+        run.list_related_lemmas(problem.stated),
+    )
+    lemmas = list(dict.fromkeys((*lemmas, *finite, *proved)))
+    return (yield Proposal(replace(problem, typing=domains[read].typing), lemmas, depth))
+
+
+def _list_types(mine: Mine, variables: Collection[Symbol]) -> Iterator[Term]:
+    """The type of each variable that gets no value from others.  Of the rest, only what is a sequence."""
+    for variable in variables:
+        root = mine.paths.roots[variable]
+        if get_dependencies(mine.system).reach([variable]).issubset(variables):
+            yield from root.list_type_facts()[-1:]
+        else:
+            shapes = (path.shape for path in root.list_descendants() if path.shape)
+            yield from (shape for shape in shapes if any(is_builtin(t, "Seq") for t in subterms(shape)))
+
+
+def list_counted_variables(formula: Term, system: TransitionSystem) -> list[Term]:
+    """That the variables which the formula counts are finite.  No counterexample can show that."""
+    counted = list_counted_sets(formula, system.definitions)
+    return [Apply(IS_FINITE, (one,)) for one in counted if one in [*map(ref, system.variables)]]
