@@ -115,6 +115,7 @@ class SymbolicExploration(Exploration):
             fixed.rename(system.next),
             invariants={},
             depth=self._depth,
+            finds_end=self._watches_for_end,
             constraints=tuple(map(fixed.rename, finite.constraints.values())),
             action_constraints=tuple(map(fixed.rename, finite.action_constraints.values())),
         )

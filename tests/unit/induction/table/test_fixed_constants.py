@@ -328,3 +328,12 @@ Init == x = 1
 Next == x' = x - 1
 Inv == x \in Int /\ x \in B"""
     assert ask(write(text))["exit"] == 10
+
+
+def test_an_initial_state_for_other_constants_settles_no_doubt(ask: Ask) -> None:
+    text = r"""CONSTANT N
+Init == x \in 50..60 /\ (N > 5 \/ \A k \in Nat : k # 2 * x)
+Next == x' = x
+Inv == x \in Nat"""
+    found = ask(f"{write(text, 'N = 3')} --fixed-constants")
+    assert found["exit"] == 11 or "vacuity is not ruled out" in found["summary"]

@@ -274,3 +274,25 @@ def test_a_wrong_witness_does_not_hide_an_empty_init(folder: Folder) -> None:
     init = r"Init == x \in 50..60 /\ \A k \in Nat : k # 2 * x"
     folder.module("M", f"VARIABLE x\n{init}\nNext == x' = x\nInv == x \\in Nat")
     assert folder.verify(f"{CHECK} --inv Inv") == 11, folder.output
+
+
+@pytest.mark.slow
+def test_a_guess_at_enabled_does_not_hide_an_empty_init(folder: Folder) -> None:
+    folder.module("M", "VARIABLE x\nInit == x = 50 /\\ ~ENABLED (x' > x)\nNext == x' = x\nInv == x \\in Nat")
+    assert folder.verify(f"{CHECK} --inv Inv --depth 3") == 11, folder.output
+
+
+@pytest.mark.slow
+def test_a_constraint_must_leave_an_initial_state(folder: Folder) -> None:
+    folder.module("M", f"{COUNTER}\nHigh == x > 0")
+    Path("M.cfg").write_text("INIT Init NEXT Next INVARIANT Inv CONSTRAINT High", encoding="utf-8")
+    assert folder.verify(f"{CHECK} --depth 3") == 11, folder.output
+    assert "no initial state satisfies the constraints" in folder.output
+
+
+@pytest.mark.slow
+def test_a_step_needs_no_confirmation_if_behaviours_may_end(folder: Folder) -> None:
+    guard = r"\A a, b \in Nat : a + b = x => a <= x"
+    folder.module("M", f"VARIABLE x\nInit == x = 0\nNext == x' = x + 1 /\\ {guard}\nInv == x \\in Nat")
+    assert folder.verify(f"{CHECK} --inv Inv --depth 2") == 11, folder.output
+    assert folder.verify(f"{CHECK} --inv Inv --depth 2 --no-deadlock") == 0, folder.output

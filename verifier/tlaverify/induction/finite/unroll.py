@@ -46,6 +46,7 @@ class UnrollTask:
     invariants   state predicates, by name.  ``steps`` are actions that each step must satisfy.
     constraints  a state that violates one is checked, but has no successors; ``action_constraints`` likewise.
     finds_deadlock  whether to look for a state within the constraints from which ``next`` has no step.
+    finds_end    whether it is an error if all behaviours end.
     """
 
     system: FixedSystem
@@ -57,6 +58,7 @@ class UnrollTask:
     constraints: tuple[Term, ...] = ()
     action_constraints: tuple[Term, ...] = ()
     finds_deadlock: bool = False
+    finds_end: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,6 +114,8 @@ class UnrollStopped:
 
 UnrollEvent = DepthChecked | ShortestViolation | DeadEnd | MissingValue | UnrollStopped
 NO_INITIAL_STATE: Final = "no state satisfies the initial predicate"
+_UNCONFIRMED_START: Final = "the evaluator cannot confirm an initial state"
+_UNCONFIRMED_STEP: Final = "the evaluator cannot confirm that a behaviour goes on (--no-deadlock waives that)"
 
 
 def unroll(task: UnrollTask) -> Iterator[UnrollEvent]:
@@ -156,11 +160,13 @@ class _Unrolling:
         assumed = task.system.pick_constants(self.grounder)
         self._require_value(self.grounder.circuit.or_(assumed))
         solver.require(assumed.holds)
+        is_constrained = bool(task.constraints or task.action_constraints)
+        about_end = _UNCONFIRMED_STEP if task.finds_end and not is_constrained else ""
         for depth in range(task.depth + 1):
             is_taken, state = self._build_step(task.next if depth else task.init)
             self.steps.enter(self._states[-1] if depth else {}, state)
             self._states.append(state)
-            if not self._may_take(is_taken):
+            if not self._may_take(is_taken, about_end if depth else _UNCONFIRMED_START):
                 if not depth:
                     raise _Stop(self._doubt or NO_INITIAL_STATE)
                 self._states.pop()
@@ -176,6 +182,8 @@ class _Unrolling:
             for constraint in (*task.constraints, *(task.action_constraints if depth else ())):
                 solver.require(self._ground(constraint, constraint in task.action_constraints).holds)
             self._constrained = len(self._states)
+            if not depth and task.constraints and not self._may_take(TRUE, _UNCONFIRMED_START):
+                raise _Stop("no initial state satisfies the constraints")
             if task.finds_deadlock:
                 is_stuck = self._ground(builtin("ENABLED", task.next), False).fails
                 if found := self._find([is_stuck], self._replay, "a deadlock"):
@@ -191,13 +199,17 @@ class _Unrolling:
         self._require_value(circuit.or_((guard.fails, is_clear)))
         return guard.holds, {variable: _assume_defined(circuit, value) for variable, value in state.items()}
 
-    def _may_take(self, is_taken: Lit) -> bool:
-        """Whether some behaviour may reach the last state.  A wrong witness can make it only seem so."""
-        if not self.grounder.witnessed:
+    def _may_take(self, is_taken: Lit, doubt: str) -> bool:
+        """Whether some behaviour may reach the last state.
+
+        A wrong witness, or a guess at what the encoder cannot compute, can make it only seem so.  Unless the
+        evaluator confirms a behaviour, ``doubt`` then becomes a cut.  It is empty if no verdict needs that.
+        """
+        if not (doubt and (self.grounder.witnessed or self.grounder.unsupported)):
             return self.steps.solver.is_satisfiable([is_taken]) is not False
         found = self.steps.find([is_taken], self._replay)
         if isinstance(found, NoAnswer):
-            self.grounder.cut("the evaluator cannot confirm that a behaviour gets so far")
+            self.grounder.cut(doubt)
         return not isinstance(found, Core)
 
     def _end(self, longest: int) -> Iterator[UnrollEvent]:

@@ -15,7 +15,7 @@ from tlaverify.check.proofs.recipe import Recipe
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.vacuity.check import VacuityCheck
-from tlaverify.check.session.vacuity.consistency import possibly_vacuous
+from tlaverify.check.session.vacuity.consistency import UNDECIDED, possibly_vacuous
 from tlaverify.induction.assumptions.consistency import require_consistent
 from tlaverify.induction.assumptions.missing_assumptions import guess_assumptions
 from tlaverify.induction.assumptions.shapes import list_assigned, list_typed
@@ -294,6 +294,9 @@ class _Run:
             self._vacuous = found.reason
         elif found:
             self._warnings += (found.describe(system.name, system.place),)
+        elif initial:  # the state that this check has found may need other constants
+            message = "no initial state could be confirmed for these constants"
+            self._warnings += (Diagnostic(UNDECIDED, message, severity="warning"),)
 
     def find_false_conjuncts(self) -> None:
         if self._options.fail_fast or (
