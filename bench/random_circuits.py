@@ -100,7 +100,11 @@ ROWS: Final = ("Types", "P", "Q")
 FAULTS: Final[dict[str, tuple[Any, str, str]]] = {
     "CHOOSE takes the first value": (choose.select_one, "if is_free and", "if False and"),
     "an undefined formula is false": (ground.Grounder.formula, "self.circuit.new_input()", "-1"),
-    "a count is one short": (circuit.Circuit.count, "for lit in counted", "for lit in list(counted)[1:]"),
+    "a count is one short": (
+        circuit.Circuit.count_up_to,
+        "for lit in counted",
+        "for lit in list(counted)[1:]",
+    ),
     "a disjunct of an action is lost": (step.StepBuilder.merge, "if all(step.state", "if any(step.state"),
     "sequences are cut silently": (elements._pick_sequence, "most = known", "most = 1"),
     "EXCEPT keeps the old value": (construct._update, "(hit.holds, new)", "(hit.holds, old)"),

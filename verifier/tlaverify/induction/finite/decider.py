@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Final
@@ -35,6 +35,7 @@ _CELLS_PER_TASK: Final = 24
 _CELLS_PER_BRIEF_TASK: Final = 64
 _MAX_TASKS: Final = 6
 """Each task grounds the invariant again.  The tasks must not depend on the number of workers."""
+_MESSAGES_PER_COLUMN: Final = 8
 _BRIEF_MEMORY: Final = 500
 _BRIEF_BUDGET: Final = 0.02
 """A brief task gives up after about a second, as a quick proof for every size may then be cheaper."""
@@ -125,9 +126,10 @@ class CellDecider:
                 if len(found[key]) == len(systems):
                     on_decision(key, _combine([*found[key].values()]))
 
-        def receive(index: int, result: tuple[str, int, FiniteAnswer] | CallFailure) -> None:
+        def receive(index: int, result: list[tuple[str, int, FiniteAnswer]] | CallFailure) -> None:
             if not isinstance(result, CallFailure):
-                record(index, CellKey(result[0], result[1]), result[2])
+                for name, number, answer in result:
+                    record(index, CellKey(name, number), answer)
                 return
             reason = f"{INTERNAL_ERROR}: {result.reason}" if result.is_defect else result.reason
             for column in tasks[index].columns:
@@ -136,7 +138,7 @@ class CellDecider:
                         index, CellKey(name, column.number), FiniteAnswer(FiniteResult.UNKNOWN, reason=reason)
                     )
 
-        run_calls([WorkerCall(decide_columns, task) for task in tasks], self.prover.pool, receive)
+        run_calls([WorkerCall(_decide_in_groups, task) for task in tasks], self.prover.pool, receive)
 
     def replay(self, invariant: Mapping[str, Term], key: CellKey, step: ConfirmedStep) -> CellDecision | None:
         """The decision if a step of an earlier run is still a counterexample to the cell."""
@@ -251,6 +253,18 @@ def _list_disjuncts(formula: Term, system: TransitionSystem) -> list[Term]:
     if not is_builtin(head, "\\/"):
         return [formula]
     return [case for part in head.args for case in _list_disjuncts(part, system)]
+
+
+def _decide_in_groups(task: CellsTask) -> Iterator[list[tuple[str, int, FiniteAnswer]]]:
+    """A message takes as long as an easy cell, so the cells of a long column share one, until one fails."""
+    longest = max(len(column.conjuncts) for column in task.columns)
+    group: list[tuple[str, int, FiniteAnswer]] = []
+    for name, number, answer in decide_columns(task):
+        group.append((name, number, answer))
+        if len(group) > longest // _MESSAGES_PER_COLUMN or answer.result is not FiniteResult.HOLDS:
+            yield group
+            group = []
+    yield group
 
 
 def _combine(decisions: Sequence[CellDecision]) -> CellDecision:
