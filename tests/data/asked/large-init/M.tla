@@ -3,7 +3,7 @@ EXTENDS Integers, FiniteSets, TLAPS
 CONSTANT N
 ASSUME A == N \in Nat
 VARIABLE on
-Init == on \in [1..N -> BOOLEAN] /\ Cardinality({i \in 1..N : on[i]}) = 8
+Init == on \in [1..N -> BOOLEAN] /\ Cardinality({i \in 1..N : on[i]}) = 80
 Next == \E i \in 1..N : on' = [on EXCEPT ![i] = FALSE]
 Spec == Init /\ [][Next]_on
 Inv == on \in [1..N -> BOOLEAN]
