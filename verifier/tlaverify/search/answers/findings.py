@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     pass
 
 
-class Findings:
+class RunFindings:
     """``small`` has the findings of small instances, and ``proofs`` says what each proof covers."""
 
     def __init__(

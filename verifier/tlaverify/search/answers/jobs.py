@@ -32,7 +32,7 @@ from tlaverify.models.modelcheck.warnings import subscript_problem
 from tlaverify.models.states.constants.sizes import list_fixed_sizes
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.answers.answer import ProofAttempt
-from tlaverify.search.answers.findings import Findings
+from tlaverify.search.answers.findings import RunFindings
 
 if TYPE_CHECKING:
     from tlaverify.search.answers.ask import InvariantSearch
@@ -87,7 +87,7 @@ class _Refuted(BaseException):
 class ProofJobs:
     """Searches for proofs, and enters the results into ``known``."""
 
-    def __init__(self, known: Findings, workspace: Workspace, prover: Prover) -> None:
+    def __init__(self, known: RunFindings, workspace: Workspace, prover: Prover) -> None:
         self._known, self._workspace, self._prover = known, workspace, prover
         self._question, self._subject = known.question, known.subject
         self._options, self._listener = known.options, known.listener

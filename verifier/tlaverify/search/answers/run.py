@@ -31,7 +31,7 @@ from tlaverify.models.modelcheck.results import (
     Status,
 )
 from tlaverify.search.answers.answer import CheckAnswer, InferReport
-from tlaverify.search.answers.findings import Findings
+from tlaverify.search.answers.findings import RunFindings
 from tlaverify.search.answers.jobs import EAGER_SECONDS, SECONDS_BEFORE_PASSING, ProofJobs
 from tlaverify.search.answers.options import InferOptions, Listener
 
@@ -69,11 +69,13 @@ def answer_question(
     """
     options, workspace = options or InferOptions(), workspace or Workspace()
     subject = read_subject(question, workspace, options.roots)
-    return _Session(Findings(question, subject, options, listener or Listener()), workspace, prover).report()
+    return _Session(
+        RunFindings(question, subject, options, listener or Listener()), workspace, prover
+    ).report()
 
 
 class _Session:
-    def __init__(self, known: Findings, workspace: Workspace, prover: Prover) -> None:
+    def __init__(self, known: RunFindings, workspace: Workspace, prover: Prover) -> None:
         self._known, self._workspace, self._prover = known, workspace, prover
         self._question, self._subject = known.question, known.subject
         self._options, self._listener = known.options, known.listener
