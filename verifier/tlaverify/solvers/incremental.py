@@ -2,8 +2,8 @@
 
 Creating a context takes milliseconds, and assertions need not be parsed again.  So later questions cost a
 fraction of the first.  But an answer may depend on everything that the context has processed before.
-Therefore no answer from here proves anything: the evaluator must confirm a model, and an ``unsat`` only
-suggests which query to run separately.
+Therefore no answer from here counts as *proved*.  The evaluator must confirm a model, and an ``unsat`` at
+most shows that a cell *holds* for fixed constants (ADR 090).
 
 Use it in a worker process, where a crash of Z3 does no harm.
 """

@@ -95,9 +95,9 @@ def _prepare_arena() -> None:
 class Z3Library:
     """One loaded libz3.
 
-    All calls run in a separate thread (``run``).  A context takes 17 MB, and malloc uses a separate arena for
-    each thread.  In the main thread's arena, Python's objects would lie between the blocks of a context.  The
-    memory of a closed context would then be fragmented.
+    Contexts are created and closed in a separate thread (``run``).  A context takes 17 MB, and malloc uses a
+    separate arena for each thread.  In the main thread's arena, Python's objects would lie between the blocks
+    of a context.  The memory of a closed context would then be fragmented.
     """
 
     def __init__(self, path: Path) -> None:

@@ -67,6 +67,7 @@ _MAX_MODELS: Final = 2
 _MAX_ELEMENTS: Final = 7
 """Of a constant set or a sequence.  The circuit of a set of subsets doubles with each element."""
 _MAX_LARGE_NUMERALS: Final = 4
+"""Each adds three numbers to every listed domain."""
 _LARGEST_INTERVAL: Final = 64
 _LARGEST_NUMERAL: Final = 24
 """A circuit has inputs for each number in its scope, so the scope does not grow to larger numerals."""

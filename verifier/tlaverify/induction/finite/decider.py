@@ -36,6 +36,7 @@ _CELLS_PER_BRIEF_TASK: Final = 64
 _MAX_TASKS: Final = 6
 """Each task grounds the invariant again.  The tasks must not depend on the number of workers."""
 _MESSAGES_PER_COLUMN: Final = 8
+"""Ctrl-C or a crash loses at most an eighth of a column.  A short column reports each cell."""
 _BRIEF_MEMORY: Final = 500
 _BRIEF_BUDGET: Final = 0.02
 """A brief task gives up after about a second, as a quick proof for every size may then be cheaper."""

@@ -183,7 +183,7 @@ class _Unrolling:
                 solver.require(self._ground(constraint, constraint in task.action_constraints).holds)
             self._constrained = len(self._states)
             if not depth and task.constraints and not self._may_take(TRUE, _UNCONFIRMED_START):
-                raise _Stop("no initial state satisfies the constraints")
+                raise _Stop(self._doubt or "no initial state satisfies the constraints")
             if task.finds_deadlock:
                 is_stuck = self._ground(builtin("ENABLED", task.next), False).fails
                 if found := self._find([is_stuck], self._replay, "a deadlock"):

@@ -26,7 +26,7 @@ from tlaverify.search.infer.mining.strengthening import add_positions
 from tlaverify.search.infer.mining.support import OutOfTime, Supply, Support, SupportSearch
 from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals
 from tlaverify.search.invariance.stages.own_types import propose_own_types
-from tlaverify.search.invariance.stages.state import CircuitSearch, InferenceRun
+from tlaverify.search.invariance.stages.state import CircuitSupport, InferenceRun
 from tlaverify.search.invariance.stages.without_search import propose_proved_conjuncts
 
 _SECONDS: Final = 4.0
@@ -63,7 +63,7 @@ def propose_from_cells(run: InferenceRun) -> Proposals[None]:
             shared.note_waste(CELLS, inf)
 
 
-def _take_turn(run: InferenceRun, search: CircuitSearch, is_second_round: bool) -> Proposals[None]:
+def _take_turn(run: InferenceRun, search: CircuitSupport, is_second_round: bool) -> Proposals[None]:
     for walks in search.mine.evidence:
         walks.check(run.problem.goal)
     began = get_seconds_spent() - search.preparation
@@ -80,7 +80,7 @@ def _take_turn(run: InferenceRun, search: CircuitSearch, is_second_round: bool) 
         yield from _read_backwards(run, search)
 
 
-def _read_backwards(run: InferenceRun, search: CircuitSearch) -> Proposals[None]:
+def _read_backwards(run: InferenceRun, search: CircuitSupport) -> Proposals[None]:
     seconds, began = _BACKWARDS_SECONDS * max(1, run.budget), get_seconds_spent()
     if run.shared.wasted.get(_BACKWARDS, 0.0) >= 2 * seconds:
         return
@@ -91,7 +91,7 @@ def _read_backwards(run: InferenceRun, search: CircuitSearch) -> Proposals[None]
     run.shared.note_waste(_BACKWARDS, get_seconds_spent() - began)
 
 
-def _has_hard_types(run: InferenceRun, search: CircuitSearch) -> bool:
+def _has_hard_types(run: InferenceRun, search: CircuitSupport) -> bool:
     """Whether the types of all variables would take the prover longer than any goal, or may be false."""
     if run.shared.typing is not None:
         return False
@@ -108,14 +108,14 @@ def _has_hard_types(run: InferenceRun, search: CircuitSearch) -> bool:
     return len(system.variables) > _MANY_VARIABLES and search.find_core([*written], types) is None
 
 
-def _needs_no_lemma(run: InferenceRun, search: CircuitSearch) -> bool:
+def _needs_no_lemma(run: InferenceRun, search: CircuitSupport) -> bool:
     """Whether the goal has no counterexample, or only one whose step has no value."""
     goal, splicer = run.problem.searched, search.mine.splicer
     states = search.oracle.find_counterexamples([], goal)
     return not any(splicer.find_counterexamples(goal, states, n) for n in splicer.list_actions_on(goal))
 
 
-def _revise_until_proved(run: InferenceRun, search: CircuitSearch, supply: Supply) -> Proposals[None]:
+def _revise_until_proved(run: InferenceRun, search: CircuitSupport, supply: Supply) -> Proposals[None]:
     account = _BACKWARDS if supply is Supply.PREDECESSORS else CELLS
     while run.shared.wasted.get(account, 0.0) < _MAX_WASTE * run.budget:
         model, typing = run.shared.proved, run.shared.typing or _choose_types(run, search)
@@ -130,7 +130,7 @@ def _revise_until_proved(run: InferenceRun, search: CircuitSearch, supply: Suppl
             run.shared.note_waste(account, _MAX_WASTE / 2)  # the next choice is mostly as hard to prove
 
 
-def find_search(run: InferenceRun) -> CircuitSearch | None:
+def find_search(run: InferenceRun) -> CircuitSupport | None:
     """None if the model has no circuit.  Raises one of TOO_LARGE when it finds that out."""
     shared, problem = run.shared, run.problem
     if shared.support is None and problem.typing.missing is None and (mine := run.find_mine()):
@@ -148,7 +148,7 @@ def _correct_types(typing: Typing, mine: Mine) -> Typing:
     return typing.with_types({**typing.types, **{v: t for v in false for t in mine.paths.roots[v].types[:1]}})
 
 
-def _choose_types(run: InferenceRun, search: CircuitSearch) -> Typing:
+def _choose_types(run: InferenceRun, search: CircuitSupport) -> Typing:
     """Widen each type that needs a lemma.  A goal that depends on its bounds gets them as a lemma."""
     given = _correct_types(run.problem.typing, search.mine)
     natural, widest = given.widen(run.problem.system.definitions).types, search.oracle.types
@@ -180,7 +180,7 @@ def _prefer_written_types(typing: Typing, mine: Mine) -> Typing:
 
 
 def _propose(
-    run: InferenceRun, search: CircuitSearch, typing: Typing, support: Support
+    run: InferenceRun, search: CircuitSupport, typing: Typing, support: Support
 ) -> Proposals[Term | None]:
     """Returns the row that the prover has rejected; None if a further instance shows why."""
     goal, wrap = run.problem.searched, run.shared.proved.whole.wrap_predicate

@@ -47,7 +47,7 @@ _MANY_GOALS: Final = 4
 _LEARNER_SECONDS: Final = 8.0
 """Four times the learner's mean for a goal of the gallery and the research list."""
 
-CircuitSearch: TypeAlias = SupportSearch[CircuitOracle]
+CircuitSupport: TypeAlias = SupportSearch[CircuitOracle]
 
 
 @dataclass
@@ -72,7 +72,7 @@ class SharedState:
     shapes: list[Shapes] = field(default_factory=list)
     domains: dict[frozenset[Symbol], Shapes] = field(default_factory=dict)
     mine: Mine | None = None
-    support: CircuitSearch | None = None
+    support: CircuitSupport | None = None
     unproved: set[Term] = field(default_factory=set)
     walks: dict[str, list[Walks]] = field(default_factory=dict)
     runs: dict[Term, InferenceRun] = field(default_factory=dict)
