@@ -1,4 +1,4 @@
-"""Turn typed results into plain values for JSON, with cattrs.
+"""Turn typed results into plain values for JSON.
 
 A dataclass becomes an object with a key for each field, in their order.  An enum becomes its value.  The
 field ``for_`` gives the key ``for``, which is a keyword of Python.
@@ -13,16 +13,13 @@ field ``for_`` gives the key ``for``, which is a keyword of Python.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Mapping
 from dataclasses import fields, is_dataclass
-from functools import cache
-from typing import TYPE_CHECKING, Any, Final, TypeAlias, TypedDict, is_typeddict
+from enum import Enum
+from typing import Any, Final, TypeAlias, TypedDict
 
 from tlaverify.check.session.files import shown_path
 from tlaverify.kernel.diagnostic import Diagnostic, Severity
-
-if TYPE_CHECKING:
-    from cattrs import Converter
 
 JsonObject: TypeAlias = dict[str, Any]
 """An object that is plain already, such as a trace in ITF."""
@@ -58,43 +55,28 @@ class DiagnosticJson(TypedDict):
     hints: list[str]
 
 
-def serialise(value: object) -> Any:
+def serialise(value: Any) -> Any:
     """The value as dicts, lists, strings, numbers, Booleans and None."""
-    return _converter().unstructure(value)
+    if isinstance(value, Diagnostic):
+        return _serialise_diagnostic(value)
+    if isinstance(value, Enum):
+        return value.value
+    if isinstance(value, list | tuple):
+        return [serialise(item) for item in value]
+    if isinstance(value, Mapping):
+        return {key: serialise(item) for key, item in value.items()}
+    return _serialise_record(value) if is_dataclass(value) else value
 
 
-@cache
-def _converter() -> Converter:
-    from cattrs import Converter  # this takes 30 ms, which a run without JSON should not pay
-
-    converter = Converter(unstruct_collection_overrides={tuple: list})
-    converter.register_unstructure_hook_func(_is_plain, lambda plain: plain)
-    converter.register_unstructure_hook_factory(is_dataclass, _make_dataclass_hook)
-    converter.register_unstructure_hook(Diagnostic, _serialise_diagnostic)
-    return converter
-
-
-def _is_plain(kind: object) -> bool:
-    return kind == JsonObject or is_typeddict(kind)
-
-
-def _make_dataclass_hook(kind: Any) -> Callable[[object], JsonObject]:
-    from cattrs.gen import make_dict_unstructure_fn
-
-    unstructure = make_dict_unstructure_fn(kind, _converter())
-    layout = [(field.name, field.metadata) for field in fields(kind)]
-
-    def hook(value: object) -> JsonObject:
-        by_field = unstructure(value)
-        result: JsonObject = {}
-        for name, metadata in layout:
-            if metadata == INLINE:
-                result |= by_field[name] or {}
-            elif metadata != OPTIONAL or by_field[name] is not None:
-                result[name.removesuffix("_")] = by_field[name]
-        return result
-
-    return hook
+def _serialise_record(record: Any) -> JsonObject:
+    result: JsonObject = {}
+    for field in fields(record):
+        plain = serialise(getattr(record, field.name))
+        if field.metadata == INLINE:
+            result |= plain or {}
+        elif field.metadata != OPTIONAL or plain is not None:
+            result[field.name.removesuffix("_")] = plain
+    return result
 
 
 def _serialise_diagnostic(diagnostic: Diagnostic) -> DiagnosticJson:
