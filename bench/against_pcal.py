@@ -14,13 +14,13 @@ import sys
 import tempfile
 from collections import Counter
 from collections.abc import Iterator
-from dataclasses import replace
 from itertools import zip_longest
 from pathlib import Path
 from typing import Final
 
 from tlaverify.kernel.deep import more_recursion
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.translations import STALE, check_translation
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.parse import parse_module

@@ -23,7 +23,7 @@ import sys
 import tempfile
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import asdict, dataclass, replace
+from dataclasses import asdict, dataclass
 from importlib import resources
 from pathlib import Path
 
@@ -32,6 +32,7 @@ from tlaverify.induction.question.subject import Question
 from tlaverify.kernel.deep import more_recursion
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.garbage import rarely_collected
+from tlaverify.kernel.structs import replace
 from tlaverify.models.modelcheck.resources import Resources
 from tlaverify.models.modelcheck.results import Status
 from tlaverify.search.answers.answer import CheckAnswer, InferReport

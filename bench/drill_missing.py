@@ -14,13 +14,14 @@ import argparse
 import random
 import time
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from pathlib import Path
 
 from tlaverify.check.proofs.edit import ModuleEditor
 from tlaverify.explain.citations.missing import QUICK, MissingCitations, missing_citations
 from tlaverify.explain.citations.needed import NeededCitations, all_citations, with_citations
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.program import Program
 from tlaverify.obligations.generate import obligations_of

@@ -13,7 +13,6 @@ import sys
 import time
 from collections import Counter
 from collections.abc import Iterator
-from dataclasses import replace
 from itertools import count
 
 from random_proofs.judge import Judgement, judge_module
@@ -24,6 +23,7 @@ from random_proofs.trees import Module, Printer
 
 from tlaverify.api import Options
 from tlaverify.check.session.prove import Prover
+from tlaverify.kernel.structs import replace
 
 OPTIONS = Options(jobs=1, budget=0.05, portfolio="first", encodings=("typed-def",))
 _DEFECT_PREFIX = 50

@@ -13,7 +13,6 @@ import re
 import textwrap
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from dataclasses import replace
 from pathlib import Path
 from random import Random
 from typing import Any, Final
@@ -31,6 +30,7 @@ from tlaverify.induction.finite.unroll import (
     unroll,
 )
 from tlaverify.kernel.deep import deeply
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, ref
 from tlaverify.language.semantics.load import KnownModules, load_module
 from tlaverify.models.modelcheck.model import default_system

@@ -20,7 +20,6 @@ import sys
 import tempfile
 import time
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import replace
 from operator import sub
 from pathlib import Path
 from statistics import geometric_mean
@@ -34,6 +33,7 @@ from tlaverify.check.session.modules.find_model import resources_of
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.kernel.deep import more_recursion
 from tlaverify.kernel.garbage import rarely_collected
+from tlaverify.kernel.structs import replace
 from tlaverify.models.modelcheck.exploration import Exploration
 from tlaverify.models.states.tlc.record import ModelRecord
 

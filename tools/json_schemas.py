@@ -42,6 +42,7 @@ from tlaverify.api.documents.short import FilesJson, ValueJson, VersionJson
 from tlaverify.api.documents.show import ShowJson
 from tlaverify.api.documents.try_proofs import TryJson
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.structs import is_record
 from tlaverify.report.answers.json_types import ReportJson
 from tlaverify.report.document import Envelope
 from tlaverify.report.inductive.json_types import TableJson
@@ -95,7 +96,7 @@ def restate(kind: Any) -> Any:
         return dict[str, restate(arguments[1])]  # type: ignore[misc]
     if kind is Diagnostic:
         return restate(DiagnosticJson)
-    if dataclasses.is_dataclass(kind) or is_typeddict(kind):
+    if is_record(kind) or is_typeddict(kind):
         return _restate_record(kind)
     return kind
 

@@ -7,7 +7,7 @@ every interpretation that satisfies the assumptions around it.
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 
 from random_proofs.semantics import (
     ALL,
@@ -22,6 +22,7 @@ from random_proofs.semantics import (
     evaluate,
 )
 from random_proofs.trees import Declaration, Definition, Node, Sequent, Step, make_node
+from tlaverify.kernel.structs import replace
 
 
 @dataclass(frozen=True)

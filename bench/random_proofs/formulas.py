@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from dataclasses import replace
 from typing import Final, NamedTuple
 
 from random_proofs.dice import Dice
 from random_proofs.semantics import ACTION, CONSTANT, STATE, TEMPORAL
 from random_proofs.trees import BINDERS, Definition, Node, apply_name, make_node, substitute_names
+from tlaverify.kernel.structs import replace
 
 
 class Signature(NamedTuple):

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 
 from random_proofs.contexts import Context, parts_of
 from random_proofs.semantics import evaluate
@@ -16,6 +16,7 @@ from random_proofs.trees import By, Module, Node, Path, Printer, Sequent, Step
 from tlaverify.api import Job, ModuleText
 from tlaverify.check.session.outcome.results import reason
 from tlaverify.check.session.prove import Prover
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import word
 from tlaverify.solvers.schedule.job import Goal
 

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import replace
 from typing import Final
 
 from random_proofs.contexts import as_formula, parts_of
@@ -27,6 +26,7 @@ from random_proofs.trees import (
     make_node,
     substitute_names,
 )
+from tlaverify.kernel.structs import replace
 
 _LITERALS: Final = [("0", "1")] * 12 + [('"a"', '"b"'), ('""', '" "'), ('"a\tb"', '"a b"'), ('"\\""', '"|"')]
 _DEFINITIONS: Final = {

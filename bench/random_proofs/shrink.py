@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import replace
 from typing import TypeVar
 
 from random_proofs.trees import BINDERS, By, Definition, Module, Node, Sequent, Step
+from tlaverify.kernel.structs import replace
 
 T = TypeVar("T")
 _KEEP_SORT = ("~", "/\\", "\\/", "=>", "<=>", "'", "ENABLED", "[]", "<>", "~>", "label", *BINDERS[:4])

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from functools import cached_property, reduce
 from itertools import count
 from typing import Final, TypeVar
@@ -14,6 +14,7 @@ from random_proofs.dice import Dice
 from random_proofs.formulas import FORMULA, VALUE, Formulas, Signature
 from random_proofs.semantics import ACTION, ALL, CONSTANT, STATE, TEMPORAL, IllFormed, always, evaluate, shift
 from random_proofs.trees import Declaration, Node, Sequent, make_node, substitute_names
+from tlaverify.kernel.structs import replace
 
 T = TypeVar("T")
 

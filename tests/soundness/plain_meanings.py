@@ -14,9 +14,11 @@ Levels are upper bounds: a symbol stands for a constant or for a state function,
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from itertools import count
 from typing import Any, Final, TypeVar
+
+from tlaverify.kernel.structs import replace
 
 __all__ = [
     "ACTION", "CONSTANT", "NOW", "STATE", "Definition", "Env", "Instance", "Meaning", "Module", "Node",

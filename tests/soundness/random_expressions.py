@@ -5,7 +5,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
-from dataclasses import replace
 from itertools import count
 from typing import Final, TypeAlias, TypeVar
 
@@ -30,6 +29,8 @@ from plain_meanings import (
     itself,
     small,
 )
+
+from tlaverify.kernel.structs import replace
 
 __all__ = ["INSTANCES", "OPERATORS", "Expressions", "formal", "text_of"]
 

@@ -10,12 +10,13 @@ from __future__ import annotations
 import operator
 import random
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.kernel.binders import forall, fresh, instantiate
 from tlaverify.kernel.rewrite import with_symbols
 from tlaverify.kernel.sequent import Definition, New, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.evaluate.evaluate import Interpretation, Operator, evaluate, truth
 from tlaverify.models.evaluate.values import (

@@ -6,7 +6,7 @@ The names of what a module binds are from a few, so that they meet the names of 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Final
 
 from hypothesis import strategies as st
@@ -25,6 +25,8 @@ from plain_meanings import (
     declared,
 )
 from random_expressions import INSTANCES, OPERATORS, Expressions, formal, text_of
+
+from tlaverify.kernel.structs import replace
 
 __all__ = ["Claim", "Modules", "modules"]
 

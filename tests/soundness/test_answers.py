@@ -7,7 +7,6 @@ proof of the theorem.
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from functools import cache
 from pathlib import Path
 
@@ -16,6 +15,7 @@ from loaded_modules import read_theorems
 
 from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import builtin
 from tlaverify.kernel.verdict import Error, Proved, prove_trivial, verdict_on
 from tlaverify.solvers.schedule.result import result_for

@@ -8,11 +8,11 @@ Steps that argue by contradiction, or from a case that cannot be, are listed wit
 from __future__ import annotations
 
 import tomllib
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import builtin
 from tlaverify.kernel.verdict import Proved, Unknown
 from tlaverify.language.semantics.load import load_module

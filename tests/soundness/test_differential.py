@@ -19,7 +19,6 @@ import zlib
 from collections import Counter
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from dataclasses import replace
 from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any
@@ -31,6 +30,7 @@ from random_theorems import Theorems, theorems
 
 from tlaverify.encodings.encode import STRATEGIES, NotApplicable, encode
 from tlaverify.kernel.sequent import Obligation, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, is_builtin
 from tlaverify.kernel.verdict import Answer, Outcome, Query, prove, prove_trivial
 from tlaverify.language.semantics.load import KnownModules, load_module

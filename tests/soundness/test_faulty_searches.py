@@ -7,7 +7,6 @@ result were believed.
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -21,6 +20,7 @@ from tlaverify.kernel import rules
 from tlaverify.kernel.binders import fresh, lambda_
 from tlaverify.kernel.rules import RuleError
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Num, builtin, ref
 from tlaverify.kernel.verdict import Answer, NotApplicable, Query
 from tlaverify.language.semantics.load import load_module

@@ -17,7 +17,6 @@ import re
 import tempfile
 from collections import Counter
 from collections.abc import Iterator
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -27,6 +26,7 @@ from test_differential import proving
 
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Lambda, Symbol, builtin
 from tlaverify.language.semantics.load import KnownModules, load_module
 from tlaverify.models.evaluate.evaluate import Interpretation, Operator, truth

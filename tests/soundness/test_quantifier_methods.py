@@ -9,7 +9,6 @@ from __future__ import annotations
 import random
 from collections.abc import Callable, Iterator
 from contextlib import suppress
-from dataclasses import replace
 from functools import cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -25,6 +24,7 @@ from tlaverify.encodings.normal_form import normalise
 from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.rules import RuleError
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import builtin, negation
 from tlaverify.kernel.verdict import Answer, Query
 from tlaverify.models.evaluate.evaluate import Interpretation, truth

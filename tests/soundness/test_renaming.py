@@ -11,7 +11,6 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
 from functools import lru_cache, partial
 from itertools import chain, count
 from pathlib import Path
@@ -28,6 +27,7 @@ from tlaverify.kernel.hypotheses import restate
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import map_children
 from tlaverify.kernel.sequent import Definition, Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Bind,

@@ -7,7 +7,6 @@ decides what TLA+ leaves open.
 from __future__ import annotations
 
 from collections import Counter
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -17,6 +16,7 @@ from test_differential import LIBRARY, interpretations
 
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import builtin
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.program import ModuleInfo

@@ -11,7 +11,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.explain.counterexample.blame import why_false
@@ -32,6 +31,7 @@ from tlaverify.kernel.rewrite import (
     with_symbols,
 )
 from tlaverify.kernel.sequent import Definition, Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Bind,

@@ -19,12 +19,12 @@ import pickle
 import threading
 from collections.abc import Callable
 from contextlib import suppress
-from dataclasses import replace
 from importlib import import_module
 from pathlib import Path
 from typing import Any, Final
 
 from tlaverify.encodings.lemmas import _statements
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Cause, Outcome
 from tlaverify.language.semantics.load import KnownModules, load_module
 from tlaverify.solvers.cvc5_engine import Cvc5Engine

@@ -8,16 +8,16 @@ largest subterms without x.  So expressions with equal subterms are equal by con
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from functools import cache
 from typing import Any, Final
+
+from msgspec import Struct
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.smt import INT, Expr, U
 
 
-@dataclass(frozen=True, slots=True)
-class LiftedTerm:
+class LiftedTerm(Struct, frozen=True):
     """An expression that has got a symbol.
 
     term    the symbol applied to the subterms.

@@ -12,9 +12,10 @@ these hypotheses, and nothing has used a symbol before it gets its form.
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass, replace
 from math import prod
 from typing import Final, TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.encodings.encoder import Encoder, Unencodable
 from tlaverify.encodings.forms import symbolic
@@ -22,6 +23,7 @@ from tlaverify.encodings.rules.by_form import domain_equation
 from tlaverify.encodings.types import ANY, AnyT, SetT, Type, join, with_flat_fields
 from tlaverify.encodings.values import FunVal, SetVal, UVal, Value
 from tlaverify.kernel.rules import RuleError
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Symbol, Term, builtin, ref
 
 Key: TypeAlias = tuple[Symbol, bool]
@@ -31,8 +33,7 @@ _MAX_TYPE_COMBINATIONS: Final = 24
 _MEMBERSHIPS: Final = ("\\in", "\\subseteq")
 
 
-@dataclass(frozen=True, slots=True)
-class FormOptions:
+class FormOptions(Struct, frozen=True):
     """How forms are chosen.
 
     typed      whether symbols get forms at all; the untyped encoding gives none.
@@ -51,8 +52,7 @@ class FormOptions:
     derived: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class FormSource:
+class FormSource(Struct, frozen=True):
     """Where a symbol's form comes from: an equation, otherwise the sets that it is an element or subset of.
 
     domain  its DOMAIN according to a hypothesis; used if the symbol gets no form.

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, replace
 from itertools import count, islice
 from typing import Final, TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.confine import FormOptions
@@ -24,6 +25,7 @@ from tlaverify.kernel.exact import exact_queries
 from tlaverify.kernel.garbage import uncollected
 from tlaverify.kernel.lint import check_first_order
 from tlaverify.kernel.sequent import Definition, Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol
 from tlaverify.kernel.verdict import NotApplicable, Query, text_digest
 from tlaverify.kernel.work import OutOfWork, at_most
@@ -49,10 +51,9 @@ def _write_sorted(enc: Encoder, assertions: Sequence[SmtAssertion], _: Sequence[
     return map(write_sorted, list_problems(enc, assertions))
 
 
-@dataclass(frozen=True, slots=True)
-class _Strategy:
+class _Strategy(Struct, frozen=True):
     options: FormOptions
-    splitting: Splitting = Splitting()  # noqa: RUF009 (it is frozen)
+    splitting: Splitting = Splitting()
     uninterpreted: bool = False
     write: Writer = write_script
     reduced: bool = False
@@ -248,8 +249,7 @@ def _split_once(work: _Work, splitting: Splitting, *, unfolds: bool) -> list[Ope
     return work.splits[key]
 
 
-@dataclass(frozen=True, slots=True)
-class _Work:
+class _Work(Struct, frozen=True):
     """Intermediate results that the encodings of one obligation share.
 
     prepared  its first-order form, or the error.

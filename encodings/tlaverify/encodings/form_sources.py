@@ -8,8 +8,9 @@ first needed.
 from __future__ import annotations
 
 from collections.abc import Container
-from dataclasses import dataclass, field
 from functools import lru_cache
+
+from msgspec import Struct, field
 
 from tlaverify.encodings.confine import FormOptions, FormSource, Key
 from tlaverify.encodings.rules.by_form import domain_equation
@@ -45,8 +46,7 @@ class Confinement:
         return [s for k, s in self._steps.items() if k in wanted] if wanted else []
 
 
-@dataclass(slots=True)
-class _Candidates:
+class _Candidates(Struct):
     memberships: dict[Key, list[tuple[str, Term]]] = field(default_factory=dict)
     equations: dict[Key, list[Term]] = field(default_factory=dict)
     domains: dict[Key, Term] = field(default_factory=dict)

@@ -15,8 +15,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
 from typing import Final, NamedTuple
+
+from msgspec import Struct
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.names import symbol_text
@@ -37,8 +38,7 @@ _SIGNATURES: Final[dict[smt.Op, list[tuple[str, ...]]]] = {
 """The sorts of the arguments and of the result."""
 
 
-@dataclass(frozen=True, eq=False)
-class Quantifier:
+class Quantifier(Struct, frozen=True, eq=False):
     r"""``name(params)`` means ``\A bound : body``.  The body has atoms in place of its own quantifiers.
 
     trigger  the pattern of an axiom, as advice for the search.

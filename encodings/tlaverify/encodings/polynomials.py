@@ -19,10 +19,11 @@ from __future__ import annotations
 import itertools
 from collections import Counter
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
 from math import gcd, prod
 from operator import add
 from typing import Final, TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.smt import FALSE, INT, TRUE, Expr
@@ -47,8 +48,7 @@ def normal_form(e: Expr, expand: Expand | None = None) -> Expr:
     return polynomial.comparison(e.op) if smt.is_comparison(e) else polynomial.term()
 
 
-@dataclass(frozen=True, slots=True)
-class Polynomial:
+class Polynomial(Struct, frozen=True):
     """A sum of sorted monomials with integer coefficients, and a constant."""
 
     monomials: tuple[tuple[Expr, int], ...]

@@ -8,7 +8,8 @@ constants in place of existential variables.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+
+from msgspec import Struct
 
 from tlaverify.encodings.built import instantiate_lemmas, list_built_instances, quantifies_over_space
 from tlaverify.encodings.cardinality import cardinality_facts
@@ -58,8 +59,7 @@ _ARBITRARY_GOAL = ref(Symbol("goal", Kind.CONSTANT, 0, scope=SKOLEM))
 """Replaces a goal that equals a hypothesis: a proof for this constant is a proof for every formula."""
 
 
-@dataclass(frozen=True, slots=True)
-class OpenSequent:
+class OpenSequent(Struct, frozen=True):
     """The sequent ``hypotheses |- goal``; ``constants`` are the Skolem constants that were introduced."""
 
     hypotheses: tuple[Term, ...]
@@ -70,8 +70,7 @@ class OpenSequent:
 _VALID = OpenSequent((_ARBITRARY_GOAL,), _ARBITRARY_GOAL)
 
 
-@dataclass(frozen=True, slots=True)
-class Splitting:
+class Splitting(Struct, frozen=True):
     """How to split a sequent into several, and which formulas to add.  Actions are always split by disjuncts.
 
     by_conjunct  make one sequent for each conjunct of the goal.

@@ -9,9 +9,10 @@ function of its sequent, whatever was encoded before.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from functools import lru_cache, partial
 from typing import Final, TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.confine import FormOptions, FormSource, Key, check_sources, give_form
@@ -43,8 +44,7 @@ _Stamp: TypeAlias = tuple[bool, Term, tuple[tuple[FormSource, int], ...], tuple[
 the chosen types; whether its operators are predicates."""
 
 
-@dataclass(frozen=True, slots=True)
-class _Encoded:
+class _Encoded(Struct, frozen=True):
     """An encoded hypothesis.
 
     before         the encoder's state before it, and the number of constants with several types so far.

@@ -21,9 +21,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Hashable, Iterator, Mapping, Sequence, Set
-from dataclasses import dataclass, field
 from functools import lru_cache
 from typing import NamedTuple
+
+from msgspec import Struct, field
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.encoder import Unencodable
@@ -82,8 +83,7 @@ def _name_memberships(e: Expr, values: frozenset[Expr]) -> Expr:
     return smt.quantified(e.op, args[0], e.bound) if e.bound else e.with_args(args)
 
 
-@dataclass
-class _Uses:
+class _Uses(Struct):
     """What one formula says about sorts.
 
     A *place* is the name of a symbol for its value, a name and a number for an argument, or a quantifier and

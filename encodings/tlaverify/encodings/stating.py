@@ -13,9 +13,10 @@ from __future__ import annotations
 import base64
 import hashlib
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
 from functools import lru_cache
 from typing import Final, TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.encodings.encoder import Unencodable
 from tlaverify.kernel.branch import SKOLEM
@@ -29,8 +30,7 @@ DIGITS: Final = 4
 """The length of a ``digest``.  If two hypotheses have the same one, both are stated, which does no harm."""
 
 
-@dataclass(frozen=True, slots=True)
-class Hint:
+class Hint(Struct, frozen=True):
     """The hypotheses that an earlier proof of an obligation used.
 
     used   the hypotheses that the proof used, for each sequent of the obligation.
@@ -41,8 +41,7 @@ class Hint:
     known: Digests | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class Stating:
+class Stating(Struct, frozen=True):
     """Which hypotheses of a sequent to state.
 
     only    state those with these digests; None: all.

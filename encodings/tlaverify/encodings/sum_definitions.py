@@ -10,8 +10,9 @@ the premise that the definition agrees with the guess, and the solver proves tha
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.matching import match
@@ -39,8 +40,7 @@ _VALUE: Final = placeholder("value$")
 _EMPTY: Final = frozenset((builtin("{}"), builtin("<<>>"), Num(0)))
 
 
-@dataclass(frozen=True, slots=True)
-class Sum:
+class Sum(Struct, frozen=True):
     r"""``fact`` is ``IsSum(call, base, [i \in indices |-> summand(i)], indices)``.
 
     It has two kinds of hypotheses besides valid formulas:
@@ -60,8 +60,7 @@ class Sum:
     condition: Term
 
 
-@dataclass(frozen=True, slots=True)
-class _Removal:
+class _Removal(Struct, frozen=True):
     """How a call shrinks the collection: ``rest`` is without ``element``.
 
     size      the length of a sequence, or the number itself; None for a set.
@@ -74,8 +73,7 @@ class _Removal:
     is_first: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class SumDefinition:
+class SumDefinition(Struct, frozen=True):
     """A definition that looks like a sum.  Its terms are about the variables of the defining equation.
 
     collection   the parameter that shrinks.

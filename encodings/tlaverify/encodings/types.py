@@ -8,60 +8,53 @@ too. ``AnyT`` covers all values, so a list of types that contains it is always c
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass
 from itertools import product
 from math import prod
 from typing import TYPE_CHECKING, Final
+
+from msgspec import Struct
 
 if TYPE_CHECKING:
     from tlaverify.encodings.values import Value
 
 
-@dataclass(frozen=True, slots=True)
-class IntT:
+class IntT(Struct, frozen=True):
     """An integer."""
 
 
-@dataclass(frozen=True, slots=True)
-class BoolT:
+class BoolT(Struct, frozen=True):
     """TRUE or FALSE."""
 
 
-@dataclass(frozen=True, slots=True)
-class AnyT:
+class AnyT(Struct, frozen=True):
     """Any value."""
 
 
-@dataclass(frozen=True, slots=True)
-class LitT:
+class LitT(Struct, frozen=True):
     """This one string."""
 
     text: str
 
 
-@dataclass(frozen=True, slots=True)
-class RecT:
+class RecT(Struct, frozen=True):
     """A record with exactly these fields, sorted by name."""
 
     fields: tuple[tuple[str, Type], ...]
 
 
-@dataclass(frozen=True, slots=True)
-class TupT:
+class TupT(Struct, frozen=True):
     """A tuple of exactly this length."""
 
     items: tuple[Type, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class SetT:
+class SetT(Struct, frozen=True):
     """A set whose elements have these types."""
 
     elements: tuple[Type, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class FunT:
+class FunT(Struct, frozen=True):
     """A function with the given domain, whose values have the type ``result``.
 
     The domain is part of the type: function types with different domains do not cover each other.
@@ -72,8 +65,7 @@ class FunT:
     result: Type
 
 
-@dataclass(frozen=True, slots=True)
-class SeqT:
+class SeqT(Struct, frozen=True):
     """A sequence of elements of this type."""
 
     element: Type

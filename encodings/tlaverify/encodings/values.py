@@ -7,43 +7,39 @@ Each class is one form.  ``UVal`` is a value of unknown form.  Every other value
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
 from typing import TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.encodings.smt import Expr
 from tlaverify.encodings.types import Type
 
 
-@dataclass(frozen=True, slots=True)
-class UVal:
+class UVal(Struct, frozen=True):
     """Any value; ``e`` has sort U."""
 
     e: Expr
 
 
-@dataclass(frozen=True, slots=True)
-class IntVal:
+class IntVal(Struct, frozen=True):
     """An integer; ``e`` has sort Int."""
 
     e: Expr
 
 
-@dataclass(frozen=True, slots=True)
-class BoolVal:
+class BoolVal(Struct, frozen=True):
     """A Boolean; ``e`` has sort Bool."""
 
     e: Expr
 
 
-@dataclass(frozen=True, slots=True)
-class StrVal:
+class StrVal(Struct, frozen=True):
     """A string literal."""
 
     text: str
 
 
-@dataclass(frozen=True, slots=True)
-class RecVal:
+class RecVal(Struct, frozen=True):
     """A record with exactly these fields, sorted by name."""
 
     fields: tuple[tuple[str, Value], ...]
@@ -52,15 +48,13 @@ class RecVal:
         return next((v for f, v in self.fields if f == name), None)
 
 
-@dataclass(frozen=True, slots=True)
-class TupVal:
+class TupVal(Struct, frozen=True):
     """A tuple of exactly this length."""
 
     items: tuple[Value, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class IteVal:
+class IteVal(Struct, frozen=True):
     """``IF test THEN then ELSE other``; ``cases`` is the number of leaves in the tree of conditionals."""
 
     test: Expr
@@ -69,8 +63,7 @@ class IteVal:
     cases: int
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class SetVal:
+class SetVal(Struct, frozen=True, eq=False):
     """A set, given by its membership test.
 
     member  maps x to the formula "x is an element".
@@ -87,16 +80,14 @@ class SetVal:
     name: Callable[[], Expr] | None = None
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class RelVal:
+class RelVal(Struct, frozen=True, eq=False):
     """A set given by one relation symbol per type of its elements; ``params`` are the first arguments."""
 
     parts: tuple[tuple[str, Type], ...]
     params: tuple[Expr, ...]
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class FunVal:
+class FunVal(Struct, frozen=True, eq=False):
     """A function.
 
     apply    maps an argument *in the domain* to the function's value.
@@ -114,8 +105,7 @@ class FunVal:
     total: bool = False
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class SeqVal:
+class SeqVal(Struct, frozen=True, eq=False):
     """A sequence: its length (>= 0) and its element at an index (sort Int) in 1..length.
 
     name  the sequence as an expression of sort U, if an operator made it, so that a lemma about ``Tail(s)``

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from tlaverify.kernel import hypotheses
 from tlaverify.kernel.declarations import declared_in, open_sequent
 from tlaverify.kernel.diagnostic import error_at
 from tlaverify.kernel.sequent import Cited, Place, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.language.semantics import elaborate
 from tlaverify.language.semantics.elaborate import BackendFact, FormulaFact, ModuleFact, NamedFact, StepFact

@@ -6,7 +6,6 @@ These facts would slow down the proofs that do not need them, so only one late s
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import replace
 from itertools import islice
 from typing import Final
 
@@ -14,6 +13,7 @@ from tlaverify.kernel.binders import forall, fresh
 from tlaverify.kernel.rewrite import beta, subterms
 from tlaverify.kernel.rigidity import is_modal
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Bound, Lambda, Level, Term, builtin, conjunction, ref
 from tlaverify.obligations.expand import Expander
 

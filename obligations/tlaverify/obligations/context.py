@@ -9,13 +9,15 @@ own ASSUME introduced it; it is the domain of a NEW symbol; or BY or USE cites i
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, replace
 from itertools import chain
+
+from msgspec import Struct
 
 from tlaverify.kernel import hypotheses
 from tlaverify.kernel.declarations import declared_in
 from tlaverify.kernel.hypotheses import Antecedent
 from tlaverify.kernel.sequent import Cited, Definition, Hypothesis, New, Place, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, builtin, ref
 from tlaverify.language.semantics.scope import Scope
 from tlaverify.obligations.unused import NO_FACTS, Around
@@ -23,8 +25,7 @@ from tlaverify.obligations.unused import NO_FACTS, Around
 _NO_ASSUMPTIONS = Antecedent()
 
 
-@dataclass(frozen=True, slots=True)
-class ContextFact:
+class ContextFact(Struct, frozen=True):
     """A fact in a context.
 
     domain  whether it is ``x \\in S`` from ``NEW x \\in S``: BY ONLY does not hide it.
@@ -37,8 +38,7 @@ class ContextFact:
     rests: tuple[Cited, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class Context:
+class Context(Struct, frozen=True):
     """``facts |- goal`` in ``scope``.
 
     visible     the definitions that may be expanded.

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field
+
+from msgspec import Struct, field
 
 from tlaverify.kernel.binders import ScopeError
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
@@ -16,8 +17,7 @@ from tlaverify.obligations.replace import symbols_of, terms_of
 from tlaverify.obligations.visibility import visible_in
 
 
-@dataclass(slots=True)
-class Emitter:
+class Emitter(Struct):
     """The obligations and diagnostics of one theorem, collected while its proof is traversed."""
 
     obligations: list[Obligation] = field(default_factory=list)

@@ -9,9 +9,10 @@ sequent is a schema.
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
 from functools import lru_cache
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.kernel.binders import forall, fresh, open_bind
 from tlaverify.kernel.rewrite import replace_terms, with_symbols
@@ -36,8 +37,7 @@ _MAX_STEPS: Final = 4_000_000
 """The largest number of steps for quantifying one sequent: as many as a whole obligation may take."""
 
 
-@dataclass(frozen=True, slots=True)
-class Schema:
+class Schema(Struct, frozen=True):
     """A first-order sequent that is valid for all values of ``operators``.
 
     elements  its assumptions and declarations.

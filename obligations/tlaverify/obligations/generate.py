@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+
+from msgspec import Struct
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Cited, Obligation, Place, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, builtin
 from tlaverify.language.semantics.program import (
     AssumedUnit,
@@ -35,8 +37,7 @@ from tlaverify.obligations.visibility import formula_names, nameless_in_lets
 _TRUE = builtin("TRUE")
 
 
-@dataclass(frozen=True, slots=True)
-class TheoremObligations:
+class TheoremObligations(Struct, frozen=True):
     """The obligations of one theorem, or of the formulas in a module-level USE.
 
     id         ``Module!Theorem``; ``name`` is the second part (``line 12`` for an unnamed theorem).
@@ -52,8 +53,7 @@ class TheoremObligations:
     obligations: tuple[Obligation, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class _State:
+class _State(Struct, frozen=True):
     """The effect of all module-level USE and HIDE so far; ``lost`` is the error that makes it unknown."""
 
     facts: tuple[ContextFact, ...] = ()
@@ -77,8 +77,7 @@ class _State:
         )
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class ProofContext:
+class ProofContext(Struct, frozen=True, eq=False):
     """A theorem, or a USE or HIDE between theorems, together with the facts and definitions active before it.
 
     id       ``Module!Theorem``, as in the ids of its obligations.

@@ -7,7 +7,6 @@ is sound, because it only depends on the meaning of the goal, and not on what a 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import replace
 
 from tlaverify.kernel.binders import fresh_like, instantiate
 from tlaverify.kernel.declarations import local_constant
@@ -17,6 +16,7 @@ from tlaverify.kernel.leibniz import is_leibniz
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.rewrite import expand_call, map_children
 from tlaverify.kernel.sequent import Definition, Place
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.language.semantics import elaborate
 from tlaverify.language.semantics.levels import level_of

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import forall, free_variables, fresh
@@ -30,8 +31,7 @@ _MAX_INSTANCES: Final = 8
 """The largest number of instances of one schema."""
 
 
-@dataclass(frozen=True, slots=True)
-class Prepared:
+class Prepared(Struct, frozen=True):
     """The hypotheses and the goal as first-order terms; ``names[i]`` is the citation name of hypothesis i.
 
     Operators of actions and temporal logic no longer occur, except ``'`` on a VARIABLE.  Neither do Lambda

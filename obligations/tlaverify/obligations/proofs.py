@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from tlaverify.kernel.declarations import close_sequent
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.sequent import Place, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, builtin, ref
 from tlaverify.language.semantics import elaborate
 from tlaverify.language.semantics.scope import Broken, Meaning, Scope

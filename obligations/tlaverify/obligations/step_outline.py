@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+
+from msgspec import Struct
 
 from tlaverify.kernel.sequent import Place
 
 
-@dataclass(frozen=True, slots=True)
-class StepOutline:
+class StepOutline(Struct, frozen=True):
     """A theorem or step.
 
     id        ``Module!Theorem`` or ``Module!Theorem!<1>2``.

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from functools import cached_property
 from itertools import islice
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.kernel import hypotheses
 from tlaverify.kernel.sequent import Hypothesis, ModuleFacts, Sequent
@@ -20,8 +21,7 @@ MAX_FACTS = 100
 _Statement = Term | Sequent
 
 
-@dataclass(frozen=True, eq=False)
-class CitableFact:
+class CitableFact(Struct, frozen=True, eq=False, dict=True):
     """A theorem or an assumption, with the name that cites it."""
 
     entry: FactEntry

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import FrozenInstanceError
 from pathlib import Path
 from typing import Any
 
@@ -55,7 +54,7 @@ def test_check_takes_a_path_or_a_text() -> None:
         }
     )
     assert "Sums!Wrong/goal: refuted" in lines
-    with pytest.raises(FrozenInstanceError):
+    with pytest.raises(AttributeError, match="immutable"):
         of_text.run = of_text.run  # type: ignore[misc]
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import pickle
 from collections.abc import Callable
-from dataclasses import replace
 
 import pytest
 
@@ -12,6 +11,7 @@ from tlaverify.encodings.encode import encode
 from tlaverify.kernel.hypotheses import assume_always, theorem
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Num, builtin
 from tlaverify.kernel.verdict import Answer, Error, Outcome, Proved, Query, prove, prove_trivial, text_digest
 from tlaverify.language.semantics.load import load_module

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import pickle
-from dataclasses import replace
 from pathlib import Path
 
 import lint_kernel
@@ -19,6 +18,7 @@ from tlaverify.kernel.declarations import (
 from tlaverify.kernel.hypotheses import Antecedent, assume, assume_always, theorem
 from tlaverify.kernel.rules import RuleError
 from tlaverify.kernel.sequent import Hypothesis, New, Place, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.substitution import ScopeError
 from tlaverify.kernel.term import Kind, Level, Num, Symbol, Term, builtin, ref
 

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 import pytest
 
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import ScopeError, bind, exists, forall, fresh
 from tlaverify.kernel.branch import SKOLEM, Branch
 from tlaverify.kernel.rules import RuleError, assume
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Binder, Bound, Kind, Level, Num, Symbol, Term, builtin, ref
 
 c, S = (ref(Symbol(n, Kind.CONSTANT)) for n in "cS")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import sys
-from dataclasses import replace
 from importlib import resources
 from pathlib import Path
 
@@ -18,6 +17,7 @@ from tlaverify.check.session.outcome.transcribe import transcribe
 from tlaverify.check.session.outcome.transcript import Transcript
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.structs import replace
 from tlaverify.report.formats import document
 
 JUNIT = Path(sys.prefix, "share", "tlaverify-schemas", "junit-10.xsd")

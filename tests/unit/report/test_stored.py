@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-from dataclasses import asdict
 
 import pytest
 
@@ -59,7 +58,7 @@ def test_a_record_reads_back_as_it_was():
 
 
 def damaged(change):
-    data = json.loads(json.dumps(asdict(example())))
+    data = json.loads(to_json(example()))
     change(data)
     return json.dumps(data)
 

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import sys
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Answer, Cause, Outcome
 from tlaverify.solvers.driver import Driver, DriverError, driver_names, load_driver, read_driver
 from tlaverify.solvers.engine import Engine, make_engine

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from pathlib import Path
+
+from msgspec import Struct
 
 from tlaverify.api.model_task import ModelTask
 from tlaverify.solvers.schedule.options import Options
 
 
-@dataclass(frozen=True, slots=True)
-class CheckRequest:
+class CheckRequest(Struct, frozen=True):
     """``options`` are for the solvers; the explorations use their jobs, memory and cluster.
 
     confirm        whether another solver or encoding proves each obligation again.

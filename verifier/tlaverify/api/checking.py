@@ -5,9 +5,10 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
-from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING
+
+from msgspec import Struct
 
 from tlaverify.api.accounting import left_out_models, selection_notes, unchecked_arguments
 from tlaverify.api.advice import Advice
@@ -29,6 +30,7 @@ from tlaverify.check.session.selection.project import Find, Project, SelectedMod
 from tlaverify.check.session.usage import UsageProblem, usage_problems
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import word
 from tlaverify.models.states.tlc.record import ModelRecord
 from tlaverify.solvers.schedule.cancel import Cancellation
@@ -41,8 +43,7 @@ if TYPE_CHECKING:
     from tlaverify.api.model_cache import ModelReport
 
 
-@dataclass(frozen=True, slots=True)
-class CheckResult:
+class CheckResult(Struct, frozen=True):
     """``run`` has the result of each selected obligation of ``project``, by module and theorem.
 
     advice  hints about missing citations and false theorems, if they were requested.

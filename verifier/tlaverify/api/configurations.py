@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from glob import glob
 from pathlib import Path
 
@@ -11,6 +10,7 @@ from tlaverify.check.session.selection.find_modules import find_modules
 from tlaverify.check.session.selection.folders import Folders, is_inside
 from tlaverify.check.session.selection.selectors import IdSelector, PathSelector, parse_selector
 from tlaverify.check.session.usage import UsageProblem
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.files import named_path
 from tlaverify.models.states.tlc.find import (
     configurations_in,

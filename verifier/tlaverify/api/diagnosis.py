@@ -8,10 +8,11 @@ from __future__ import annotations
 import re
 from collections.abc import Container, Iterable, Sequence, Set
 from contextlib import suppress
-from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
 from typing import Final, TypeAlias, assert_never
+
+from msgspec import Struct
 
 from tlaverify.api.induction import inductive
 from tlaverify.api.job import Job, Module, ModuleText
@@ -33,6 +34,7 @@ from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import canonical, children, conjuncts
 from tlaverify.kernel.sequent import Obligation, Place, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Level, Symbol, Term, builtin, conjunction, is_builtin, negation, ref
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.levels import level_of
@@ -57,23 +59,20 @@ _GUIDED_STATES: Final = 2_000
 """Each search takes a second or two."""
 
 
-@dataclass(frozen=True, slots=True)
-class PropertyFalse:
+class PropertyFalse(Struct, frozen=True):
     """A behaviour violates the invariant of a theorem."""
 
     outcome: CheckOutcome
     theorem: TheoremUnit
 
 
-@dataclass(frozen=True, slots=True)
-class DoubtfulTrace:
+class DoubtfulTrace(Struct, frozen=True):
     """Init and Next allow a trace that violates a property, but the temporal conjuncts may exclude it."""
 
     outcome: CheckOutcome
 
 
-@dataclass(frozen=True, slots=True)
-class NotPreserved:
+class NotPreserved(Struct, frozen=True):
     """A cell has a counterexample to induction.  No trace was found in so many ``states`` near it.
 
     is_step  whether its row stands for a claim about each step, as in a refinement.
@@ -85,8 +84,7 @@ class NotPreserved:
     is_step: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class Stale:
+class Stale(Struct, frozen=True):
     """These columns still preserve the formulas, and nothing else has changed.
 
     others  the broken theorems about which the table says nothing.
@@ -98,8 +96,7 @@ class Stale:
     others: tuple[str, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class Unexplained:
+class Unexplained(Struct, frozen=True):
     """``cell`` is the first that is open; None if there is no table."""
 
     place: Place
@@ -109,8 +106,7 @@ class Unexplained:
 Diagnosis: TypeAlias = PropertyFalse | DoubtfulTrace | NotPreserved | Stale | Unexplained
 
 
-@dataclass(frozen=True, slots=True)
-class _Step:
+class _Step(Struct, frozen=True):
     r"""A cited step or lemma ``before /\ during /\ relation => goal``.
 
     before    the premises about one state.
@@ -410,8 +406,7 @@ def _list_mentioned(obligations: Iterable[Obligation]) -> set[Symbol]:
     return found
 
 
-@dataclass(frozen=True)
-class _Asker:
+class _Asker(Struct, frozen=True):
     """Fills tables for the system of a theorem.  A table is None if it cannot be begun.
 
     only      the columns to decide; none for all.

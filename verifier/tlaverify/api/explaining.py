@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
+
+from msgspec import Struct
 
 from tlaverify.api.job import Job, Module
 from tlaverify.check.proofs.recipe import is_from_table
@@ -13,6 +14,7 @@ from tlaverify.check.session.selection.cited import add_cited
 from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Error, Omitted, Proved, Unknown
 from tlaverify.kernel.words import plural
 from tlaverify.report.explanations import conditions
@@ -26,8 +28,7 @@ if TYPE_CHECKING:
     from tlaverify.explain.claim import ClaimSearch
 
 
-@dataclass(frozen=True, slots=True)
-class ExplainResult:
+class ExplainResult(Struct, frozen=True):
     """The results of the selected obligations, and an explanation of each refuted or unknown one.
 
     contradictory  the ids of the obligations whose hypotheses are contradictory.

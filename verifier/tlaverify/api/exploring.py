@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
 from functools import cached_property, partial
 from hashlib import sha256
 from pathlib import Path
+
+from msgspec import Struct
 
 from tlaverify.api.check_request import CheckRequest
 from tlaverify.api.model_task import roots_beside
@@ -39,8 +40,7 @@ from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.identity import program_identity
 
 
-@dataclass(frozen=True, slots=True)
-class ExploredModel:
+class ExploredModel(Struct, frozen=True):
     """What is known of the model in the configuration ``file``.
 
     model     None if it was not read, because of the ``problems`` or an interruption.

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.api.job import Job, Module
 from tlaverify.check.session.caching import open_caches
@@ -16,6 +17,7 @@ from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.run import check_candidate
 from tlaverify.induction.table.table import Cell, CellStatus, InductionTable, Inductiveness, LiveCells
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.structs import replace
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 
 _EXITS: Final = {
@@ -26,8 +28,7 @@ _EXITS: Final = {
 }
 
 
-@dataclass(frozen=True, slots=True)
-class InductiveResult:
+class InductiveResult(Struct, frozen=True):
     """The table of conjuncts and actions.
 
     table        None if the input cannot be read, its assumptions are contradictory, or the call was

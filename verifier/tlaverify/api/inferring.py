@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING
+
+from msgspec import Struct
 
 from tlaverify.api.job import Job, Module
 from tlaverify.check.session.modules.find_model import resources_of
@@ -13,6 +14,7 @@ from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import CancellableProver, Prover
 from tlaverify.induction.question.subject import Question
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.structs import replace
 from tlaverify.models.modelcheck.results import Status
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 from tlaverify.search.answers.answer import CheckAnswer, Conclusion, InferReport
@@ -24,8 +26,7 @@ if TYPE_CHECKING:
     pass
 
 
-@dataclass(frozen=True, slots=True)
-class InferResult:
+class InferResult(Struct, frozen=True):
     """``report`` is None if the input cannot be read, or its assumptions are contradictory."""
 
     question: Question

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, field
 from os import PathLike
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeAlias
+
+from msgspec import Struct, field
 
 from tlaverify.check.session.caching import Caches
 from tlaverify.check.session.selection.find_modules import ModuleFile, ModuleFiles
@@ -23,8 +24,7 @@ if TYPE_CHECKING:
     from tlaverify.check.session.modules.workspace import Workspace
 
 
-@dataclass(frozen=True, slots=True)
-class ModuleText:
+class ModuleText(Struct, frozen=True):
     """A module's text in place of the file ``path``, which need not exist."""
 
     path: str | PathLike[str]
@@ -35,8 +35,7 @@ Module: TypeAlias = "str | PathLike[str] | ModuleText"
 """The path of a module's file, or its text."""
 
 
-@dataclass(frozen=True, slots=True)
-class Job:
+class Job(Struct, frozen=True):
     """The settings of one call.
 
     options      the workers, the solvers and their budgets. ``options.budget`` also scales the searches.

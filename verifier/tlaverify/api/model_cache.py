@@ -6,8 +6,9 @@ import hashlib
 import json
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
 from pathlib import Path
+
+from msgspec import Struct
 
 from tlaverify.check.session.outcome.transcript import CheckTable
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
@@ -20,8 +21,7 @@ from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 from tlaverify.solvers.schedule.stored import structure, to_json
 
 
-@dataclass(frozen=True, slots=True)
-class ModelReport:
+class ModelReport(Struct, frozen=True):
     """All that ``verify check`` says about one model.
 
     lines    the title and the rows of the table, and hints.
@@ -38,8 +38,7 @@ class ModelReport:
     guessed: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class _Entry:
+class _Entry(Struct, frozen=True):
     """A report with what it rests on.  ``environment`` is empty if the model has not read it."""
 
     report: ModelReport

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from functools import cache
 from itertools import chain
 from pathlib import Path
@@ -17,6 +16,7 @@ from tlaverify.check.session.caching import Caches
 from tlaverify.check.session.outcome.results import Run
 from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.files import state_of
 from tlaverify.models.states.tlc.record import ModelRecord
 from tlaverify.solvers.schedule.cancel import Cancellation

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import os
 from collections.abc import Sequence
-from dataclasses import dataclass
 from pathlib import Path
+
+from msgspec import Struct
 
 from tlaverify.check.session.selection.project import Project
 from tlaverify.models.modelcheck.resources import Simulation
 
 
-@dataclass(frozen=True, slots=True)
-class ModelTask:
+class ModelTask(Struct, frozen=True):
     """By default, explore until every check is settled.
 
     max_states  as in ``Exploration.finish``.

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
-from dataclasses import dataclass, replace
 from functools import partial
 from itertools import takewhile
 from typing import TYPE_CHECKING, Final
+
+from msgspec import Struct
 
 from tlaverify.api.job import Job, Module
 from tlaverify.check.proofs.draft import Draft, OpenLeaf, level_below, lines
@@ -22,6 +23,7 @@ from tlaverify.check.session.vacuity.contexts import consistency_of_proof
 from tlaverify.explain.render.trace_text import trace_lines
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.sequent import Obligation, Place, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Level
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.language.semantics.levels import level_of
@@ -46,8 +48,7 @@ BUDGET_S: Final = 60.0
 _FALSE: Final = OpenLeaf("the theorem is false")
 
 
-@dataclass(frozen=True, slots=True)
-class FoundProof:
+class FoundProof(Struct, frozen=True):
     """The result of the search for one theorem or step.
 
     step         the id of the theorem or step.
@@ -94,8 +95,7 @@ class FoundProof:
         return "\n".join(lines(self.attempt.draft, level_below(self.step)))
 
 
-@dataclass(frozen=True, slots=True)
-class ProveResult:
+class ProveResult(Struct, frozen=True):
     """One proof for each selected theorem or step; fewer if the search was interrupted."""
 
     proofs: tuple[FoundProof, ...]
@@ -221,8 +221,7 @@ def _status(on_status: Callable[[str], None], prover: BudgetedProver, step: str)
     on_status(f"looking for a proof of {step}, {left:.0%} of the budget left")
 
 
-@dataclass(frozen=True, slots=True)
-class ProofRequest:
+class ProofRequest(Struct, frozen=True):
     """The search for a proof of the theorem or step with the id ``step``.
 
     standing  audits the theorems that a proof cites.

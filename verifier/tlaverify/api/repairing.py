@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence, Set
-from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
@@ -12,6 +11,7 @@ from tlaverify.check.ledger.files import definition_digests
 from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.prove import CancellableProver
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.structs import replace
 from tlaverify.language.syntax.source import read_source, source_of
 from tlaverify.models.modelcheck.exploration import MAX_STATES
 from tlaverify.search.repair.run import FalseProperty, ModuleRepair, Repairer, RepairOptions

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
 from pathlib import Path
+
+from msgspec import Struct
 
 from tlaverify.api.configurations import configurations, is_configuration, named_modules, selected_records
 from tlaverify.api.job import Job, Module, ModuleText
@@ -16,13 +17,13 @@ from tlaverify.check.session.selection.project import Project
 from tlaverify.check.session.selection.selectors import IdSelector, parse_selector
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.files import named_path
 from tlaverify.models.states.tlc.find import files_below, own_configurations
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, InductiveRecord, ModelRecord
 
 
-@dataclass(frozen=True, slots=True)
-class CheckSelection:
+class CheckSelection(Struct, frozen=True):
     """What the selectors ``texts`` and the expression ``keywords`` select.
 
     only         "proofs" or "models"; None for both.

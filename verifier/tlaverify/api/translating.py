@@ -5,10 +5,11 @@ from __future__ import annotations
 import codecs
 import os
 from contextlib import suppress
-from dataclasses import dataclass
 from itertools import count
 from pathlib import Path
 from typing import Literal
+
+from msgspec import Struct
 
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.files import write_atomically, write_new
@@ -25,8 +26,7 @@ from tlaverify.language.syntax.source import Source, read_source
 from tlaverify.models.states.tlc.project import is_edited_translation
 
 
-@dataclass(frozen=True, slots=True)
-class TranslatedFile:
+class TranslatedFile(Struct, frozen=True):
     """What was done to a file.  ``backup`` has its old text, if that may have been edited by hand."""
 
     file: Path

@@ -8,9 +8,10 @@ from __future__ import annotations
 
 import textwrap
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.api.checking import CheckResult, check_project
 from tlaverify.api.job import Job, Module, ModuleText
@@ -23,6 +24,7 @@ from tlaverify.check.session.selection.project import Project
 from tlaverify.check.session.selection.selectors import IdSelector, matching
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import word
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.language.syntax import ast
@@ -34,8 +36,7 @@ NOT_CHECKED: Final = "not checked"
 _REJECTED: Final = "rejected"
 
 
-@dataclass(frozen=True, slots=True)
-class TriedProof:
+class TriedProof(Struct, frozen=True):
     """The result of one candidate.
 
     verdict      the worst verdict of its obligations; "conditional" if it cites an unproved theorem,
@@ -56,8 +57,7 @@ class TriedProof:
         return self.verdict == "proved"
 
 
-@dataclass(frozen=True, slots=True)
-class TryResult:
+class TryResult(Struct, frozen=True):
     """A result for each candidate, in the given order.
 
     step  the id of the theorem or step; empty if the module cannot be read, or the selector matches nothing.

@@ -9,13 +9,15 @@ import re
 import textwrap
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
 from pathlib import Path
+
+from msgspec import Struct
 
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.explain.render.text import WIDTH
 from tlaverify.explain.render.trace_text import conditional_headline, trace_lines
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import show
@@ -39,8 +41,7 @@ from tlaverify.models.traces.inductive import read_invariant
 from tlaverify.models.traces.trace import LIMIT, Trace
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class ClaimSearch:
+class ClaimSearch(Struct, frozen=True, eq=False):
     """The result of the search for a violation of the theorem's invariant.
 
     finding  a violation, or else the states in which the invariant holds.

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from functools import cached_property, partial
 from itertools import islice
 
@@ -23,6 +22,7 @@ from tlaverify.induction.finite.unroll import (
     unroll,
 )
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Level, Term, builtin, is_builtin
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.levels import level_of

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+
+from msgspec import Struct
 
 from tlaverify.check.session.outcome.transcript import CheckedObligation, Transcript
 from tlaverify.kernel.words import plural
 from tlaverify.solvers.schedule.result import Confirmation
 
 
-@dataclass(frozen=True, slots=True)
-class ConfirmedProofs:
+class ConfirmedProofs(Struct, frozen=True):
     """The result of ``--confirm``.
 
     proofs          the number of proofs by solvers or by the temporal decision procedure.
@@ -29,8 +29,7 @@ class ConfirmedProofs:
     unconfirmed: dict[str, str]
 
 
-@dataclass(frozen=True, slots=True)
-class TestedTheorems:
+class TestedTheorems(Struct, frozen=True):
     """How many theorems are proved, how many of them were tested, and the ids of the others."""
 
     proved: int

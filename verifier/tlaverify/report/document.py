@@ -8,6 +8,8 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Annotated, Any, Final, Literal
 
+from msgspec import Struct
+
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.files import shown_path
 from tlaverify.kernel.diagnostic import Diagnostic
@@ -40,8 +42,7 @@ class Suggestion:
     command: str | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class Document:
+class Document(Struct, frozen=True):
     """The result of a command for programs.
 
     schema       the name of its schema in ``report/schemas``.
@@ -89,8 +90,7 @@ class Document:
         return plain
 
 
-@dataclass(frozen=True, slots=True)
-class UnansweredJson:
+class UnansweredJson(Struct, frozen=True):
     id: str
     reason: str
 
@@ -108,8 +108,7 @@ class NextStepJson(Suggestion):
     arguments: JsonObject | None = field(default=None, metadata=OPTIONAL)
 
 
-@dataclass(frozen=True, slots=True)
-class ShortenedJson:
+class ShortenedJson(Struct, frozen=True):
     """Only from the MCP server: the keys whose values were cut."""
 
     keys: Sequence[str]

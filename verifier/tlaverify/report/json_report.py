@@ -7,6 +7,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Annotated, Literal, TypeAlias, TypedDict
 
+from msgspec import Struct
+
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.outcome.transcript import (
@@ -60,8 +62,7 @@ class ObligationJson:
     solver_s: float
 
 
-@dataclass(frozen=True, slots=True)
-class OpenStepJson:
+class OpenStepJson(Struct, frozen=True):
     """An unproved obligation.
 
     formula  the whole statement in TLA+; null if it cannot be stated, or the module has changed since.
@@ -79,8 +80,7 @@ class OpenStepJson:
     counterexample: CounterexampleObject | None
 
 
-@dataclass(frozen=True, slots=True)
-class OpenFactJson:
+class OpenFactJson(Struct, frozen=True):
     """An unproved theorem on which another one depends."""
 
     name: str
@@ -90,15 +90,13 @@ class OpenFactJson:
     line: int
 
 
-@dataclass(frozen=True, slots=True)
-class StepJson:
+class StepJson(Struct, frozen=True):
     id: str
     verdict: TheoremVerdictWord
     obligations: int
 
 
-@dataclass(frozen=True, slots=True)
-class TheoremJson:
+class TheoremJson(Struct, frozen=True):
     """A checked theorem.
 
     verdict  conditional: it rests on an unproved theorem; partial: only a part was selected.
@@ -115,8 +113,7 @@ class TheoremJson:
     obligations: Sequence[ObligationJson]
 
 
-@dataclass(frozen=True, slots=True)
-class ModuleJson:
+class ModuleJson(Struct, frozen=True):
     name: str
     path: str
     readable: bool
@@ -141,8 +138,7 @@ class SummaryJson:
     tested: TestedTheorems | None = field(metadata=OPTIONAL)
 
 
-@dataclass(frozen=True, slots=True)
-class CircumstancesJson:
+class CircumstancesJson(Struct, frozen=True):
     """How the run came about.  ``digest`` is that of the texts of all modules."""
 
     version: str
@@ -152,8 +148,7 @@ class CircumstancesJson:
     digest: str
 
 
-@dataclass(frozen=True, slots=True)
-class ModelCheckJson:
+class ModelCheckJson(Struct, frozen=True):
     """A check of a TLC model.
 
     model   the path of the configuration.

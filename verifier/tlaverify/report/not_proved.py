@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.check.session.files import shown_path
@@ -15,6 +14,7 @@ from tlaverify.check.session.outcome.transcript import (
     Transcript,
 )
 from tlaverify.check.session.suggestions import find_proof
+from tlaverify.kernel.structs import replace
 from tlaverify.report.failures import conditional_diagnostic
 from tlaverify.report.tree import Line
 

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, replace
 from types import TracebackType
 from typing import TYPE_CHECKING, Protocol, Self
 
+from msgspec import Struct
+
 from tlaverify.check.session.outcome.results import VERDICTS, ModuleRun, TheoremRun
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import word
 from tlaverify.kernel.words import plural
 from tlaverify.report.tree import COLOURS, Line, module_line, theorem_lines
@@ -54,8 +56,7 @@ class Progress(Protocol):
     def __call__(self, result: Result) -> None: ...
 
 
-@dataclass(frozen=True, slots=True)
-class View:
+class View(Struct, frozen=True):
     """How to display a run.
 
     width         the number of columns; None: no limit.

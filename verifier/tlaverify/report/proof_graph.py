@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from msgspec import Struct
 
 
-@dataclass(frozen=True, slots=True)
-class GraphNode:
+class GraphNode(Struct, frozen=True):
     """The property or a lemma, with its formula as TLA+ text.
 
     sentence  what it says in plain English; empty if it has no simple sentence.
@@ -17,8 +16,7 @@ class GraphNode:
     sentence: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class Need:
+class Need(Struct, frozen=True):
     """Without ``lemma``, a step of ``action`` could make ``part`` false.  ``action`` is "" if unknown."""
 
     part: str
@@ -26,8 +24,7 @@ class Need:
     action: str
 
 
-@dataclass(frozen=True, slots=True)
-class LemmaDiagram:
+class LemmaDiagram(Struct, frozen=True):
     """An inductive proof graph.
 
     parts  the property first; each lemma follows the first part that needs it.

@@ -1,6 +1,6 @@
 """Turn typed results into plain values for JSON.
 
-A dataclass becomes an object with a key for each field, in their order.  An enum becomes its value.  The
+A record becomes an object with a key for each field, in their order.  An enum becomes its value.  The
 field ``for_`` gives the key ``for``, which is a keyword of Python.
 
 ``tools/json_schemas.py`` generates the schemas from the same types and their docstrings.  A field of the type
@@ -20,6 +20,7 @@ from typing import Any, Final, TypeAlias, TypedDict
 
 from tlaverify.check.session.files import shown_path
 from tlaverify.kernel.diagnostic import Diagnostic, Severity
+from tlaverify.kernel.structs import is_record, list_fields
 
 JsonObject: TypeAlias = dict[str, Any]
 """An object that is plain already, such as a trace in ITF."""
@@ -65,17 +66,18 @@ def serialise(value: Any) -> Any:
         return [serialise(item) for item in value]
     if isinstance(value, Mapping):
         return {key: serialise(item) for key, item in value.items()}
-    return _serialise_record(value) if is_dataclass(value) else value
+    return _serialise_record(value) if is_record(value) else value
 
 
 def _serialise_record(record: Any) -> JsonObject:
+    marks = {field.name: field.metadata for field in fields(record)} if is_dataclass(record) else {}
     result: JsonObject = {}
-    for field in fields(record):
-        plain = serialise(getattr(record, field.name))
-        if field.metadata == INLINE:
+    for name in list_fields(record):
+        plain = serialise(getattr(record, name))
+        if marks.get(name) == INLINE:
             result |= plain or {}
-        elif field.metadata != OPTIONAL or plain is not None:
-            result[field.name.removesuffix("_")] = plain
+        elif marks.get(name) != OPTIONAL or plain is not None:
+            result[name.removesuffix("_")] = plain
     return result
 
 

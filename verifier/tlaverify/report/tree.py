@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
+
+from msgspec import Struct
 
 from tlaverify.check.audit.dependencies import OpenFact
 from tlaverify.check.session.files import shown_path
@@ -20,6 +21,7 @@ from tlaverify.check.session.outcome.results import (
 )
 from tlaverify.check.session.outcome.transcribe import step_title
 from tlaverify.check.session.outcome.transcript import CheckedModule, CheckTable, Transcript
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.words import plural
 from tlaverify.obligations.step_outline import StepOutline
 
@@ -41,8 +43,7 @@ COLOURS = {
 _MAX_MODULES: Final = 10
 
 
-@dataclass(frozen=True, slots=True)
-class Line:
+class Line(Struct, frozen=True):
     """``proved     <1>2 CASE      3 obligations``: a verdict, an indented name, figures.
 
     column  the width of the column of verdicts.

@@ -7,9 +7,10 @@ the circuit was exact.  The steps of a system and the obligations of a proof are
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass
 from enum import Enum, auto
 from typing import Final, TypeVar
+
+from msgspec import Struct
 
 from tlaverify.encodings.finite.circuit import FALSE, Assignment, Lit
 from tlaverify.encodings.finite.ground import Grounder
@@ -26,8 +27,7 @@ _MAX_SHRINKS: Final = 24
 """So many queries make a model smaller.  A reader needs a short counterexample, but not the shortest."""
 
 
-@dataclass(frozen=True, slots=True)
-class Core:
+class Core(Struct, frozen=True):
     """Assumed literals that have no model together.
 
     is_exact  whether the circuit allows all that TLA+ does, apart from the ``cuts``.

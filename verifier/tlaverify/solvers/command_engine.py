@@ -6,11 +6,11 @@ import subprocess
 import sys
 import tempfile
 import time
-from dataclasses import replace
 from functools import cached_property
 from typing import IO
 
 from tlaverify.kernel.memory import limit_address_space, resident
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Answer, Cause, Outcome, text_digest
 from tlaverify.solvers.driver import Driver
 from tlaverify.solvers.request import Request, error, option_text, refused, unknown, why_invalid

@@ -25,11 +25,12 @@ from __future__ import annotations
 
 import tomllib
 from collections.abc import Mapping
-from dataclasses import dataclass, field
 from functools import cache, lru_cache
 from pathlib import Path
 from types import MappingProxyType
 from typing import Any, Literal, cast
+
+from msgspec import Struct, field
 
 from tlaverify.kernel.verdict import Answer, Cause
 
@@ -59,8 +60,7 @@ class DriverError(ValueError):
     """A driver description is missing, unreadable or invalid."""
 
 
-@dataclass(frozen=True, slots=True)
-class Driver:
+class Driver(Struct, frozen=True):
     """The description of one solver; see the module's docstring for the fields."""
 
     name: str

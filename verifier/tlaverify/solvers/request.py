@@ -5,14 +5,14 @@ from __future__ import annotations
 import hashlib
 import json
 import re
-from dataclasses import dataclass
+
+from msgspec import Struct
 
 from tlaverify.kernel.verdict import Answer, Cause, Outcome, text_digest
 from tlaverify.solvers.driver import Driver, OptionValue
 
 
-@dataclass(frozen=True, slots=True)
-class Request:
+class Request(Struct, frozen=True):
     """One query for one solver.
 
     text      an SMT-LIB script up to, not including, ``(check-sat)``.

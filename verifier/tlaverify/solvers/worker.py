@@ -20,10 +20,11 @@ import sys
 import threading
 import traceback
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
 from functools import partial
 from multiprocessing.connection import Connection
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.kernel.deep import with_room_for_frames
 from tlaverify.kernel.memory import limit_address_space, resident
@@ -41,24 +42,21 @@ _RECURSION_LIMIT = 50_000
 """The passes recurse over terms, and Python's default of 1,000 is too low for large specifications."""
 
 
-@dataclass(frozen=True, slots=True)
-class Event:
+class Event(Struct, frozen=True):
     """A progress report; ``guard`` as in ``progress``."""
 
     event: object
     guard: float
 
 
-@dataclass(frozen=True, slots=True)
-class Done:
+class Done(Struct, frozen=True):
     """The reply to a message; ``retire``: the worker has grown too large and ends now."""
 
     reply: object
     retire: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class Failed:
+class Failed(Struct, frozen=True):
     """The handler raised an exception: its summary in one line, and the traceback."""
 
     summary: str

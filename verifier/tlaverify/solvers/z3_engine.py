@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import re
 import time
-from dataclasses import dataclass, replace
 from typing import Final
 
+from msgspec import Struct
+
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Answer, Cause, Outcome, text_digest
 from tlaverify.solvers.driver import Driver
 from tlaverify.solvers.request import (
@@ -32,8 +34,7 @@ _LOGIC: Final = "(set-logic ALL)"
 _REASON = re.compile(r'\(:reason-unknown\s+"(.*)"\)', re.DOTALL)
 
 
-@dataclass(slots=True)
-class _SharedContext:
+class _SharedContext(Struct):
     """A context shared by queries: their settings, the number of queries left, and the resources used."""
 
     context: Z3Context

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import replace
 from functools import partial
 from math import inf, prod
 from typing import TYPE_CHECKING, Final
@@ -27,6 +26,7 @@ from tlaverify.encodings.finite.symbolic import (
     or_undefined,
     split,
 )
+from tlaverify.kernel.structs import replace
 from tlaverify.models.evaluate.show import tabulate
 from tlaverify.models.evaluate.values import LazyFunction, LazySet, Value
 

@@ -7,8 +7,9 @@ that it reads.  So the parts of an invariant that an action does not touch are g
 from __future__ import annotations
 
 from collections.abc import Hashable, Mapping
-from dataclasses import dataclass, field
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.encodings.finite.symbolic import Symbolic
 from tlaverify.kernel.rewrite import children, subterms
@@ -25,8 +26,7 @@ class Unassigned(Exception):
     """A term reads a variable before the action has given it a value."""
 
 
-@dataclass(eq=False, slots=True)
-class SymbolicFrame:
+class SymbolicFrame(Struct, eq=False):
     """A state, with the state that primes refer to.  A variable keeps its value once it has been read.
 
     is_open  whether reading a variable without a value raises Unassigned.  Otherwise it is undefined.
@@ -39,8 +39,7 @@ class SymbolicFrame:
     views: dict[int, int] = field(default_factory=dict)
 
 
-@dataclass(eq=False, slots=True)
-class SymbolicThunk:
+class SymbolicThunk(Struct, eq=False):
     """An unevaluated argument.  ``mask`` has the state variables that it reads, also through ``env``."""
 
     term: Term
@@ -48,8 +47,7 @@ class SymbolicThunk:
     mask: int
 
 
-@dataclass(eq=False, slots=True)
-class SymbolicClosure(SymbolicThunk):
+class SymbolicClosure(SymbolicThunk, eq=False):
     """An operator argument or a LET operator, whose body is ``term``."""
 
     params: tuple[Symbol, ...]
@@ -59,8 +57,7 @@ class SymbolicClosure(SymbolicThunk):
 Env = dict[Symbol, "Symbolic | SymbolicThunk"]
 
 
-@dataclass(eq=False, slots=True)
-class TermReads:
+class TermReads(Struct, eq=False):
     """What a term depends on, also through definitions.  Equal terms have the same object.
 
     mask     a bit for each state variable, and ``PRIME``.

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Mapping, Sequence
-from dataclasses import dataclass, replace
 from enum import Enum, auto
 from typing import Any, Final
+
+from msgspec import Struct
 
 from tlaverify.encodings.finite.binding import ground_filter, ground_function, ground_image, list_images
 from tlaverify.encodings.finite.choose import ground_choose, list_arms
@@ -45,6 +46,7 @@ from tlaverify.encodings.finite.symbolic import (
 from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Let, Num, Str, Symbol, Term, ref
 from tlaverify.models.evaluate import values
 from tlaverify.models.evaluate.evaluate import Interpretation
@@ -88,8 +90,7 @@ class Precision(Enum):
     """
 
 
-@dataclass(frozen=True, slots=True)
-class Limits:
+class Limits(Struct, frozen=True):
     """Where values are cut.
 
     length    of an unknown sequence.

@@ -9,10 +9,11 @@ wrong w, a model may take a true quantifier for false.  ``list_refinements`` the
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from itertools import combinations, islice, product
 from math import inf, prod
 from typing import TYPE_CHECKING, Final
+
+from msgspec import Struct
 
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Assignment, Lit
 from tlaverify.encodings.finite.combine import MAX_ELEMENTS, SETS, as_function
@@ -52,8 +53,7 @@ _MAX_REFINEMENTS: Final = 12
 _Domain = list[tuple[Symbolic, Ternary]]
 
 
-@dataclass(frozen=True, slots=True)
-class Witnessed:
+class Witnessed(Struct, frozen=True):
     r"""A quantifier that was grounded with a witness.
 
     found  whether an instance satisfies the body of \E, or violates the body of \A.

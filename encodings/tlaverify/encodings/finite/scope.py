@@ -10,10 +10,11 @@ are named after it.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
 from functools import partial
 from itertools import chain, count
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.encodings.finite.circuit import TRUE, Assignment, Circuit, Lit
 from tlaverify.encodings.finite.elements import pick_among, pick_element
@@ -42,8 +43,7 @@ from tlaverify.models.evaluate import values
 from tlaverify.models.evaluate.values import ORDER, Model, Value
 
 
-@dataclass(frozen=True, slots=True)
-class SearchBounds:
+class SearchBounds(Struct, frozen=True):
     """The bounds of a search for a counterexample.
 
     models      the number of elements of a constant set.
@@ -86,8 +86,7 @@ class SearchBounds:
         return dict(self.sizes).get(symbol, self.models)
 
 
-@dataclass(frozen=True)
-class Candidate:
+class Candidate(Struct, frozen=True):
     """Values for all symbols, from a model of the circuit.
 
     witnesses  values that the evaluator tries for quantifiers over infinite sets.

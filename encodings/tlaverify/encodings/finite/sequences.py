@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
 from itertools import pairwise
 from typing import TYPE_CHECKING, Final
+
+from msgspec import Struct
 
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Lit
 from tlaverify.encodings.finite.combine import as_function, make_function
@@ -15,8 +16,7 @@ if TYPE_CHECKING:
     from tlaverify.encodings.finite.ground import Grounder
 
 
-@dataclass(frozen=True, slots=True)
-class SymbolicSequence:
+class SymbolicSequence(Struct, frozen=True):
     """A function whose domain is a subset of ``1..len(items)``.
 
     there  for each index, whether it is in the domain.

@@ -8,9 +8,11 @@ at most one is.  The other classes are always defined, although their parts need
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from functools import cached_property
 from typing import Final, NamedTuple
+
+from msgspec import Struct, field
 
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Assignment, Lit
 from tlaverify.kernel.term import Term
@@ -41,44 +43,38 @@ class SymbolicSet(_Guarded):
     """A set with concrete possible elements.  The guard of each says whether it is in the set."""
 
 
-@dataclass(eq=False, slots=True)
-class Cases:
+class Cases(Struct, eq=False):
     """One of several symbolic values of different kinds, such as a record or a null value."""
 
     items: list[tuple[Lit, Symbolic]]
 
 
-@dataclass(frozen=True, slots=True)
-class SymbolicInt:
+class SymbolicInt(Struct, frozen=True):
     """An integer node of the circuit."""
 
     node: int
 
 
-@dataclass(eq=False, slots=True)
-class ListedSet:
+class ListedSet(Struct, eq=False):
     """A set whose elements have too many possible values for a ``SymbolicSet``.  They may be equal."""
 
     items: list[tuple[Symbolic, Lit]]
 
 
-@dataclass(eq=False, slots=True)
-class OpaqueSequence:
+class OpaqueSequence(Struct, eq=False):
     """A sequence of which only the length is known."""
 
     length: SymbolicInt
 
 
-@dataclass(eq=False, slots=True)
-class RecursiveFunction:
+class RecursiveFunction(Struct, eq=False):
     """A function inside its own definition.  ``at`` computes a value; ``domain`` has the guards."""
 
     domain: dict[Value, Lit]
     at: Callable[[Value], Symbolic | None]
 
 
-@dataclass(eq=False, slots=True)
-class SymbolicFunction:
+class SymbolicFunction(Struct, eq=False):
     """A function. ``guards`` has the condition for each argument that may be outside the domain.
 
     numbers  Nat or Int if this is the domain, of which ``items`` only contains a few numbers.  Any other
@@ -123,8 +119,7 @@ def two_valued(lit: Lit) -> Ternary:
     return Ternary(lit, -lit)
 
 
-@dataclass(eq=False, slots=True)
-class Space:
+class Space(Struct, eq=False):
     r"""A set that is not listed: ``op`` is SUBSET, [->], RECSET, \X, Seq, \cup, .. or "filter".
 
     test  for a filter, the condition on an element of its only part.

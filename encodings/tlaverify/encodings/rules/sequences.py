@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import replace
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.encoder import Encoder, Env, Rule
@@ -12,6 +11,7 @@ from tlaverify.encodings.rules.by_form import apply, by_cases, lifted, unspecifi
 from tlaverify.encodings.smt import FALSE, INT, TRUE, Expr, U, var
 from tlaverify.encodings.types import ANY, SeqT, Type, join
 from tlaverify.encodings.values import BoolVal, IntVal, SeqVal, SetVal, TupVal, UVal, Value
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply
 from tlaverify.obligations.recursion import IS_SEQUENCE
 

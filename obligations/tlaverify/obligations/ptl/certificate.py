@@ -17,16 +17,16 @@ temporal logic", 1995 (the unfolding); ADR 050.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.obligations.ptl.formula import Formula, conjuncts, implies, not_, push_negation
 
 State = tuple[Formula, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class Layer:
+class Layer(Struct, frozen=True):
     """States that can lead to one another only while ``waiting`` waits; None if they never do."""
 
     states: tuple[State, ...]

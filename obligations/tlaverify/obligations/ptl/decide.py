@@ -12,7 +12,8 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import closing
-from dataclasses import dataclass
+
+from msgspec import Struct
 
 from tlaverify.obligations.ptl.certificate import Layer, State
 from tlaverify.obligations.ptl.formula import Formula, conjuncts
@@ -24,22 +25,19 @@ DEFAULT_BUDGET = 30_000
 """The default number of calls of the SAT solver (a few seconds at most)."""
 
 
-@dataclass(frozen=True, slots=True)
-class Closed:
+class Closed(Struct, frozen=True):
     """The search found no model.  That is proved once a solver has checked the certificate ``layers``."""
 
     layers: tuple[Layer, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class Satisfiable:
+class Satisfiable(Struct, frozen=True):
     """The formula has this model."""
 
     lasso: Lasso
 
 
-@dataclass(frozen=True, slots=True)
-class Exhausted:
+class Exhausted(Struct, frozen=True):
     """The search took more than ``budget`` steps, so the answer is unknown."""
 
     budget: int
@@ -71,8 +69,7 @@ def decide(formula: Formula, rigid: Iterable[str] = (), budget: int = DEFAULT_BU
     return Satisfiable(Lasso(tuple(word[: len(prefix)]), tuple(word[len(prefix) :])))
 
 
-@dataclass(slots=True)
-class _Component:
+class _Component(Struct):
     """A strongly connected set of open states: those from position ``first`` on, up to the next component.
 
     entered  the eventualities that wait on the transition into it.

@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+
+from msgspec import Struct
 
 from tlaverify.obligations.ptl.formula import Formula
 
 Valuation = Mapping[str, bool]
 
 
-@dataclass(frozen=True, slots=True)
-class Lasso:
+class Lasso(Struct, frozen=True):
     """The word that begins with ``prefix`` and then repeats ``loop``, which is not empty, forever.
 
     Atoms that are missing in a valuation are false.

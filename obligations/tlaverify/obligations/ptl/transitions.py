@@ -9,9 +9,10 @@ Source: J. Li, S. Zhu, G. Pu and M. Vardi, "SAT-based explicit LTL reasoning", 2
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from itertools import islice
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.obligations.ptl.certificate import State, UnfoldedFormulas
 from tlaverify.obligations.ptl.formula import Formula, conjuncts
@@ -24,8 +25,7 @@ class BudgetExceeded(Exception):
     """The search needs more calls of the SAT solver than it may make, or one call is too hard."""
 
 
-@dataclass(frozen=True, slots=True)
-class Transition:
+class Transition(Struct, frozen=True):
     """The atoms have these ``values`` now, ``target`` must hold next, and ``waiting`` are not fulfilled."""
 
     values: Mapping[str, bool]

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+
+from msgspec import Struct
 
 from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.operators import OPERATOR_LEVEL
@@ -30,8 +31,7 @@ class NotWellFounded(Exception):
     """No termination argument was found; the message says why."""
 
 
-@dataclass(frozen=True, slots=True)
-class Call:
+class Call(Struct, frozen=True):
     """A call ``F(args)`` inside the definition of F.
 
     given  the conditions that hold wherever the call's value matters; F does not occur in them.

@@ -3,17 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass, replace
+
+from msgspec import Struct
 
 from tlaverify.kernel import rules
 from tlaverify.kernel.rules import Fact
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Bound, Num, Symbol, Term, builtin, ref
 from tlaverify.obligations.recursion.calls import Call, conjoined, every
 from tlaverify.obligations.recursion.order import ByInclusion, Order
 
 
-@dataclass(frozen=True, slots=True)
-class Axiom:
+class Axiom(Struct, frozen=True):
     """An axiom that holds for all values of a recursive operator.
 
     variables  fresh variables for the statement's outer quantified variables, in order.
@@ -48,8 +49,7 @@ class Axiom:
         return replace(self, pattern=change(self.pattern), statement=change(self.statement))
 
 
-@dataclass(frozen=True, slots=True)
-class Unfolding:
+class Unfolding(Struct, frozen=True):
     """The consequences of a recursive definition.
 
     name                   the operator's name.
@@ -81,8 +81,7 @@ class Unfolding:
         return builtin("=>", self.termination_condition, conclusion)
 
 
-@dataclass(frozen=True, slots=True)
-class Recursion:
+class Recursion(Struct, frozen=True):
     """The definition ``operator(params) == body``, whose ``calls`` descend along ``order``.
 
     bounds  the parameters with their domains.

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import replace
 from functools import lru_cache
 from typing import Final
 
 from tlaverify.kernel.binders import lambda_, open_lambda, release
 from tlaverify.kernel.rewrite import canonical, subterms
 from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Bind, Bound, Kind, Lambda, Level, Symbol, Term, builtin
 from tlaverify.kernel.work import OutOfWork, at_most
 from tlaverify.obligations.distributed import Distributor

@@ -7,8 +7,9 @@ it does not matter how the order was chosen (``guess``).
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from typing import Final, TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
@@ -28,8 +29,7 @@ def _ranges_over(term: Term, domains: Mapping[Symbol, Term], sets: tuple[str, ..
     return domain is not None and any(is_builtin(domain, s) for s in sets)
 
 
-@dataclass(frozen=True, slots=True)
-class ByNumber:
+class ByNumber(Struct, frozen=True):
     """Each call decreases the integer ``measure``, which is natural where there is a call.
 
     from_zero  whether termination is only expected for a measure in Nat, for example because the calls
@@ -69,8 +69,7 @@ class ByNumber:
         return (*integers, *inner, self.natural(), builtin("<", after, self.measure), *again)
 
 
-@dataclass(frozen=True, slots=True)
-class ByLength:
+class ByLength(Struct, frozen=True):
     """Each call is for a shorter sequence."""
 
     parameter: Symbol
@@ -94,8 +93,7 @@ class ByLength:
         return (Apply(IS_SEQUENCE, (own,)), Apply(IS_SEQUENCE, (value,)), shorter)
 
 
-@dataclass(frozen=True, slots=True)
-class ByInclusion:
+class ByInclusion(Struct, frozen=True):
     """Each call is for a proper subset of a finite set; ``finite`` is IsFiniteSet."""
 
     parameter: Symbol

@@ -29,7 +29,8 @@ fact holds at all later instants, too (``kernel.hypotheses``).
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+
+from msgspec import Struct
 
 from tlaverify.kernel.binders import bind, open_bind
 from tlaverify.kernel.levels import Levels
@@ -71,8 +72,7 @@ from tlaverify.obligations.temporal.normal import Normaliser
 from tlaverify.obligations.temporal.unprime import unprime
 
 
-@dataclass(frozen=True, slots=True)
-class Abstraction:
+class Abstraction(Struct, frozen=True):
     """A propositional formula that is unsatisfiable only if the obligation is valid.
 
     atoms         maps each atom to its formula.

@@ -12,7 +12,6 @@ This is sound: c is fresh, so a proof for c covers every value.  A quantified fa
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import instantiate, open_bind
@@ -21,6 +20,7 @@ from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.rigidity import is_rigid
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Bind,
     Binder,

@@ -11,7 +11,8 @@ A fact holds for every possible next state if it was proved from assumptions of 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+
+from msgspec import Struct
 
 from tlaverify.kernel.term import Term
 from tlaverify.obligations.ptl.certificate import certificate_query
@@ -22,8 +23,7 @@ MAX_ACTIONS = 6  # with more actions, there are too many pairs to try
 _MAX_TABLEAU_STEPS = 2_000
 
 
-@dataclass(frozen=True, slots=True)
-class TemporalFact:
+class TemporalFact(Struct, frozen=True):
     """The propositional formula of a fact, with ``[]`` if the fact holds at all instants.
 
     boxed     whether it holds at all instants.

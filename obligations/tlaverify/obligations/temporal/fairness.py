@@ -8,11 +8,10 @@ Source: "Specifying Systems", sections 8.9.4 and 17.6.
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from tlaverify.kernel.binders import bind, forall, open_bind
 from tlaverify.kernel.rigidity import is_rigid
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Level, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.language.semantics.unfold import expand_all
 from tlaverify.obligations.expand import Expander

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from tlaverify.kernel.hypotheses import theorem
 from tlaverify.kernel.sequent import Hypothesis, Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.obligations.ptl.decide import DEFAULT_BUDGET
 from tlaverify.obligations.temporal.leaf import is_temporal_tautology
 

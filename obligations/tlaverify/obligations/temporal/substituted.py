@@ -7,11 +7,10 @@ Systems", section 17.6.
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from tlaverify.kernel.hypotheses import restate
 from tlaverify.kernel.rewrite import map_children
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.obligations.expand import Expander
 from tlaverify.obligations.temporal.fairness import written_out_fairness

@@ -7,7 +7,6 @@ import os
 import re
 import subprocess
 import sys
-from dataclasses import replace
 from pathlib import Path
 
 import preloaded
@@ -17,6 +16,7 @@ from tlaverify.check.session.selection.project import open_project
 from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.kernel.exact import exact_queries
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Answer, Outcome, prove, text_digest
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.run import run

@@ -10,21 +10,21 @@ import pickle
 from dataclasses import FrozenInstanceError, replace
 from tlaverify.frontends.cli.lazy_methods import defer_dataclass_methods
 defer_dataclass_methods()
-from tlaverify.induction.engine.effort import Effort
+from tlaverify.kernel.diagnostic import Annotation
 
-class Derived(Effort):
+class Derived(Annotation):
     pass
 
-for kind in (Derived, Effort, Effort):
-    one = kind("first", factor=1.0)
-    assert one == replace(one) == pickle.loads(pickle.dumps(one)) != replace(one, factor=2.0)
-    assert hash(one) == hash(("first", 1.0, None))
-    assert repr(one) == f"{kind.__name__}(portfolio='first', factor=1.0, encodings=None)"
+for kind in (Derived, Annotation, Annotation):
+    one = kind(None, label="here")
+    assert one == replace(one) == pickle.loads(pickle.dumps(one)) != replace(one, label="there")
+    assert hash(one) == hash((None, "here"))
+    assert repr(one) == f"{kind.__name__}(place=None, label='here')"
     try:
-        one.factor = 3.0
+        one.label = "there"
     except FrozenInstanceError:
         print("frozen")
-assert Effort.__eq__.__code__.co_name == "__eq__", "the stub is gone"
+assert Annotation.__eq__.__code__.co_name == "__eq__", "the stub is gone"
 """
 
 

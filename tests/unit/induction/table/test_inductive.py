@@ -7,7 +7,6 @@ import re
 import shlex
 import shutil
 from collections.abc import Iterator
-from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -27,6 +26,7 @@ from tlaverify.induction.table import loop
 from tlaverify.induction.table.open_table import OpenTable
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.run import check_candidate
+from tlaverify.kernel.structs import replace
 from tlaverify.report.schemas import read_schema
 
 pytestmark = pytest.mark.mostly_slow(17)

@@ -7,7 +7,6 @@ import signal
 import socket
 import sys
 from collections.abc import Callable
-from dataclasses import replace
 from math import inf
 from pathlib import Path
 from random import Random
@@ -18,6 +17,7 @@ from sampling import sample
 from tlaverify.check.session.modules.find_model import find_model
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.kernel.meter import METER, SECOND
+from tlaverify.kernel.structs import replace
 from tlaverify.models.modelcheck.channel import MessageChannel
 from tlaverify.models.modelcheck.checker import ModelChecker
 from tlaverify.models.modelcheck.model import TlcModel

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import replace
 
 import pytest
 import z3
@@ -13,6 +12,7 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.hypotheses import Antecedent, assume, assume_always
 from tlaverify.kernel.persistence import persists
 from tlaverify.kernel.sequent import Definition, Hypothesis, New, Obligation, Place, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Level, Num, Symbol, Term, builtin, ref
 from tlaverify.obligations.ptl.decide import Closed, Exhausted, Satisfiable, decide
 from tlaverify.obligations.ptl.lasso import holds

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
 from named_problems import read_problem
 
 from tlaverify.frontends.cli.start import run
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.load import load_module
 from tlaverify.search.infer.cti.oracle import Consecution
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import random
 from collections.abc import Sequence
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -15,6 +14,7 @@ from hypothesis import strategies as st
 from tlaverify.encodings.encode import encode
 from tlaverify.encodings.stating import Hint
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Proved
 from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of

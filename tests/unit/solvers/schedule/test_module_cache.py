@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Mapping
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -12,6 +11,7 @@ import pytest
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.exact import exact_queries
 from tlaverify.kernel.sequent import Cited, Obligation, Place
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import (
     Answer,
     Cause,

@@ -1,8 +1,8 @@
 """Easy queries share a context: those of one trial, or those of all obligations."""
 
-from dataclasses import replace
 from pathlib import Path
 
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.solvers.schedule.module_cache import TrialCache

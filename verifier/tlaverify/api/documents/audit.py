@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+
+from msgspec import Struct
 
 from tlaverify.api.checking import CheckResult
 from tlaverify.api.documents.check import check_document, open_steps
@@ -12,12 +13,12 @@ from tlaverify.check.session.exits import Exit, first_of
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.outcome.results import Run, TheoremRun
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.structs import replace
 from tlaverify.report.document import Document, Suggestion
 from tlaverify.report.json_report import OpenStepJson, TheoremVerdictWord
 
 
-@dataclass(frozen=True, slots=True)
-class DependencyJson:
+class DependencyJson(Struct, frozen=True):
     """Something that a theorem rests on.
 
     chain        the theorems that lead to it.
@@ -32,8 +33,7 @@ class DependencyJson:
     proved_from: Sequence[str] | None
 
 
-@dataclass(frozen=True, slots=True)
-class AuditedTheorem:
+class AuditedTheorem(Struct, frozen=True):
     id: str
     verdict: TheoremVerdictWord
     path: str
@@ -42,8 +42,7 @@ class AuditedTheorem:
     backends: Sequence[str]
 
 
-@dataclass(frozen=True, slots=True)
-class AuditJson:
+class AuditJson(Struct, frozen=True):
     theorems: Sequence[AuditedTheorem]
     denied: Sequence[Diagnostic]
     open_steps: Sequence[OpenStepJson]

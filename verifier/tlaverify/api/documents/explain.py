@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from typing import Literal
+
+from msgspec import Struct
 
 from tlaverify.api.documents.project import goals, list_unanswered
 from tlaverify.api.explaining import ExplainResult
@@ -25,8 +26,7 @@ from tlaverify.report.json_report import OpenStepJson, VerdictWord, describe_ope
 from tlaverify.solvers.schedule.result import Parts
 
 
-@dataclass(frozen=True, slots=True)
-class ClaimJson:
+class ClaimJson(Struct, frozen=True):
     """The result of the search for a reachable state in which the theorem's invariant is false."""
 
     theorem: str
@@ -36,8 +36,7 @@ class ClaimJson:
     state_before_reachable: bool | None
 
 
-@dataclass(frozen=True, slots=True)
-class MissingJson:
+class MissingJson(Struct, frozen=True):
     """Citations that prove the step."""
 
     facts: Sequence[str]
@@ -45,8 +44,7 @@ class MissingJson:
     unproved: Mapping[str, str]
 
 
-@dataclass(frozen=True, slots=True)
-class ExplanationJson:
+class ExplanationJson(Struct, frozen=True):
     id: str
     step: str
     verdict: Literal["refuted", "unknown"]
@@ -57,8 +55,7 @@ class ExplanationJson:
     text: str
 
 
-@dataclass(frozen=True, slots=True)
-class ExplainJson:
+class ExplainJson(Struct, frozen=True):
     """Why steps are not proved.
 
     verdicts       by the id of each answered obligation.

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+
+from msgspec import Struct
 
 from tlaverify.api.induction import InductiveResult
 from tlaverify.models.modelcheck.results import MODEL
@@ -12,8 +13,7 @@ from tlaverify.report.inductive.json_types import as_suggestion, describe_table
 from tlaverify.report.inductive.words import next_step, step_after_writing
 
 
-@dataclass(frozen=True, slots=True)
-class _NoTable:
+class _NoTable(Struct, frozen=True):
     result: str
 
 

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.api.documents.models import configured_checks
 from tlaverify.api.inferring import InferResult
@@ -27,14 +28,12 @@ _EXITS: Final = {
 }
 
 
-@dataclass(frozen=True, slots=True)
-class _UnreadModel:
+class _UnreadModel(Struct, frozen=True):
     file: str
     configuration: str | None
 
 
-@dataclass(frozen=True, slots=True)
-class _SeveralModels:
+class _SeveralModels(Struct, frozen=True):
     models: Sequence[JsonObject]
 
 

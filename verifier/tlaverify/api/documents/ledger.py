@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from typing import Annotated, Literal, TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.api.documents.short import FileJson
 from tlaverify.api.gate.compare import Comparison, GateOutcome
@@ -15,6 +17,7 @@ from tlaverify.check.ledger.outcomes import diagnostic_of
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.outcome.transcript import Transcript
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.structs import replace
 from tlaverify.report.document import INTERRUPTED, Document, next_steps
 from tlaverify.report.json_report import RunJson, run_document
 from tlaverify.report.serialise import ANSWERED, INLINE, if_unanswered
@@ -30,14 +33,12 @@ class FailingChange:
     diagnostic: Diagnostic = field(metadata=INLINE)
 
 
-@dataclass(frozen=True, slots=True)
-class HarmlessChange:
+class HarmlessChange(Struct, frozen=True):
     name: str
     message: str
 
 
-@dataclass(frozen=True, slots=True)
-class CheckLineJson(CheckLine):
+class CheckLineJson(CheckLine, frozen=True):
     """A check of a TLC model, or an inductive check of a module.
 
     statement  a digest.

@@ -7,6 +7,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Literal
 
+from msgspec import Struct
+
 from tlaverify.api.documents.project import list_unread
 from tlaverify.check.session.exits import exit_for
 from tlaverify.check.session.files import shown_path
@@ -15,8 +17,7 @@ from tlaverify.report.document import Document
 from tlaverify.report.serialise import if_unanswered
 
 
-@dataclass(frozen=True, slots=True)
-class ListedObligation:
+class ListedObligation(Struct, frozen=True):
     id: str
     step: str
     kind: str
@@ -26,16 +27,14 @@ class ListedObligation:
     backends: Sequence[str]
 
 
-@dataclass(frozen=True, slots=True)
-class ListedStep:
+class ListedStep(Struct, frozen=True):
     id: str
     keyword: str
     line: int
     end_line: int
 
 
-@dataclass(frozen=True, slots=True)
-class ListedTheorem:
+class ListedTheorem(Struct, frozen=True):
     name: str
     id: str
     keyword: str
@@ -45,16 +44,14 @@ class ListedTheorem:
     obligations: Sequence[ListedObligation]
 
 
-@dataclass(frozen=True, slots=True)
-class ListedModule:
+class ListedModule(Struct, frozen=True):
     name: str
     path: str
     readable: bool
     theorems: Sequence[ListedTheorem]
 
 
-@dataclass(frozen=True, slots=True)
-class ListSummary:
+class ListSummary(Struct, frozen=True):
     modules: int
     theorems: int
     steps: int

@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from pathlib import Path
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.edit import ModuleEditor
 from tlaverify.explain.citations.needed import NeededCitations
 
 
-@dataclass(frozen=True, slots=True)
-class MinimisedProof:
+class MinimisedProof(Struct, frozen=True):
     step: str
     path: str
     line: int
@@ -23,15 +23,13 @@ class MinimisedProof:
     spare_definitions: Sequence[str]
 
 
-@dataclass(frozen=True, slots=True)
-class MinimiseSummary:
+class MinimiseSummary(Struct, frozen=True):
     citations: int
     not_needed: int
     written: bool
 
 
-@dataclass(frozen=True, slots=True)
-class MinimiseJson:
+class MinimiseJson(Struct, frozen=True):
     summary: MinimiseSummary
     not_proved: Sequence[str]
     contradictory: Sequence[str]

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -11,6 +10,7 @@ from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.outcome.transcribe import Goal, transcribe
 from tlaverify.check.session.outcome.transcript import Circumstances, Transcript
 from tlaverify.check.session.selection.project import Project, SelectedModule
+from tlaverify.kernel.structs import replace
 from tlaverify.report.document import INTERRUPTED
 
 if TYPE_CHECKING:

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.api.documents.project import list_unread
 from tlaverify.api.proving import FoundProof, ProveResult
@@ -17,8 +18,7 @@ from tlaverify.report.sequent import sequent_formula
 _WIDTH: Final = 100
 
 
-@dataclass(frozen=True, slots=True)
-class UnprovedStepJson:
+class UnprovedStepJson(Struct, frozen=True):
     """``counterexample`` has the lines of the text output, and ``values`` the same as data."""
 
     step: str
@@ -27,8 +27,7 @@ class UnprovedStepJson:
     values: CounterexampleObject | None
 
 
-@dataclass(frozen=True, slots=True)
-class FoundProofJson:
+class FoundProofJson(Struct, frozen=True):
     """The result of the search for one proof.
 
     theorem   the id of the theorem or step.
@@ -46,8 +45,7 @@ class FoundProofJson:
     open: Sequence[UnprovedStepJson]
 
 
-@dataclass(frozen=True, slots=True)
-class ProveJson:
+class ProveJson(Struct, frozen=True):
     proofs: Sequence[FoundProofJson]
 
 

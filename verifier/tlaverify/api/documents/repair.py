@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+
+from msgspec import Struct
 
 from tlaverify.api.documents.project import diff_lines
 from tlaverify.check.session.exits import Exit, first_of
@@ -17,14 +18,12 @@ from tlaverify.report.json_report import OpenStepJson, describe_open_step
 from tlaverify.search.repair.run import ModuleRepair
 
 
-@dataclass(frozen=True, slots=True)
-class ViolationAfterRepair:
+class ViolationAfterRepair(Struct, frozen=True):
     check: str
     trace: PrintedTrace | None
 
 
-@dataclass(frozen=True, slots=True)
-class RepairJson:
+class RepairJson(Struct, frozen=True):
     """The edits of one module.
 
     proved  whether all theorems of the new text are proved.
@@ -43,8 +42,7 @@ class RepairJson:
     notes: Sequence[str]
 
 
-@dataclass(frozen=True, slots=True)
-class RepairsJson:
+class RepairsJson(Struct, frozen=True):
     modules: Sequence[RepairJson]
 
 

@@ -3,30 +3,27 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from typing import Annotated, Literal
 
+from msgspec import Struct
 
-@dataclass(frozen=True, slots=True)
-class FileJson:
+
+class FileJson(Struct, frozen=True):
     path: str
     action: Annotated[str, Literal["written", "unchanged", "not written", "removed"]]
 
 
-@dataclass(frozen=True, slots=True)
-class FilesJson:
+class FilesJson(Struct, frozen=True):
     files: Sequence[FileJson]
 
 
-@dataclass(frozen=True, slots=True)
-class ValueJson:
+class ValueJson(Struct, frozen=True):
     """The value of an expression, as TLA+ text."""
 
     value: str
 
 
-@dataclass(frozen=True, slots=True)
-class VersionJson:
+class VersionJson(Struct, frozen=True):
     version: str
     python: str
     solvers: Mapping[str, str | None]

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+
+from msgspec import Struct
 
 from tlaverify.api.documents.project import list_unread
 from tlaverify.check.session.exits import exit_for
@@ -14,8 +15,7 @@ from tlaverify.report.document import Document
 from tlaverify.report.sequent import sequent_formula, sequent_lines
 
 
-@dataclass(frozen=True, slots=True)
-class SequentJson:
+class SequentJson(Struct, frozen=True):
     """An obligation.
 
     formula  the whole statement in TLA+; null if it cannot be stated.
@@ -33,8 +33,7 @@ class SequentJson:
     text: str
 
 
-@dataclass(frozen=True, slots=True)
-class ShowJson:
+class ShowJson(Struct, frozen=True):
     obligations: Sequence[SequentJson]
 
 

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
 from typing import Annotated, Literal
+
+from msgspec import Struct
 
 from tlaverify.api.documents.check import check_document, open_steps
 from tlaverify.api.documents.project import diff_lines, list_unread
@@ -12,12 +13,12 @@ from tlaverify.api.trying import NOT_CHECKED, TriedProof, TryResult
 from tlaverify.check.session.exits import exit_for
 from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.structs import replace
 from tlaverify.report.document import Document, Suggestion
 from tlaverify.report.json_report import OpenStepJson, Verdicts
 
 
-@dataclass(frozen=True, slots=True)
-class CandidateJson:
+class CandidateJson(Struct, frozen=True):
     """A candidate proof.
 
     verdict  rejected: the text is not just a proof of this step; conditional: it cites an unproved theorem.
@@ -31,8 +32,7 @@ class CandidateJson:
     open_steps: Sequence[OpenStepJson]
 
 
-@dataclass(frozen=True, slots=True)
-class TryJson:
+class TryJson(Struct, frozen=True):
     step: str
     candidates: Sequence[CandidateJson]
 

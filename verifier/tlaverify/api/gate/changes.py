@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.api.gate.models import SKIP
 from tlaverify.api.gate.run import GateRun, new_ledgers, read_listed
@@ -30,6 +31,7 @@ from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.suggestions import repair_proofs, show_behaviour, write_ledgers
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.files import named_path
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.models.modelcheck.decision import contradiction
@@ -131,8 +133,7 @@ def _no_ledger_change(folder: Path, hints: tuple[str, ...]) -> Change:
     return Change("ledger", shown, f"there is no ledger in {shown}", hints=hints)
 
 
-@dataclass
-class Explanations:
+class Explanations(Struct):
     """Why proofs fail.
 
     violations  the false properties with their behaviours.

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Container, Sequence
-from dataclasses import dataclass, replace
 from enum import Enum
+
+from msgspec import Struct
 
 from tlaverify.api.gate.changes import (
     Explanations,
@@ -19,6 +20,7 @@ from tlaverify.check.ledger.outcomes import condense_changes, needs_repair
 from tlaverify.check.proofs.recipe import is_from_table
 from tlaverify.check.session.exits import Exit, exit_code, first_of
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.structs import replace
 
 
 class GateOutcome(Enum):
@@ -38,8 +40,7 @@ class GateOutcome(Enum):
     PASSED = "passed"
 
 
-@dataclass(frozen=True, slots=True)
-class Comparison:
+class Comparison(Struct, frozen=True):
     """How a run differs from the ledgers.  After an interruption, no changes and violations are listed.
 
     changes     all differences; those that fail the check come first.

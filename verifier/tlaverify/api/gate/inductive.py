@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING
+
+from msgspec import Struct, field
 
 from tlaverify.api.gate.settings import Gate, GateObserver
 from tlaverify.api.job import Job
@@ -21,6 +22,7 @@ from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.selection.folders import is_inside
 from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.files import named_path
 from tlaverify.models.states.tlc.record import InductiveRecord
@@ -29,8 +31,7 @@ if TYPE_CHECKING:
     from tlaverify.induction.table.table import InductionTable
 
 
-@dataclass
-class InductiveSelection:
+class InductiveSelection(Struct):
     """The selected ``[[inductive]]`` tables, and by module their old and new ledgers.
 
     damaged   the changes for ledgers that cannot be read.

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.api.accounting import left_out_models, selection_notes
 from tlaverify.api.configurations import configurations
@@ -34,8 +35,7 @@ from tlaverify.models.states.tlc.find import module_for
 SKIP: Final = "if this model is not meant to be checked, add it to the skip_models setting"
 
 
-@dataclass
-class ModelSelection:
+class ModelSelection(Struct):
     """The selected TLC configurations with their ledgers, by ``named_path``, and later their results.
 
     damaged     the changes for ledgers that cannot be read.

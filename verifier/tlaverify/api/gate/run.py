@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field, replace
 from pathlib import Path
+
+from msgspec import Struct, field
 
 from tlaverify.api.accounting import unchecked_arguments
 from tlaverify.api.checking import cached_workers, check_project, load_caches
@@ -25,11 +26,11 @@ from tlaverify.check.session.selection.folders import Folders
 from tlaverify.check.session.selection.project import Project, open_project
 from tlaverify.check.session.selection.selectors import PathSelector, parse_selector
 from tlaverify.check.session.usage import UsageProblem
+from tlaverify.kernel.structs import replace
 from tlaverify.models.states.tlc.find import module_for
 
 
-@dataclass(frozen=True)
-class Listed:
+class Listed(Struct, frozen=True):
     """A ledger file.  If it cannot be read, ``ledger`` is None and ``problem`` says why."""
 
     file: Path
@@ -42,8 +43,7 @@ class Listed:
         return None if self.ledger is None else (self.file.parent / self.ledger.path).resolve()
 
 
-@dataclass
-class GateRun:
+class GateRun(Struct):
     """The selected ledgers, with the project and its run.  ``missing`` are those of unreadable modules."""
 
     folder: Path

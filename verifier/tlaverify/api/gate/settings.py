@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
 from pathlib import Path
+
+from msgspec import Struct
 
 from tlaverify.check.session.run import Observer
 from tlaverify.check.session.selection.folders import Folders
@@ -14,8 +15,7 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.solvers.schedule.options import Options
 
 
-@dataclass(frozen=True, slots=True)
-class Gate:
+class Gate(Struct, frozen=True):
     """What the gate checks, and how.
 
     ledger_folder  the folder of the committed ledgers.

@@ -6,9 +6,10 @@ If the first passes fail, the table is asked before the other passes.  They are 
 from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
+
+from msgspec import Struct, field
 
 from tlaverify.api.job import Job
 from tlaverify.check.ledger.compare import theorem_of
@@ -30,8 +31,7 @@ _SECONDS: Final = 3.0
 """Nominal seconds for a table.  They are few, because a later pass may still prove the step."""
 
 
-@dataclass(frozen=True, slots=True)
-class Triage:
+class Triage(Struct, frozen=True):
     """What is known before the gate checks all proofs.
 
     results    of the changed obligations, by id.

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from enum import Enum
 from pathlib import Path
 from typing import Literal
+
+from msgspec import Struct
 
 from tlaverify.api.gate.changes import explain_regressions, find_regressions, repair_commands
 from tlaverify.api.gate.run import GateRun, new_ledgers
@@ -39,8 +40,7 @@ class Refusal(Enum):
     REGRESSED = "the new ledgers would be weaker"
 
 
-@dataclass(frozen=True, slots=True)
-class UpdatePlan:
+class UpdatePlan(Struct, frozen=True):
     """Whether the ledgers may be written.
 
     refusal      why they may not; None if they may.
@@ -58,8 +58,7 @@ class UpdatePlan:
     losses: Sequence[Diagnostic] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class LedgerFile:
+class LedgerFile(Struct, frozen=True):
     """What was done to the file of a ledger.  ``note`` gives the reason, or counts the ledger's entries."""
 
     path: Path

@@ -12,9 +12,10 @@ A link (``selection.links``) gets the same check, with the stated theorem in pla
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from functools import cache
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.kernel.identity import Identity, identity_of
 from tlaverify.kernel.sequent import Cited, Obligation, Place
@@ -33,8 +34,7 @@ Leaves = Sequence[Obligation] | Sequence[Result]
 """The obligations of a proof, or their results."""
 
 
-@dataclass(frozen=True, slots=True)
-class _Proof:
+class _Proof(Struct, frozen=True):
     """A theorem as the module that proves it reads it, with the digests of the assumptions under it."""
 
     meanings: Meanings

@@ -7,13 +7,15 @@ added yet counts as not checked.  So no theorem can depend on itself, whatever t
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
 from functools import cache
 from typing import Final, Protocol
+
+from msgspec import Struct
 
 from tlaverify.check.audit.citations import LINK, CitationAudit
 from tlaverify.kernel.identity import Identity, identity_of
 from tlaverify.kernel.sequent import Cited, Place
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Omitted, Proved, is_temporal_encoding, word, worst
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.solvers.schedule.record import Meanings
@@ -35,8 +37,7 @@ KINDS: Final[Mapping[str, str]] = {
 """The kinds of dependencies that a theorem can have, other than solvers."""
 
 
-@dataclass(frozen=True, slots=True)
-class Dependency:
+class Dependency(Struct, frozen=True):
     """One unproved thing that a theorem depends on.
 
     kind   one of ``KINDS``.
@@ -52,8 +53,7 @@ class Dependency:
     state: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class OpenFact:
+class OpenFact(Struct, frozen=True):
     """An unproved theorem that another theorem depends on, or an assumption that cannot hold.
 
     name   as the other theorem's proof cites it; ``Module!Theorem`` if the proof depends on it only
@@ -71,8 +71,7 @@ class OpenFact:
     place: Place
 
 
-@dataclass(frozen=True, slots=True)
-class Dependencies:
+class Dependencies(Struct, frozen=True):
     """The dependencies of a theorem, direct ones and those of the theorems that it cites.
 
     trusted   the assumptions and the library facts, as the proofs cite them, in the order of the text.
@@ -106,8 +105,7 @@ class _Theorem(Protocol):
     def left_out(self) -> tuple[str, ...]: ...
 
 
-@dataclass(frozen=True, slots=True)
-class _Checked:
+class _Checked(Struct, frozen=True):
     """A theorem that was added.
 
     state               as in OpenFact; empty if its own steps are proved.

@@ -7,11 +7,13 @@ An interpretation in which all premises are TRUE and the conclusion is FALSE fal
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+
+from msgspec import Struct
 
 from tlaverify.explain.counterexample.skolemise import skolemise_goal
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Definition, New, Place, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Level, Symbol, Term, builtin, ref
 from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit, with_assumptions
 from tlaverify.language.semantics.scope import FactEntry
@@ -19,16 +21,14 @@ from tlaverify.models.evaluate.library import NATIVE
 from tlaverify.models.systems.unfold import all_conjuncts
 
 
-@dataclass(frozen=True, slots=True)
-class StatedTheorem:
+class StatedTheorem(Struct, frozen=True):
     """A theorem with the ASSUMEs and AXIOMs in its scope, whether its proof cites them or not."""
 
     unit: TheoremUnit
     assumptions: tuple[FactEntry, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class TheoremClaim:
+class TheoremClaim(Struct, frozen=True):
     """A statement in parts.
 
     symbols   the constants, variables and NEW symbols to interpret.  Any other symbol is Undefined.

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.falsify.draw import Lookup
 from tlaverify.kernel.sequent import Definition, New, Sequent
@@ -22,8 +23,7 @@ DISABLED: Final = 0
 """A NEW ACTION is FALSE in every step from a state in which its variable has this value."""
 
 
-@dataclass(frozen=True, slots=True)
-class SmallInterpretation:
+class SmallInterpretation(Struct, frozen=True):
     """Values for the constants, and a behaviour in which ``states[loop]`` follows the last state.
 
     Each NEW STATE, ACTION or TEMPORAL symbol has a variable of its own.  If the symbol is an action or takes

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
 from itertools import cycle
 from random import Random
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.falsify.claim import TheoremClaim
 from tlaverify.check.falsify.draw import Values
@@ -16,6 +17,7 @@ from tlaverify.check.falsify.interpretation import ClaimMachine, SmallInterpreta
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.operators import OPERATOR_LEVEL
 from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Level, Num, Str, Symbol, Term, builtin
 from tlaverify.models.evaluate.lasso import link_lasso
 from tlaverify.models.evaluate.sorts import Sorts
@@ -31,16 +33,14 @@ _MAX_LISTED: Final = 600
 """The size of the largest set that the evaluator enumerates."""
 
 
-@dataclass(frozen=True, slots=True)
-class PossibleCounterexample:
+class PossibleCounterexample(Struct, frozen=True):
     """An interpretation that is a counterexample if the ``undecided`` premises are true in it."""
 
     interpretation: SmallInterpretation
     undecided: tuple[Term, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class SearchOutcome:
+class SearchOutcome(Struct, frozen=True):
     """The result of testing a theorem.
 
     tested          whether the conclusion was decided in an interpretation that satisfies the premises.  If

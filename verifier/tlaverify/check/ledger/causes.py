@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+
+from msgspec import Struct, field
 
 from tlaverify.check.ledger.compare import changed_definitions
 from tlaverify.check.ledger.model import Ledger, ModelLedger
@@ -13,8 +14,7 @@ from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.program import Program
 
 
-@dataclass(frozen=True, slots=True)
-class Causes:
+class Causes(Struct, frozen=True):
     """``definitions`` and ``assumptions`` have the changed ones by name.  One that is gone has no place.
 
     proved    the digests of the obligations that the ledger lists as proved.

@@ -3,17 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.ledger.model import Ledger, ModelLedger, ObligationLine, Recorded
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.structs import replace
 
 MAX_NAMED: Final = 6
 
 
-@dataclass(frozen=True, slots=True)
-class Change:
+class Change(Struct, frozen=True):
     """One difference between a run and the ledger.
 
     code    the diagnostic's code if ``verify ledger check`` fails because of it; empty if it is only

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
 from functools import cached_property, lru_cache, partial
 from pathlib import Path
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.audit.citations import LINK
 from tlaverify.check.audit.dependencies import Dependency
@@ -21,6 +22,7 @@ from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import expand_call, map_children
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Level, Term, builtin, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
@@ -49,8 +51,7 @@ from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 _MAX_CACHED: Final = 512
 
 
-@dataclass(frozen=True, slots=True)
-class SpecTheorem:
+class SpecTheorem(Struct, frozen=True):
     """A theorem ``Spec => F`` of a run, with its module and its results."""
 
     module: ModuleInfo
@@ -77,8 +78,7 @@ def theorems_of(project: Project, run: Run) -> list[SpecTheorem]:
     return found
 
 
-@dataclass(frozen=True, slots=True)
-class CheckOutcome:
+class CheckOutcome(Struct, frozen=True):
     """What is known of one check of a model.
 
     finding   what the states have shown.

@@ -10,15 +10,17 @@ import json
 from collections import Counter
 from collections.abc import Collection
 from contextlib import suppress
-from dataclasses import asdict, fields
 from pathlib import Path
 from typing import Final, TypeVar
+
+from msgspec.structs import asdict
 
 from tlaverify.check.ledger.model import FORMAT, STRENGTHS, InductiveLedger, Ledger, ModelLedger, QuestionPart
 from tlaverify.check.session.files import write_atomically
 from tlaverify.check.session.outcome.results import VERDICTS
+from tlaverify.kernel.structs import list_fields
 from tlaverify.solvers.schedule.hints import render_hints
-from tlaverify.solvers.schedule.stored import structure
+from tlaverify.solvers.schedule.stored import list_omissible, structure
 
 REWRITE: Final = "verify ledger update rewrites it; review the diff before you commit it"
 
@@ -143,8 +145,8 @@ def _parse(text: str, kind: type[_Ledger]) -> _Ledger:
 
 def _validate(ledger: Ledger | ModelLedger | InductiveLedger) -> None:
     """Raise ValueError for what the types allow, but the format does not."""
-    for section in fields(ledger)[2:]:
-        names = Counter(getattr(line, fields(line)[0].name) for line in getattr(ledger, section.name))
+    for section in list_fields(ledger)[2:]:
+        names = Counter(getattr(line, list_fields(line)[0]) for line in getattr(ledger, section))
         if twice := [name for name, count in names.items() if count > 1]:
             raise ValueError(f"{min(twice)} is listed twice")
     if isinstance(ledger, InductiveLedger) and (odd := {c.strength for c in ledger.checks} - {*STRENGTHS}):
@@ -161,13 +163,13 @@ def render_ledger(ledger: Ledger | ModelLedger | InductiveLedger) -> str:
     """The ledger as text.  Equal ledgers have the same text."""
     head = [f'"format": {FORMAT}', f'"module": {_json(ledger.module)}', f'"path": {_json(ledger.path)}']
     sections = []
-    for name in (f.name for f in fields(ledger)[2:]):
+    for name in list_fields(ledger)[2:]:
         lines = [
             "  {"
             + ", ".join(
-                f"{_json(f.name)}: {_json(getattr(line, f.name))}"
-                for f in fields(line)
-                if f.default != "" or getattr(line, f.name)
+                f"{_json(key)}: {_json(value)}"
+                for key, value in asdict(line).items()
+                if value or key not in list_omissible(type(line))
             )
             + "}"
             for line in getattr(ledger, name)

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
 from hashlib import sha256
+
+from msgspec import Struct, field
 
 from tlaverify.kernel.sequent import Place
 
@@ -12,8 +13,7 @@ FORMAT = 1
 """The format's number.  It changes whenever the content or the meaning of an entry changes."""
 
 
-@dataclass(frozen=True, slots=True)
-class AssumptionRecord:
+class AssumptionRecord(Struct, frozen=True):
     """An ASSUME or AXIOM, called ``Module!Name``, of the module or of one that it extends."""
 
     assumption: str
@@ -21,16 +21,14 @@ class AssumptionRecord:
     statement: str
 
 
-@dataclass(frozen=True, slots=True)
-class DefinitionRecord:
+class DefinitionRecord(Struct, frozen=True):
     """A definition of the module, or of one that it extends, with the digest of its text."""
 
     definition: str
     statement: str
 
 
-@dataclass(frozen=True, slots=True)
-class TheoremLine:
+class TheoremLine(Struct, frozen=True):
     """A theorem with the digest of its statement and its dependencies, as ``kind name``, sorted.
 
     role  in a module that ``verify infer`` has written, "generated" for the theorem of a check and
@@ -44,8 +42,7 @@ class TheoremLine:
     role: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class ObligationLine:
+class ObligationLine(Struct, frozen=True):
     """An obligation's id, the digest of its statement, and the solver that proved it.
 
     confirmed  the second solver and encoding that proved it, ``cvc5, untyped``; "no solver" and "no encoding"
@@ -61,8 +58,7 @@ class ObligationLine:
     confirmed: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class Ledger:
+class Ledger(Struct, frozen=True):
     """One file; ``path`` is the module's file, relative to the ledger's folder."""
 
     module: str
@@ -73,16 +69,14 @@ class Ledger:
     obligations: tuple[ObligationLine, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class SettingLine:
+class SettingLine(Struct, frozen=True):
     """A part of a TLC configuration, such as ``CONSTANT N``, with its value or the digest of its meaning."""
 
     setting: str
     value: str
 
 
-@dataclass(frozen=True, slots=True)
-class CheckLine:
+class CheckLine(Struct, frozen=True):
     """A check of a TLC model, with the digest of its formula and its ``CheckOutcome.verdict``.
 
     theorem  the theorem that covers it.  Empty, and not in the file, if there is none.
@@ -94,8 +88,7 @@ class CheckLine:
     theorem: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class ModelLedger:
+class ModelLedger(Struct, frozen=True):
     """The ledger of a TLC model; ``path`` is the configuration's file, relative to the ledgers' folder."""
 
     module: str
@@ -109,8 +102,7 @@ STRENGTHS = ("failed", "bounded", "holds", "proved")
 """Of an inductive invariant: none, within the user's bounds, for some constants, and for all."""
 
 
-@dataclass(frozen=True, slots=True, order=True)
-class QuestionPart:
+class QuestionPart(Struct, frozen=True, order=True):
     """One thing that decides what an answer means.  ``induction/question/record.py`` lists them.
 
     kind     Init, Next, invariant, assertions, constants, replacement, bound or assumption.
@@ -126,8 +118,7 @@ class QuestionPart:
     origin: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class InductiveLine:
+class InductiveLine(Struct, frozen=True):
     """The answer to an ``[[inductive]]`` table, which ``check`` names.  A failed one has no ``question``."""
 
     check: str
@@ -140,8 +131,7 @@ class InductiveLine:
         return sha256(ascii(self.question).encode()).hexdigest()[:24] if self.question else ""
 
 
-@dataclass(frozen=True, slots=True)
-class InductiveLedger:
+class InductiveLedger(Struct, frozen=True):
     """The inductive invariants of the module in ``path``, which is relative to the ledgers' folder."""
 
     module: str
@@ -149,8 +139,7 @@ class InductiveLedger:
     checks: tuple[InductiveLine, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class Recorded:
+class Recorded(Struct, frozen=True):
     """The ledger of a run, with data for messages that a ledger does not contain.
 
     places   the places of the theorems, assumptions, definitions and obligations.

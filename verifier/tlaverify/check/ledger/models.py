@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.ledger.compare import ACCEPT, MAX_NAMED, Change, changed_definitions
 from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel
@@ -31,8 +32,7 @@ _LIMITS: Final = {
 }
 
 
-@dataclass(frozen=True, slots=True)
-class RecordedModel:
+class RecordedModel(Struct, frozen=True):
     """The ledger of a model in a run, with the outcomes of its checks and the places of its definitions."""
 
     model: ConfiguredModel

@@ -7,7 +7,6 @@ has changed.
 from __future__ import annotations
 
 from collections.abc import Container, Iterator, Mapping, Sequence
-from dataclasses import replace
 from itertools import islice
 from typing import Final
 
@@ -15,6 +14,7 @@ from tlaverify.check.ledger.compare import ACCEPT, MAX_NAMED, Change, theorem_of
 from tlaverify.check.ledger.coverage import CheckOutcome
 from tlaverify.check.ledger.violations import first_line
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.structs import replace
 from tlaverify.models.modelcheck.results import CheckKind, Status
 
 NEEDS_REPAIR: Final = "no violation was found, and the proof needs repair"

@@ -7,13 +7,13 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Container, Iterable, Sequence
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.check.ledger.compare import theorem_of
 from tlaverify.check.ledger.model import Ledger
 from tlaverify.check.session.prove import Prover
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.language.semantics.meaning import obligation_digest
 from tlaverify.solvers.schedule.job import Goal

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from typing import Final, TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.wrap import WIDTH, wrapped
 from tlaverify.explain.refute import Refutation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 
 _WIDTH: Final = 96
@@ -65,8 +68,7 @@ class DraftStep:
         return isinstance(self.proof, ByProof)
 
 
-@dataclass(frozen=True, slots=True)
-class StepsProof:
+class StepsProof(Struct, frozen=True):
     """A proof of steps, the last of which is QED."""
 
     steps: tuple[DraftStep, ...]

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from functools import cached_property
 from itertools import accumulate
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.comments import is_generated_comment
 from tlaverify.check.proofs.draft import Draft, StepsProof, lines
@@ -24,8 +25,7 @@ _TOKEN: Final = re.compile(r'"(?:[^"\\\n]|\\.)*"|(?P<line>\\\*[^\n]*)|(?P<block>
 _EDGE: Final = re.compile(r"\(\*|\*\)")
 
 
-@dataclass(frozen=True, slots=True, order=True)
-class Edit:
+class Edit(Struct, frozen=True, order=True):
     """Replace the characters from offset ``start`` to before ``end`` by ``text``."""
 
     start: int

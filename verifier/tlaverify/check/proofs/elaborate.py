@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.check.proofs.draft import Draft, level_below, lines
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.parse import parse_module

@@ -8,11 +8,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof, Draft, DraftStep, StepsProof
 from tlaverify.check.proofs.module import ProofModule
+from tlaverify.kernel.structs import replace
 
 _STEP_NAME: Final = re.compile(r"<(\d+)>(\w+)\Z")
 

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from textwrap import wrap
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.draft import Draft, lines
 from tlaverify.check.proofs.wrap import WIDTH, wrapped
 
 
-@dataclass(frozen=True, slots=True)
-class ModuleUnit:
+class ModuleUnit(Struct, frozen=True):
     """``keyword name == statement``: a definition if ``keyword`` is empty, else an ASSUME or a theorem.
 
     statement  TLA+ text whose lines are indented relative to its first column.
@@ -47,8 +47,7 @@ class ModuleUnit:
         return "\n".join([*comment, *body, *([] if self.proof is None else lines(self.proof))])
 
 
-@dataclass(frozen=True, slots=True)
-class ProofModule:
+class ProofModule(Struct, frozen=True):
     """A module that extends a specification with definitions and theorems."""
 
     name: str

@@ -5,9 +5,10 @@ from __future__ import annotations
 import re
 import shlex
 from collections.abc import Mapping
-from dataclasses import dataclass, field
 from textwrap import wrap
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.language.syntax import ast
@@ -25,8 +26,7 @@ CONTINUED: Final = " \\\n\\*     "
 _DIGEST: Final = r"(\w+)=([0-9a-f]{8})"
 
 
-@dataclass(frozen=True, slots=True)
-class Recipe:
+class Recipe(Struct, frozen=True):
     """What the comments of a generated module say.
 
     words     the command that has written it.

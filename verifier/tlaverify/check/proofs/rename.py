@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
-from dataclasses import replace
 from itertools import count
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof, leaves, replaced
 from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.kernel.structs import replace
 
 _WORD: Final = re.compile(r'"(?:[^"\\\n]|\\.)*"|<\d+>\w+|(?<![\\\w!])(?<![^.]\.)\w+')
 """A string, the name of a step, or an identifier that is neither a field nor a member of an instance."""

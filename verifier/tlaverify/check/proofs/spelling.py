@@ -8,8 +8,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.edit import ModuleEditor
 from tlaverify.check.proofs.rename import renamed_text
@@ -45,8 +46,7 @@ def as_operand(text: str) -> str:
     return text if _CLOSED.fullmatch(text) else f"({text})"
 
 
-@dataclass(frozen=True, slots=True)
-class Phrase:
+class Phrase(Struct, frozen=True):
     """A part of a definition, with its meaning.  The variables bound around it are free in ``term``."""
 
     node: ast.Expr

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import os
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
 from pathlib import Path
+
+from msgspec import Struct
 
 from tlaverify.check.audit.citations import LINK
 from tlaverify.check.session.selection.project import SelectedModule
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Cause, Omitted, Unknown, word
 from tlaverify.solvers.schedule.cache import DISAGREES
 from tlaverify.solvers.schedule.module_cache import ModuleCache
@@ -32,8 +34,7 @@ def user_cache_folder() -> Path:
     return folder
 
 
-@dataclass(frozen=True)
-class Caches:
+class Caches(Struct, frozen=True):
     """Both levels of the cache for one run: the outcomes of solvers, and the results of whole modules.
 
     Both are stored in the same database.

@@ -13,8 +13,9 @@ from __future__ import annotations
 
 import os
 from collections.abc import Container, Mapping, Sequence
-from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, TypeAlias
+
+from msgspec import Struct, field
 
 from tlaverify.check.session.selection.project import Project, SelectedModule
 from tlaverify.check.session.standing import Standing
@@ -37,8 +38,7 @@ if TYPE_CHECKING:
 _Definitions: TypeAlias = Mapping[Symbol, Definition]
 
 
-@dataclass(frozen=True, slots=True)
-class Conjecture:
+class Conjecture(Struct, frozen=True):
     """The statement that the user asked to have proved.
 
     module       the user's module, which gives the statement its meaning.
@@ -50,8 +50,7 @@ class Conjecture:
     assumptions: tuple[Term, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class Certificate:
+class Certificate(Struct, frozen=True):
     """The result of checking a theorem against a conjecture.
 
     mismatch  why the theorem says something else; None if it says what was asked.

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import replace
 from enum import IntEnum
 from typing import TYPE_CHECKING
+
+from tlaverify.kernel.structs import replace
 
 if TYPE_CHECKING:
     from tlaverify.check.session.outcome.results import Run

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import replace
 from typing import TYPE_CHECKING
+
+from tlaverify.kernel.structs import replace
 
 if TYPE_CHECKING:
     from tlaverify.kernel.sequent import Obligation

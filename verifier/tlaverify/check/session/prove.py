@@ -12,9 +12,9 @@ obligation.  Its result says nothing about the original.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
+from tlaverify.kernel.structs import replace
 from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.worker_pool import WorkerPool

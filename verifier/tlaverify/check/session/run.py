@@ -6,7 +6,6 @@ import os
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
-from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
@@ -21,6 +20,7 @@ from tlaverify.check.session.vacuity.contexts import CODES, with_consistency
 from tlaverify.check.session.vacuity.idle import with_idle_actions
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Obligation, Place
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result, result_for

@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
+
+from msgspec import Struct
 
 from tlaverify.check.audit.citations import CitationAudit
 from tlaverify.check.audit.dependencies import MISREAD
 from tlaverify.check.session.selection.cited import add_cited, list_assumed, module_at
 from tlaverify.check.session.selection.project import Project, SelectedModule, SelectedTheorem
+from tlaverify.kernel.structs import replace
 from tlaverify.solvers.schedule.options import REFUTER
 
 if TYPE_CHECKING:
@@ -19,8 +21,7 @@ if TYPE_CHECKING:
     from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 
-@dataclass(frozen=True, slots=True)
-class Stated:
+class Stated(Struct, frozen=True):
     """A theorem or step with its obligations."""
 
     module: SelectedModule

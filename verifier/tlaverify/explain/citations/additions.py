@@ -7,11 +7,11 @@ may be cited, and how hard the prover tries.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Hypothesis, Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Symbol, Term
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.printing import called

@@ -10,8 +10,9 @@ the step's verdict does not change.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
+
+from msgspec import Struct
 
 from tlaverify.explain.citations.additions import (
     Addition,
@@ -23,6 +24,7 @@ from tlaverify.explain.citations.additions import (
 )
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Hypothesis, Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Symbol, Term
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.printing import called
@@ -49,8 +51,7 @@ _CLOSEST_LEMMAS: Final = 2
 _UNCITED_STEPS: Final = 2
 
 
-@dataclass(frozen=True, slots=True)
-class MissingCitations:
+class MissingCitations(Struct, frozen=True):
     """Facts and definitions with which the step's proof succeeds.
 
     unproved  the facts that are not proved themselves, with their states: ``(("Left", "omitted"),)``.

@@ -13,10 +13,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from collections.abc import Set as AbstractSet
-from dataclasses import dataclass, replace
+
+from msgspec import Struct
 
 from tlaverify.explain.citations.additions import Prover
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.program import ModuleInfo, NestedUnit, Program, TheoremUnit, Unit
 from tlaverify.language.syntax import ast
 from tlaverify.obligations.generate import generate
@@ -24,8 +26,7 @@ from tlaverify.obligations.outline import step_names, walk_steps
 from tlaverify.solvers.minimal import bisect
 
 
-@dataclass(frozen=True, slots=True)
-class NeededCitations:
+class NeededCitations(Struct, frozen=True):
     """The needed citations of one BY proof.
 
     step         the id of the step or theorem that it proves.

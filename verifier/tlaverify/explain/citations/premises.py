@@ -7,9 +7,10 @@ conclusion is matched with the goal.  Premises are reported only if the step is 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
 from itertools import islice
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.encodings.instances import instance
 from tlaverify.encodings.matching import MAX_INSTANCES, MAX_MATCH_ATTEMPTS, conditions, covers
@@ -20,6 +21,7 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.hypotheses import theorem
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.kernel.work import OutOfWork
 from tlaverify.language.semantics.printing import show
@@ -28,8 +30,7 @@ from tlaverify.obligations.prepare import prepare
 _MAX_CANDIDATES: Final = 6
 
 
-@dataclass(frozen=True, slots=True)
-class MissingPremises:
+class MissingPremises(Struct, frozen=True):
     """A cited lemma with the premises that were not proved from the step's facts, as text."""
 
     lemma: str

@@ -7,13 +7,15 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+
+from msgspec import Struct
 
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.hypotheses import restate
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import replace_terms, subterms
 from tlaverify.kernel.sequent import Hypothesis, New, Obligation, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Level, Term, builtin, conjunction, is_builtin
 from tlaverify.kernel.work import OutOfWork
 from tlaverify.language.semantics.printing import show
@@ -21,8 +23,7 @@ from tlaverify.obligations.replace import terms_of
 from tlaverify.obligations.temporal.leaf import is_temporal_tautology
 
 
-@dataclass(frozen=True, slots=True)
-class Stuttering:
+class Stuttering(Struct, frozen=True):
     """Cited facts that are about ``action`` but should be about ``square``, that is, ``[action]_v``."""
 
     facts: tuple[str, ...]

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass, replace
 from itertools import chain, islice, product
 from typing import Final
 
+from msgspec import Struct
+
 from tlaverify.explain.counterexample.misfit import why_not_member
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Term, is_builtin, is_builtin_of
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.frames import Env, Frame, Thunk
@@ -25,8 +27,7 @@ _MAX_MAGNITUDE: Final = 1_000
 """A set of integers may be infinite, so witnesses are only sought near 0."""
 
 
-@dataclass(frozen=True, slots=True)
-class Blame:
+class Blame(Struct, frozen=True):
     """A formula on the path from the goal to its smallest false part.
 
     values    the values of its bound variables.
@@ -55,8 +56,7 @@ def why_false(machine: Machine, goal: Term, frame: Frame) -> list[Blame]:
     return list(_Trace(machine).follow(goal, {}, frame, primed=False, holds=False, depth=0))
 
 
-@dataclass(frozen=True, slots=True)
-class _Trace:
+class _Trace(Struct, frozen=True):
     machine: Machine
 
     def follow(

@@ -6,10 +6,12 @@ import pickle
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
 from functools import partial
 from itertools import islice
 from typing import Final
+
+from msgspec import Struct, field
+from msgspec.structs import asdict
 
 from tlaverify.encodings.finite.circuit import FALSE, Assignment, Lit
 from tlaverify.encodings.finite.scope import Candidate, SearchBounds, Unknowns
@@ -21,6 +23,7 @@ from tlaverify.kernel.mentions import mentions_next, reached_subterms, symbols_i
 from tlaverify.kernel.meter import METER, Operation, charge
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import New, Obligation, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -75,8 +78,7 @@ _DEEP_RECURSION: Final = 400
 """The depth of a last scope, for recursions on large numerals.  It comes last as it is often too large."""
 
 
-@dataclass(frozen=True)
-class Counterexample(Candidate):
+class Counterexample(Candidate, frozen=True):
     """Values for which all hypotheses of the obligation are TRUE and its goal is FALSE.
 
     The evaluator has confirmed this with all definitions expanded.  No ASSUME of the module is FALSE, whether
@@ -191,8 +193,7 @@ def _search(
 _TOO_LARGE: Final = (TooLarge, OverflowError, RecursionError)
 
 
-@dataclass(slots=True)
-class _FiniteSearch:
+class _FiniteSearch(Struct):
     """The search for a counterexample, whether or not it satisfies uncited assumptions of enclosing steps.
 
     stated               the hypotheses as formulas.
@@ -356,7 +357,7 @@ class _FiniteSearch:
         """Build the counterexample, and undo each change of a variable that it does not need."""
         meaning = interpretation_of(candidate, self.obligation)
         undecided = tuple(name for name, t in self.extra if isinstance(truth(t, meaning), Undefined))
-        found = Counterexample(**vars(candidate), undecided=undecided)
+        found = Counterexample(**asdict(candidate), undecided=undecided)
         for variable, value in found.state.items():
             if found.next_state.get(variable, value) != value:
                 fewer = replace(found, next_state={**found.next_state, variable: value})

@@ -8,20 +8,20 @@ no next value.
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from msgspec import Struct
 
 from tlaverify.encodings.finite.type_facts import TypeFacts
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of, statements
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Level, Symbol, Term, is_builtin_of
 from tlaverify.models.evaluate.evaluate import truth
 from tlaverify.models.systems.unfold import unfold_head
 
 
-@dataclass(frozen=True, slots=True)
-class UnconstrainedVariables:
+class UnconstrainedVariables(Struct, frozen=True):
     """The variables that the action does not determine.
 
     partly  whether the action determines them in another of its cases.

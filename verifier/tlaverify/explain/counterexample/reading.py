@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+
+from msgspec import Struct
 
 from tlaverify.explain.counterexample.action import action_taken
 from tlaverify.explain.counterexample.blame import Blame, why_false
@@ -15,6 +16,7 @@ from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import conjuncts, replace_terms
 from tlaverify.kernel.sequent import Naming, Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, is_builtin, ref
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.action_taken import ActionTaken
@@ -25,8 +27,7 @@ from tlaverify.models.evaluate.work import OutOfFuel
 Values = tuple[tuple[str, Value], ...]
 
 
-@dataclass(frozen=True, slots=True)
-class Reading:
+class Reading(Struct, frozen=True):
     """A counterexample with readable names for its values.
 
     assumed    the named state predicates among the assumptions, as text.

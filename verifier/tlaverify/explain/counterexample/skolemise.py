@@ -6,8 +6,9 @@ r"""Replace the universally quantified variables of a goal by constants.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from itertools import count
+
+from msgspec import Struct
 
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.sequent import Definition
@@ -15,8 +16,7 @@ from tlaverify.kernel.term import Bind, Binder, Kind, Symbol, Term, builtin, is_
 from tlaverify.models.systems.unfold import unfold_head
 
 
-@dataclass(frozen=True, slots=True)
-class SkolemisedGoal:
+class SkolemisedGoal(Struct, frozen=True):
     """A skolemised goal. Values that make ``stated`` TRUE and ``goal`` FALSE falsify the original goal.
 
     symbols  the new constants.

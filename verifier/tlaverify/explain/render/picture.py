@@ -8,8 +8,9 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.text import action_text
@@ -34,8 +35,7 @@ _MAX_COLUMNS: Final = 8
 _WIDTH: Final = 72
 
 
-@dataclass(frozen=True, slots=True)
-class Message:
+class Message(Struct, frozen=True):
     """A message that a step sends; ``sender`` and ``receiver`` are numbers of columns.
 
     label  the fields other than sender and receiver: ``grant, term 3``.
@@ -47,8 +47,7 @@ class Message:
     label: str
 
 
-@dataclass(frozen=True, slots=True)
-class Row:
+class Row(Struct, frozen=True):
     """A state and the step that leads to it.
 
     title     ``1. Buy(p1, s1)``.
@@ -63,8 +62,7 @@ class Row:
     messages: tuple[Message, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class Picture:
+class Picture(Struct, frozen=True):
     """The whole behaviour.
 
     headline   ``SoldOnce is false after 2 steps of Spec``.
@@ -144,8 +142,7 @@ def _by_process(states: Sequence[Values], name: str, processes: Sequence[Value])
     )
 
 
-@dataclass(frozen=True, slots=True)
-class _Painter:
+class _Painter(Struct, frozen=True):
     """Makes rows.
 
     own     the variables that have a value for each process.

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import textwrap
 from collections.abc import Mapping
-from dataclasses import dataclass
 from typing import Any
+
+from msgspec import Struct
 
 from tlaverify.explain.counterexample.names import fields_in, rename_model_values
 from tlaverify.explain.layout import Layout
@@ -72,16 +73,14 @@ def path_lines(trace: Trace, first: str, width: int = WIDTH) -> list[str]:
     return out
 
 
-@dataclass(frozen=True, slots=True)
-class PrintedAction:
+class PrintedAction(Struct, frozen=True):
     """An action of a trace.  An argument is None if its value is not known."""
 
     name: str
     arguments: list[str | None]
 
 
-@dataclass(frozen=True, slots=True)
-class PrintedTrace:
+class PrintedTrace(Struct, frozen=True):
     """A trace whose values are TLA+ text on one line.
 
     loop  for a lasso, the index of the state from which it repeats; the last state is that state.

@@ -7,8 +7,9 @@ as violated after exactly these steps, or a property.  A lasso must also satisfy
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.explain.counterexample.names import rename_model_values
 from tlaverify.explain.layout import Layout
@@ -24,8 +25,7 @@ _WIDTH: Final = 78
 _NUMBER_MARGIN: Final = 3
 
 
-@dataclass(frozen=True, slots=True)
-class TlcModule:
+class TlcModule(Struct, frozen=True):
     """The texts of ``NAME.tla`` and ``NAME.cfg``."""
 
     module: str

@@ -17,7 +17,6 @@ contradictory.  ``session.vacuity`` then examines the assumptions of modules alo
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.explain.counterexample.skolemise import skolemise_goal
@@ -26,6 +25,7 @@ from tlaverify.kernel.declarations import free_locals
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Definition, Hypothesis, New, Obligation, Place, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Bind,

@@ -6,13 +6,15 @@ import os
 import re
 import tomllib
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, fields, replace
 from pathlib import Path
 from typing import Any
+
+from msgspec import Struct
 
 from tlaverify.check.session.selection.folders import Folders
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.structs import list_fields, replace
 from tlaverify.models.states.tlc.project import KEYS, settings_above
 
 __all__ = ["FORMATS", "Settings", "UsageProblem", "find_configuration", "read_settings"]
@@ -24,8 +26,7 @@ _FLAGS = {"timeout": "--query-timeout"}
 _PATH_LISTS = ("paths", "roots", "skip_models")
 
 
-@dataclass(frozen=True, slots=True)
-class Settings:
+class Settings(Struct, frozen=True):
     """The settings of a command.
 
     paths          the modules and folders to verify if the command line names none.
@@ -202,10 +203,10 @@ def _inside(file: Path, key: str, value: object) -> list[str]:
 
 def _from_environment(settings: Settings, environment: Mapping[str, str]) -> Settings:
     values: dict[str, Any] = {}
-    for field in fields(Settings):
-        text = environment.get(f"TLAVERIFY_{field.name.upper()}", "")
-        if text and field.name != "base":
-            values[field.name] = text.split(os.pathsep) if field.name in _PATH_LISTS else text
+    for name in list_fields(Settings):
+        text = environment.get(f"TLAVERIFY_{name.upper()}", "")
+        if text and name != "base":
+            values[name] = text.split(os.pathsep) if name in _PATH_LISTS else text
     return _apply(settings, values, lambda key: f"TLAVERIFY_{key.upper()}")
 
 

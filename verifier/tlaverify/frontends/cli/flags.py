@@ -7,13 +7,14 @@ import os
 import re
 import typing
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, fields, replace
+from dataclasses import dataclass, fields
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Final
 
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.output.reply import asked_for
 from tlaverify.frontends.cli.signals import listen
+from tlaverify.kernel.structs import list_fields, replace
 from tlaverify.models.states.tlc.record import ModelRecord
 
 if TYPE_CHECKING:  # ``with_flags`` evaluates the annotations with typer, ``quick`` without it
@@ -50,8 +51,7 @@ class Flags:
         """The given flags, by the names of the settings that they override.  Raises UsageProblem."""
         from tlaverify.frontends.cli.config import Settings
 
-        known = {f.name for f in fields(Settings)}
-        said = {f.name: getattr(self, f.name) for f in fields(self) if f.name in known}
+        said = {name: getattr(self, name) for name in list_fields(self) if name in list_fields(Settings)}
         said["roots"] = [str(r) for r in self.roots] if self.roots else None
         if self.json and said.get("output_format") not in (None, "json"):
             raise UsageProblem(

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from tlaverify.check.session.exits import Exit
 from tlaverify.frontends.cli.output.reply import has_reply, take_reply
 from tlaverify.frontends.cli.signals import final_exit, one_command, reporting, timed_out
+from tlaverify.kernel.structs import replace
 
 if TYPE_CHECKING:
     from tlaverify.kernel.diagnostic import Diagnostic

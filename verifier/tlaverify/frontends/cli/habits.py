@@ -10,8 +10,9 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Sequence
-from dataclasses import dataclass, field
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.frontends.cli.modes import current_spelling
 
@@ -34,8 +35,7 @@ _NEEDLESS: Final = {
 _LISTS: Final = frozenset(["--summary", "--noproving", "-N"])
 
 
-@dataclass
-class _Line:
+class _Line(Struct):
     """A command line that is being translated."""
 
     command: str = "all"

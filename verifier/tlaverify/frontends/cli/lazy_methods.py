@@ -1,7 +1,7 @@
 """Let ``dataclasses`` compile each generated method when it is first used.
 
-A command imports some 400 dataclasses with six methods each, and calls few of those.  Compiling
-all of them takes a quarter of a short run.
+A command imports some 70 dataclasses with six methods each, and calls few of those.  Compiling
+all of them takes a twentieth of a short run.
 """
 
 from __future__ import annotations

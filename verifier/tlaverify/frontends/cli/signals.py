@@ -14,9 +14,10 @@ import sys
 import threading
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack, contextmanager
-from dataclasses import dataclass, field
 from types import FrameType
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.check.session.exits import Exit, first_of
 
@@ -24,8 +25,7 @@ _RETRY_SECONDS: Final = 0.05
 """How long to wait before an ignored KeyboardInterrupt is raised again."""
 
 
-@dataclass
-class _Requests:
+class _Requests(Struct):
     """The requests to stop the running command.
 
     own_signal  whether the next SIGINT comes from a timer, and not from the user.

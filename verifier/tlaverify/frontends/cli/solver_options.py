@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import fields
 from typing import Any
 
 from tlaverify.check.session.usage import usage_problems
 from tlaverify.frontends.cli.config import Settings
+from tlaverify.kernel.structs import list_fields
 from tlaverify.solvers.schedule.options import REFUTER, Options
 
 
@@ -18,7 +18,7 @@ def options_of(settings: Settings, parts: bool = False) -> Options:
 
     Raises UsageProblem for a solver, an encoding or a portfolio that cannot be used.
     """
-    names = {f.name for f in fields(Options)} & {f.name for f in fields(Settings)}
+    names = {*list_fields(Options)} & {*list_fields(Settings)}
     shared: dict[str, Any] = {name: getattr(settings, name) for name in names}
     encodings = settings.encoding or None
     shared["hints"] = settings.hints and not settings.confirm and not settings.recheck

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from lsprotocol import types
+from msgspec import Struct
 
 from tlaverify.frontends.lsp.arguments import path_of
 from tlaverify.frontends.lsp.fixes import changed_lines
@@ -19,8 +19,7 @@ if TYPE_CHECKING:
 __all__ = ["TextChange", "apply_change", "edit_of", "edits_of"]
 
 
-@dataclass(frozen=True, slots=True)
-class TextChange:
+class TextChange(Struct, frozen=True):
     """A new text for a module.
 
     read     the text for which it was computed.

@@ -10,9 +10,10 @@ import logging
 import threading
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.prove import Cancellation, Prover
@@ -25,6 +26,7 @@ from tlaverify.frontends.lsp.results import RememberingProver, Results
 from tlaverify.frontends.lsp.state import Known, ModuleState, States
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.solvers.schedule.job import CANCELLED
@@ -39,8 +41,7 @@ Task = Callable[[Prover, Cancellation], None]
 """Work that needs solvers.  Cancelling the token ends its queries."""
 
 
-@dataclass
-class _Document:
+class _Document(Struct):
     """An open module: the editor's text, and the last reading.
 
     first  the state from the text alone, until there is a better one.

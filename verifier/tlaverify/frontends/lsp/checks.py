@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.check.session.advice.fact_checker import FactChecker
 from tlaverify.check.session.prove import Cancellation, Prover
@@ -22,8 +23,7 @@ _MAX_HINTS: Final = 3
 """If more obligations fail, the reason is hardly a single missing citation."""
 
 
-@dataclass
-class ModuleTask:
+class ModuleTask(Struct):
     """A task for a module; ``token`` cancels it.
 
     tokens  for each remaining obligation, by digest, the token that cancels it alone.

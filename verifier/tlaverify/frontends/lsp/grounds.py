@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 
 from tlaverify.check.session.caching import Caches
 from tlaverify.check.session.modules.snapshot import Snapshot
@@ -12,6 +11,7 @@ from tlaverify.check.session.selection.cited import list_assumed
 from tlaverify.check.session.selection.project import SelectedModule
 from tlaverify.check.session.vacuity.contexts import known_contradictions, with_consistency
 from tlaverify.kernel.sequent import Cited
+from tlaverify.kernel.structs import replace
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.result import Result
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache

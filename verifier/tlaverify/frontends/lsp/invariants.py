@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING
+
+from msgspec import Struct, field
 
 from tlaverify.api.job import Job, ModuleText
 from tlaverify.check.proofs.write import with_proof_module
@@ -16,6 +17,7 @@ from tlaverify.check.session.prove import Cancellation, Prover
 from tlaverify.frontends.lsp.behaviour import behaviour_text
 from tlaverify.frontends.lsp.proposals import EditProposal, NothingFound
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState, StepState
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Term, is_builtin
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.language.syntax import ast
@@ -27,8 +29,7 @@ if TYPE_CHECKING:
     from tlaverify.report.answers.json_types import InvariantJson
 
 
-@dataclass(frozen=True, slots=True)
-class InvariantRequest:
+class InvariantRequest(Struct, frozen=True):
     """What to find an invariant for.
 
     name     a theorem ``Spec => []P`` if ``claimed`` is set; else a state predicate that some step does not
@@ -42,8 +43,7 @@ class InvariantRequest:
     failing: tuple[str, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class Surroundings:
+class Surroundings(Struct, frozen=True):
     """What a search needs.
 
     texts    the texts of the open modules.

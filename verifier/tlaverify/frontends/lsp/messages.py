@@ -7,11 +7,11 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, Final
 
 from lsprotocol import types
+from msgspec import Struct
 
 from tlaverify.check.session.outcome.transcribe import checked
 from tlaverify.explain.refute import Refutation
@@ -19,6 +19,7 @@ from tlaverify.frontends.lsp.state import EditorStatus, ModuleState, ObligationS
 from tlaverify.frontends.lsp.text import TextLines, range_of, text_of
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Refuted
 from tlaverify.language.semantics.printing import show
 from tlaverify.obligations.step_outline import StepOutline
@@ -64,8 +65,7 @@ class Messages:
 Mark = dict[str, Any]
 
 
-@dataclass(frozen=True, slots=True)
-class _Made:
+class _Made(Struct, frozen=True):
     """The messages for a step.  They keep a reference to the step, so that its id stays unique."""
 
     step: StepState

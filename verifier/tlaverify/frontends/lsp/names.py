@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from functools import lru_cache
 
 from lsprotocol import types
+from msgspec import Struct
 
 from tlaverify.frontends.lsp.text import TextLines
 from tlaverify.obligations.step_outline import StepOutline
@@ -15,8 +15,7 @@ from tlaverify.obligations.step_outline import StepOutline
 _TOKEN = re.compile(r'"(?:[^"\\\n]|\\.)*"|\\\*[^\n]*|\(\*|\*\)|(?<!<)<\d+>\w+|\w+')
 
 
-@dataclass(frozen=True, slots=True)
-class Word:
+class Word(Struct, frozen=True):
     """An identifier or a step name such as ``<1>2``; line and column count from 1."""
 
     text: str

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass, replace
 from typing import Final, Literal
+
+from msgspec import Struct
 
 from tlaverify.api.proving import BUDGET_S, ProofRequest
 from tlaverify.check.proofs.draft import Draft, OpenLeaf, level_below, replaced
@@ -17,6 +18,7 @@ from tlaverify.check.session.vacuity.contexts import consistency_of_proof
 from tlaverify.frontends.lsp.reading import whole_module
 from tlaverify.frontends.lsp.state import ModuleState
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.obligations.generate import ProofContext
 from tlaverify.search.proof_search.citations import SufficientPremises, cite
@@ -45,8 +47,7 @@ class NothingFound(Exception):
         self.kind: Final = kind
 
 
-@dataclass(frozen=True, slots=True)
-class EditProposal:
+class EditProposal(Struct, frozen=True):
     """An edit to compute.
 
     work  returns the module's new text, or raises NothingFound.  It gets a function to report its progress.

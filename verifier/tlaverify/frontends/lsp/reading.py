@@ -5,9 +5,10 @@ from __future__ import annotations
 import os
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import closing, contextmanager
-from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.audit.citations import LINK
 from tlaverify.check.session.modules.snapshot import Snapshot
@@ -19,6 +20,7 @@ from tlaverify.check.session.vacuity.contexts import known_contradictions
 from tlaverify.frontends.lsp.grounds import Contradictions, recall_contradictions
 from tlaverify.frontends.lsp.renamed import Renamed, find_renamed_obligations
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.files import Files
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.solvers.schedule.module_cache import LastVerdict, ModuleCache
@@ -40,8 +42,7 @@ _OFTEN: Final = (
 """Modules of the package library that most proofs use."""
 
 
-@dataclass(frozen=True, slots=True)
-class ReadText:
+class ReadText(Struct, frozen=True):
     """A text that was read.
 
     cited    the state of the other modules' theorems on which its own theorems depend.

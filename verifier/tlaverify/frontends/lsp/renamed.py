@@ -8,11 +8,11 @@ its first id.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import replace
 
 from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
+from tlaverify.kernel.structs import replace
 
 Renamed = Mapping[str, tuple[str, Obligation]]
 """For an obligation's digest: its digest under the first id, and the obligation with that id."""

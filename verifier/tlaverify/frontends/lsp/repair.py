@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
@@ -15,6 +14,7 @@ from tlaverify.frontends.lsp.invariants import Surroundings, shown_behaviour
 from tlaverify.frontends.lsp.proposals import EditProposal, NothingFound
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.meaning import statement_digest
 from tlaverify.solvers.schedule.options import Options
 

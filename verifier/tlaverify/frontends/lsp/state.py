@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from pathlib import Path
+
+from msgspec import Struct, field
 
 from tlaverify.check.audit.dependencies import DependencyGraph, OpenFact
 from tlaverify.check.session.modules.snapshot import Snapshot, TheoremSnapshot
@@ -15,6 +16,7 @@ from tlaverify.explain.citations.missing import MissingCitations
 from tlaverify.frontends.lsp.renamed import Renamed
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Cited, Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Omitted, Proved
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.solvers.schedule.result import Result, result_for
@@ -35,8 +37,7 @@ class EditorStatus(StrEnum):
 _ORDER = tuple(EditorStatus)
 
 
-@dataclass(frozen=True, slots=True)
-class ObligationState:
+class ObligationState(Struct, frozen=True):
     """An obligation with its current result, if there is one.
 
     digest   the digest of its content (``kernel.statement.obligation_digest``).
@@ -52,11 +53,10 @@ class ObligationState:
     result: Result | None = None
     missing: MissingCitations | None = None
     lemmas: tuple[str, ...] = ()
-    judged: Result | None = field(default=None, repr=False)
+    judged: Result | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class StepState:
+class StepState(Struct, frozen=True):
     """A theorem or step.
 
     status       the status, including all steps below it.
@@ -77,8 +77,7 @@ class StepState:
             yield from child.walk()
 
 
-@dataclass(frozen=True)
-class ModuleState:
+class ModuleState(Struct, frozen=True):
     """The state of a module's proofs.
 
     text      the text that was read.
@@ -121,8 +120,7 @@ class ModuleState:
         return found
 
 
-@dataclass(frozen=True, slots=True)
-class Known:
+class Known(Struct, frozen=True):
     """The results of obligations, by digest.
 
     running  the obligations that are being proved.
@@ -138,8 +136,7 @@ class Known:
     absurd: Mapping[tuple[str, ...], tuple[Cited, ...]] = field(default_factory=dict)
 
 
-@dataclass(frozen=True, slots=True)
-class _Proof:
+class _Proof(Struct, frozen=True):
     """The states of a theorem's obligations, in order, and of its steps, by id."""
 
     states: tuple[ObligationState, ...]

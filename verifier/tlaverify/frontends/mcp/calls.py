@@ -10,7 +10,6 @@ import signal
 import sys
 import time
 from collections.abc import Callable
-from dataclasses import replace
 from pathlib import Path
 from typing import Any, Final
 
@@ -26,6 +25,7 @@ from tlaverify.frontends.mcp.request import ServedFolder, ToolCall
 from tlaverify.kernel.deep import more_recursion
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.garbage import rarely_collected
+from tlaverify.kernel.structs import replace
 from tlaverify.report.document import Document, unanswered_document
 
 _NOTICE_SECONDS: Final = 1.0

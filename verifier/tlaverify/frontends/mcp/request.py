@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from msgspec import Struct
 
-@dataclass(frozen=True, slots=True)
-class ServedFolder:
+
+class ServedFolder(Struct, frozen=True):
     """A folder that the tools may read, with the only settings that they take from it.
 
     path   absolute, without links.
@@ -29,8 +29,7 @@ class ServedFolder:
     skip_models: tuple[Path, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class ToolCall:
+class ToolCall(Struct, frozen=True):
     """One call of a tool.
 
     schema     the name of the schema of its result.

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
 from itertools import combinations
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, builtin, ref
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.values import Value

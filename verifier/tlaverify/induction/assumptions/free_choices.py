@@ -9,7 +9,6 @@ An occurrence that cannot be moved stays as it is, and the caller must refuse it
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import replace
 from functools import partial, reduce
 from itertools import chain
 from typing import Final
@@ -21,6 +20,7 @@ from tlaverify.induction.problem.finiteness import CARDINALITY
 from tlaverify.kernel.binders import bind, exists, fresh, inline_first, open_bind, open_first
 from tlaverify.kernel.rewrite import expand_call, substitute, subterms
 from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Bind,

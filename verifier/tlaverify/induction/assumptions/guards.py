@@ -8,9 +8,10 @@ With ``Leader \notin Faulty``, a proof says nothing about the first branch, alth
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Set
-from dataclasses import dataclass
 from functools import cache
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.induction.assumptions.model_assumptions import holds_in_model
 from tlaverify.induction.problem.types import build_typing
@@ -44,8 +45,7 @@ _Position = tuple[Symbol | int, ...]
 """A place in the text: a definition, and the path from its body."""
 
 
-@dataclass(frozen=True, slots=True)
-class ConstantGuard:
+class ConstantGuard(Struct, frozen=True):
     """A condition in the text, and the formula that says that it has its value in the model at every use."""
 
     text: Term

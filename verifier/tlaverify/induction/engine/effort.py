@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
 from typing import Final
 
+from msgspec import Struct
+
+from tlaverify.kernel.structs import replace
 from tlaverify.solvers.schedule.options import Options
 
 
-@dataclass(frozen=True, slots=True)
-class Effort:
+class Effort(Struct, frozen=True):
     """The solver settings and the budget of one query.
 
     portfolio  the name of the portfolio to run; empty for the user's.

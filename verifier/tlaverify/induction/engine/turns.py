@@ -12,13 +12,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
 from enum import IntEnum
 from itertools import count
 from math import inf
 from typing import Final, cast
 
 from greenlet import getcurrent, greenlet
+from msgspec import Struct
 
 from tlaverify.kernel.deep import with_room_for_frames
 from tlaverify.kernel.meter import METER, SECOND
@@ -55,8 +55,7 @@ class BudgetSpent(BaseException):
     """
 
 
-@dataclass(frozen=True, slots=True)
-class ScheduledJob:
+class ScheduledJob(Struct, frozen=True):
     """Work for the scheduler.
 
     run        does the work.

@@ -7,9 +7,10 @@ counterexamples: it can precede the prover, and never replaces it.
 from __future__ import annotations
 
 from collections.abc import Callable, Container, Sequence
-from dataclasses import dataclass, field
 from random import Random
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.kernel.mentions import variables_in
@@ -61,8 +62,7 @@ _STATES_PER_NODE: Final = 8
 """For the meter: handling so many states takes as long as one node of a learner."""
 
 
-@dataclass(eq=False)
-class Spliced:
+class Spliced(Struct, eq=False):
     """A state that may be unreachable, with what is known of it.  Formulas are identified by their numbers.
 
     successors  by action; None if the action cannot be evaluated.

@@ -8,10 +8,11 @@ none.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
 from enum import Enum
 from functools import partial
 from typing import Final, NamedTuple
+
+from msgspec import Struct, field
 
 from tlaverify.encodings.finite.circuit import TRUE, Assignment, Lit
 from tlaverify.encodings.finite.ground import GENERATED, Limits, Precision
@@ -30,6 +31,7 @@ from tlaverify.induction.finite.problem import (
 )
 from tlaverify.induction.finite.states import make_state
 from tlaverify.induction.finite.steps import Core, NoAnswer, StepSolver, decode_state
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, builtin, conjunction
 from tlaverify.models.evaluate.values import Undefined, Value
 from tlaverify.solvers.circuits import CircuitSolver
@@ -52,8 +54,7 @@ class FiniteResult(Enum):
     COUNTEREXAMPLE = "counterexample"
 
 
-@dataclass(frozen=True, slots=True)
-class ConfirmedStep:
+class ConfirmedStep(Struct, frozen=True):
     """A counterexample that the evaluator has replayed.  For Init, ``after`` is empty."""
 
     before: State
@@ -61,8 +62,7 @@ class ConfirmedStep:
     witnesses: tuple[Value, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class FiniteAnswer:
+class FiniteAnswer(Struct, frozen=True):
     """The answer for one cell.
 
     bounds      in words, what was left out.  Only a BOUNDED result has some.
@@ -89,8 +89,7 @@ class ColumnTask(NamedTuple):
     conjuncts: tuple[str, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class CellsTask:
+class CellsTask(Struct, frozen=True):
     """Some columns of a table.  They share the circuit of the invariant.
 
     is_brief  whether to leave hard cells without an answer, and to stop after a few.

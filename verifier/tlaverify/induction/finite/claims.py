@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from tlaverify.kernel.binders import exists, fresh, open_bind
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Bind,
     Binder,

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import chain, islice
 from textwrap import shorten
 from typing import Any, Final
+
+from msgspec import Struct, field
 
 from tlaverify.check.ledger.model import QuestionPart
 from tlaverify.encodings.finite.circuit import Assignment
@@ -22,6 +23,7 @@ from tlaverify.kernel.hypotheses import module_assumption
 from tlaverify.kernel.mentions import reached, reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Bind,
     Binder,
@@ -70,8 +72,7 @@ _WITHOUT_CHOICES: Final = {"Naturals", "Integers", "FiniteSets", "Sequences"}
 _Values = dict[Symbol, Value]
 
 
-@dataclass(frozen=True, slots=True)
-class FixedConstants:
+class FixedConstants(Struct, frozen=True):
     """The instances for which cells are decided.  There are none if no values were found.
 
     is_complete  whether the assumptions allow no other values, so that a result is about the module.

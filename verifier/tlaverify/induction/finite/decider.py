@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.check.session.prove import Prover
 from tlaverify.induction.finite.cells import (
@@ -21,6 +22,7 @@ from tlaverify.induction.finite.claims import evaluate_claim
 from tlaverify.induction.finite.constants import FixedConstants
 from tlaverify.induction.finite.problem import FixedSystem, show_briefly
 from tlaverify.induction.graph.cells import INIT, CellKey, deduplicate
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, builtin, is_builtin
 from tlaverify.models.evaluate.evaluate import Interpretation, evaluate, truth
 from tlaverify.models.modelcheck.model import symbols_under
@@ -42,16 +44,14 @@ _BRIEF_BUDGET: Final = 0.02
 """A brief task gives up after about a second, as a quick proof for every size may then be cheaper."""
 
 
-@dataclass(frozen=True, slots=True)
-class CellDecision:
+class CellDecision(Struct, frozen=True):
     """An answer.  A counterexample comes with the interpretation that confirms it."""
 
     answer: FiniteAnswer
     meaning: Interpretation | None = None
 
 
-@dataclass(frozen=True)
-class CellDecider:
+class CellDecider(Struct, frozen=True, dict=True):
     """Decides the cells of a system for fixed constants.
 
     only_model  whether the question is about the model.  If not, the module as written must confirm each

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import dataclass, replace
 from random import Random
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.encodings.finite.circuit import Assignment, Lit
 from tlaverify.encodings.finite.ground import Grounder, Limits, Precision
@@ -15,6 +16,7 @@ from tlaverify.encodings.finite.symbolic import SymbolicInt
 from tlaverify.induction.finite.problem import TOO_LARGE, FixedSystem, State
 from tlaverify.induction.finite.states import make_state
 from tlaverify.induction.finite.steps import Core, StepSolver, decode_state
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.models.evaluate.values import Value
 
@@ -25,8 +27,7 @@ _WISHES: Final = 12
 _NUMBERS: Final = range(-2, 10)
 
 
-@dataclass(frozen=True, slots=True)
-class DrawTask:
+class DrawTask(Struct, frozen=True):
     """Asks for at most ``count`` states.  The formula is an initial predicate, or else an invariant."""
 
     system: FixedSystem
@@ -35,8 +36,7 @@ class DrawTask:
     count: int
 
 
-@dataclass(frozen=True, slots=True)
-class DrawnState:
+class DrawnState(Struct, frozen=True):
     """``state`` also has the unknown constants.  ``witnesses`` help the evaluator with large quantifiers."""
 
     state: State

@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from dataclasses import dataclass
+
+from msgspec import Struct
 
 from tlaverify.encodings.finite.circuit import Lit
 from tlaverify.encodings.finite.ground import GENERATED
 from tlaverify.induction.finite.steps import Core
 
 
-@dataclass(frozen=True, slots=True)
-class Holds:
+class Holds(Struct, frozen=True):
     """A cell has no counterexample for one choice of constants, whatever TLA+ leaves open.
 
     bounds  the user's own ``Gen(n)`` that limit the state before the step.

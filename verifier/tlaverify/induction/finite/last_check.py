@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections import Counter, defaultdict, deque
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from functools import partial
 from itertools import islice, pairwise
 from random import Random
@@ -18,6 +17,7 @@ from typing import Final
 from tlaverify.induction.finite.claims import evaluate_claim
 from tlaverify.induction.finite.draw import DrawnState, DrawTask, draw_states
 from tlaverify.induction.finite.problem import FixedSystem, State
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, builtin, conjunction
 from tlaverify.models.evaluate.action_taken import ActionTaken
 from tlaverify.models.evaluate.evaluate import truth

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from textwrap import shorten
 from typing import Final
 
@@ -13,6 +13,7 @@ from tlaverify.encodings.finite.ground import Grounder, Limits, Precision
 from tlaverify.encodings.finite.symbolic import Ternary, TooLarge, or_undefined
 from tlaverify.kernel.rewrite import map_children, subterms
 from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Lambda, Num, Str, Symbol, Term, is_builtin_of, ref
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.printing import ONE_LINE, show

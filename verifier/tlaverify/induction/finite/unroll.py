@@ -6,10 +6,11 @@ Source: A. Biere, A. Cimatti, E. Clarke and Y. Zhu, "Symbolic model checking wit
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
 from functools import partial
 from itertools import pairwise
 from typing import Final, TypeVar
+
+from msgspec import Struct, field
 
 from tlaverify.encodings.finite.circuit import TRUE, Assignment, Circuit, Lit
 from tlaverify.encodings.finite.ground import Limits, Precision
@@ -33,14 +34,14 @@ from tlaverify.induction.finite.problem import (
     describe_unsupported,
 )
 from tlaverify.induction.finite.steps import Core, NoAnswer, StepSolver, decode_state
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, builtin
 from tlaverify.models.evaluate.values import Value
 
 T = TypeVar("T")
 
 
-@dataclass(frozen=True, slots=True)
-class UnrollTask:
+class UnrollTask(Struct, frozen=True):
     """A search for violations within ``depth`` steps.  Values mean what they mean to TLC.
 
     invariants   state predicates, by name.  ``steps`` are actions that each step must satisfy.
@@ -61,8 +62,7 @@ class UnrollTask:
     finds_end: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class DepthChecked:
+class DepthChecked(Struct, frozen=True):
     """The checks without a violation so far have none within so many steps, and within the ``bounds``.
 
     longest  the number of steps after which all behaviours have ended; None if some may go on.
@@ -73,8 +73,7 @@ class DepthChecked:
     longest: int | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class ShortestViolation:
+class ShortestViolation(Struct, frozen=True):
     """A behaviour that the evaluator has replayed, with the ``witnesses`` for its large quantifiers.
 
     Each state also has the values of the unknown constants.
@@ -85,8 +84,7 @@ class ShortestViolation:
     witnesses: tuple[Value, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class DeadEnd:
+class DeadEnd(Struct, frozen=True):
     """A behaviour whose last state has no successor in the circuit.
 
     is_longest  whether no behaviour is longer.  If not, nothing has confirmed that there is no successor.
@@ -97,16 +95,14 @@ class DeadEnd:
     is_longest: bool
 
 
-@dataclass(frozen=True, slots=True)
-class MissingValue:
+class MissingValue(Struct, frozen=True):
     """The circuit has no value for an expression after this behaviour.  The search leaves out such steps."""
 
     states: tuple[State, ...]
     witnesses: tuple[Value, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class UnrollStopped:
+class UnrollStopped(Struct, frozen=True):
     """The search cannot go on."""
 
     reason: str

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, replace
 from enum import IntEnum, auto
 from functools import cached_property
 from typing import Final, TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.induction.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
 from tlaverify.induction.graph.builder import CellBuilder
@@ -19,6 +20,7 @@ from tlaverify.induction.graph.sizes import mentions_sizes
 from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.counting import eliminate_counting
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import conjunction, is_builtin
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.solvers.schedule.result import HORIZONS
@@ -53,8 +55,7 @@ StructuredWriter: TypeAlias = Callable[[CellBuilder, CellKey, CellPlan], CellPla
 """Proves a lemma for the cell from the plan's premises, and returns a plan that cites it."""
 
 
-@dataclass(frozen=True)
-class OpenCell:
+class OpenCell(Struct, frozen=True, dict=True):
     """A cell for which ``plan`` has failed.  ``is_cut_short``: whether the solver ran out of resources.
 
     structured  None for a table, which has tactics for structured proofs.

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
@@ -29,6 +28,7 @@ from tlaverify.induction.graph.written import WrittenGraph, WrittenRow
 from tlaverify.induction.problem.counting import eliminate_counting
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.problem.problem import Problem
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, builtin
 from tlaverify.models.systems.actions import is_about_one_action
 

@@ -6,13 +6,16 @@ Until the text is numbered, the label of a cell's step is the name of its conjun
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Set
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from typing import Final, NamedTuple, TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof, Draft, DraftStep, StepsProof, leaves, replaced
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.rename import renamed_proof
 from tlaverify.induction.engine.effort import Effort
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 
 AND: Final = " /\\ "
@@ -63,8 +66,7 @@ class CellPlan:
         return self.draft is None or bool(self.units)
 
 
-@dataclass(frozen=True, slots=True)
-class CellFailure:
+class CellFailure(Struct, frozen=True):
     """An attempt that has failed, and why.  ``is_cut_short``: whether the solvers ran out of resources."""
 
     plan: CellPlan
@@ -73,8 +75,7 @@ class CellFailure:
     work: float = 0.0
 
 
-@dataclass(frozen=True, slots=True)
-class CellProof:
+class CellProof(Struct, frozen=True):
     r"""The step ``premises /\ action /\ primed' => conjunct'`` with its proof.
 
     premises, primed  the names of the conjuncts that it assumes in the first and in the next state.

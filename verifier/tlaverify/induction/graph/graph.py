@@ -8,9 +8,10 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from enum import IntEnum, auto
 from typing import Final, Generic, TypeVar
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.induction.graph.cells import INIT, NEXT, WHOLE, CellFailure, CellKey, CellPlan, deduplicate
@@ -32,8 +33,7 @@ class Role(IntEnum):
     """An action that the invariant implies, for a temporal property.  It is not part of the invariant."""
 
 
-@dataclass(frozen=True, slots=True)
-class Conjunct:
+class Conjunct(Struct, frozen=True):
     """A named formula.  ``defined``: whether the specification's module defines the name."""
 
     name: str
@@ -41,8 +41,7 @@ class Conjunct:
     defined: bool = False
 
 
-@dataclass
-class GraphRow:
+class GraphRow(Struct):
     """A conjunct.  ``definition`` is the text that defines its name; empty if the module has it already."""
 
     formula: Term

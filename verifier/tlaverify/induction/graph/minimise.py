@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof
@@ -12,6 +11,7 @@ from tlaverify.induction.engine.minimiser import ShrinkingLeaf, minimise
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, conjunction, is_builtin
 from tlaverify.language.semantics.printing import called
 from tlaverify.solvers.minimal import bisect

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Container
-from dataclasses import dataclass, field, replace
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof
@@ -14,6 +15,7 @@ from tlaverify.induction.graph.graph import print_formula
 from tlaverify.induction.graph.nesting import nest_quantifiers
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.kernel.rewrite import canonical, conjuncts
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, conjunction
 from tlaverify.models.systems.system import TransitionSystem
 
@@ -21,8 +23,7 @@ THEOREMS: Final = ("IndInv", "Initially", "Inductive", "StepPremises", "Safe")
 """The preferred names of the invariant and of the theorems about it."""
 
 
-@dataclass(frozen=True, slots=True)
-class SystemText:
+class SystemText(Struct, frozen=True):
     """The texts of ``Init``, ``[Next]_v``, ``UNCHANGED v`` and each action, as operands of a conjunction.
 
     above_actions  the definitions that turn ``next`` into the disjunction of the actions.
@@ -36,8 +37,7 @@ class SystemText:
     above_actions: tuple[str, ...]
 
 
-@dataclass
-class InductionLemmas:
+class InductionLemmas(Struct):
     """The invariant ``name``, which the lemmas ``initiation`` and ``consecution`` prove inductive.
 
     roots       rows of the graph.  The invariant has all conjuncts that they reach.
@@ -51,8 +51,7 @@ class InductionLemmas:
     stuttering: ByProof = OBVIOUS
 
 
-@dataclass
-class StepLemma:
+class StepLemma(Struct):
     """The lemma that each step from a state of the invariant satisfies these step goals."""
 
     induction: InductionLemmas
@@ -60,8 +59,7 @@ class StepLemma:
     stuttering: ByProof
 
 
-@dataclass
-class Outline:
+class Outline(Struct):
     """All of the module ``name`` that is not in the graph.  The units are listed by their names.
 
     declared     the names that the extended modules and the searches' proofs declare.

@@ -9,9 +9,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
 from functools import cached_property, partial
 from typing import Final, TypeAlias
+
+from msgspec import Struct, field
 
 from tlaverify.check.proofs.draft import Draft
 from tlaverify.check.proofs.module import ModuleUnit
@@ -38,6 +39,7 @@ from tlaverify.induction.graph.trials import CellTrials, explain_failure, is_cut
 from tlaverify.induction.graph.writer import write_fact, write_trial
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, is_builtin
 from tlaverify.solvers.schedule.result import Result
 
@@ -54,8 +56,7 @@ StepSearch: TypeAlias = Callable[[Snapshot, Sequence[str], Prover], dict[str, Dr
 """Finds proofs for the steps of a module that have these ids; None if one is not found."""
 
 
-@dataclass
-class CellProver:
+class CellProver(Struct, dict=True):
     """What the attempts at the cells of one system have shown.  A name must always mean the same formula.
 
     successes  the plans that have proved each cell.  One serves every graph that has its premises.

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
 from pathlib import Path
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.draft import ByProof, leaves
 from tlaverify.check.proofs.module import ProofModule
@@ -22,13 +23,13 @@ from tlaverify.induction.graph.written import WrittenGraph
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Cause, Error, Unknown, word
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result
 
 
-@dataclass(frozen=True, slots=True)
-class CellTrials:
+class CellTrials(Struct, frozen=True):
     """Reads and checks versions of the proof module in ``path``.  The file is not written.
 
     roots    the folders with the modules that it extends.

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Set
-from dataclasses import replace
 from textwrap import wrap
 from typing import Final
 
@@ -27,6 +26,7 @@ from tlaverify.induction.graph.graph import ConjunctGraph, Role, Row
 from tlaverify.induction.graph.outline import InductionLemmas, Outline
 from tlaverify.induction.graph.written import WrittenGraph
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Level
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import called

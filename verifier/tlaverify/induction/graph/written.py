@@ -3,16 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, replace
 
 from tlaverify.induction.graph.cells import CellProof, deduplicate
 from tlaverify.induction.graph.graph import ConjunctGraph, GraphRow, Role
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.models.systems.system import TransitionSystem
 
 
-@dataclass(kw_only=True)
-class WrittenRow(GraphRow):
+class WrittenRow(GraphRow, kw_only=True):
     """A conjunct and its steps.
 
     initiation    None for a step goal.

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.check.session.modules.formulas import extend_module
 from tlaverify.check.session.modules.workspace import Workspace
@@ -13,6 +14,7 @@ from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.hypotheses import module_assumption
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, builtin, is_builtin
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.scope import Defined
@@ -25,8 +27,7 @@ STANDARD_HOMES: Final = {"Nat": "Naturals", "Int": "Integers", **dict.fromkeys(_
 IMPLIED: Final = "implied by the ASSUMEs"
 
 
-@dataclass(frozen=True, slots=True)
-class Additions:
+class Additions(Struct, frozen=True):
     """What was added to a module.
 
     module   the name of the original module.

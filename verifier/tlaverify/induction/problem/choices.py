@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from functools import lru_cache
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.induction.problem.sites import Site, find_sites
 from tlaverify.induction.problem.walk import walk
@@ -41,8 +42,7 @@ def choose_extremum(candidates: Term, measure: Lambda, least: bool) -> Bind:
     return bind(Binder.CHOOSE, [Bound(best, candidates)], forall([Bound(other, candidates)], order))
 
 
-@dataclass(frozen=True, slots=True)
-class ChoiceOperator:
+class ChoiceOperator(Struct, frozen=True):
     """A CHOOSE that compares an element with the others.  The site's term is the CHOOSE, or a call for it."""
 
     site: Site

@@ -9,10 +9,11 @@ here is trusted: ``graph/facts`` states what follows as theorems with proofs.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
 from functools import lru_cache, partial
 from itertools import product
 from typing import Final, Literal, TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.encodings.sum_definitions import find_summand
 from tlaverify.induction.problem.sites import Site, find_sites
@@ -72,8 +73,7 @@ _REMOVED: Final[dict[object, int]] = {
 """For what a recursive call may leave of a sample, the element that it has removed."""
 
 
-@dataclass(frozen=True, slots=True)
-class FoldCall:
+class FoldCall(Struct, frozen=True):
     """A call of an operator that folds one of its arguments.
 
     position     the index of that argument.
@@ -180,8 +180,7 @@ def _inline_lets(term: Term) -> Term:
     return map_children(unfold_head(term, {}), _inline_lets)
 
 
-@dataclass(frozen=True, slots=True)
-class _Reader:
+class _Reader(Struct, frozen=True):
     """Tries one reading of a definition.  In ``general``, placeholders stand for the changing arguments."""
 
     general: Apply

@@ -4,27 +4,27 @@ from __future__ import annotations
 
 import re
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+
+from msgspec import Struct, field
 
 from tlaverify.induction.problem.additions import IMPLIED, Additions
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.types import Typing
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, conjunction
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.systems.system import TransitionSystem
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class ModelStates:
+class ModelStates(Struct, frozen=True, eq=False):
     """The constants of a TLC model, and some of its states. Without states, the search explores the model."""
 
     constants: Mapping[Symbol, Value]
     states: Sequence[Mapping[Symbol, Value]] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class Problem:
+class Problem(Struct, frozen=True):
     """Find an inductive invariant of the system that implies ``goal``.
 
     name    the goal's name in the module; empty if it has none.

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+
+from msgspec import Struct
 
 from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.mentions import mentions_next, variables_in
@@ -17,8 +18,7 @@ _AXIOMATISED = ("Sequences", "FiniteSets", "TLC")
 """No proof looks into the recursions and choices of these modules."""
 
 
-@dataclass(frozen=True, slots=True)
-class Site:
+class Site(Struct, frozen=True):
     """A state function.  ``scope`` has the bound variables that it needs, the outermost first."""
 
     term: Term

@@ -3,9 +3,10 @@ r"""Find the parts of a state from its types: ``owner[x]`` for ``owner \in [Lock
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from itertools import count, product
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import variables_in
@@ -31,8 +32,7 @@ from tlaverify.models.systems.unfold import unfold_head
 _BASIC: Final = ("..", "Nat", "Int", "SUBSET")
 
 
-@dataclass(frozen=True, slots=True)
-class Template:
+class Template(Struct, frozen=True):
     r"""A state predicate whose parameters range over constant sets, called sorts.
 
     <<a, b>> \in votes     for a \in Node, b \in Node

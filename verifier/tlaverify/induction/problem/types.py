@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Container, Mapping
-from dataclasses import dataclass, replace
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Level,
@@ -31,8 +33,7 @@ INDICES: Final = builtin("\\", builtin("Nat"), builtin("{}", Num(0)))
 _SETS_OF_NATURALS: Final = builtin("SUBSET", builtin("Nat"))
 
 
-@dataclass(frozen=True, slots=True)
-class Typing:
+class Typing(Struct, frozen=True):
     r"""A type invariant.
 
     types    a constant set for each typed variable.

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from msgspec import Struct
 
 from tlaverify.induction.assumptions.assumptions import require_instance
 from tlaverify.induction.assumptions.types_from_states import mentions_strings, read_typing
@@ -12,14 +12,14 @@ from tlaverify.induction.problem.frozen import list_frozen_facts
 from tlaverify.induction.problem.problem import NotSearched, Problem
 from tlaverify.induction.problem.types import Typing, find_typing
 from tlaverify.kernel.diagnostic import error_at
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Term, builtin, ref
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.models.systems.system import TransitionSystem
 
 
-@dataclass(frozen=True, slots=True)
-class SafetyGoal:
+class SafetyGoal(Struct, frozen=True):
     """A state predicate to prove, and its name in the module; the name is empty if it has none.
 
     steps, conjectures  as in ``Problem``.

@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.induction.problem.additions import open_module
 from tlaverify.induction.question.subject import Question, Subject
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.hypotheses import rename
+from tlaverify.kernel.structs import replace
 from tlaverify.models.modelcheck.exploration import Exploration, ExplorationListener
 from tlaverify.models.modelcheck.resources import Resources
 from tlaverify.models.modelcheck.results import MODEL, Finding, Status
@@ -20,8 +22,7 @@ from tlaverify.models.systems.read import in_module
 _NO_MODEL: Final = Finding(Status.NOT_CHECKED, reason="there is no TLC configuration")
 
 
-@dataclass(frozen=True, slots=True)
-class OpenedModel:
+class OpenedModel(Struct, frozen=True):
     """The exploration for a question; None if the question is about no model.
 
     unexplored  the finding of every check if there is no exploration.

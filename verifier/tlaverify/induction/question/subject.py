@@ -7,8 +7,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
 from pathlib import Path
+
+from msgspec import Struct, field
 
 from tlaverify.check.session.modules.find_model import find_model, find_record
 from tlaverify.check.session.modules.formulas import extend_module
@@ -18,6 +19,7 @@ from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.operators import is_formula
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Level, Symbol, Term, ref
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import library_modules
@@ -39,8 +41,7 @@ from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import components, unfold_head
 
 
-@dataclass(frozen=True, slots=True)
-class Question:
+class Question(Struct, frozen=True):
     """A question about the specification in ``file``.
 
     properties     the names of definitions or theorems.  If there are none, the question is about every check
@@ -84,8 +85,7 @@ class Question:
         return (*own, *given)
 
 
-@dataclass(frozen=True, slots=True)
-class Subject:
+class Subject(Struct, frozen=True):
     """What a question is about.
 
     program   the user's modules.  The main one has the specification and all properties.

@@ -9,8 +9,9 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import suppress
-from dataclasses import dataclass, field
 from functools import cached_property
+
+from msgspec import Struct, field
 
 from tlaverify.induction.assumptions.annotations import TypeAnnotations, list_strings
 from tlaverify.induction.assumptions.shapes import find_domain, list_assigned, list_typed, read_shape
@@ -27,8 +28,7 @@ from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class TypeFact:
+class TypeFact(Struct, frozen=True, eq=False):
     """The type or the shape of a variable, or of a part of its value.
 
     if_false     the facts that replace it if it has a counterexample.
@@ -43,8 +43,7 @@ class TypeFact:
     shapes: tuple[Term, ...] = ()
 
 
-@dataclass
-class TypeChoice:
+class TypeChoice(Struct):
     """The facts that have not failed so far."""
 
     facts: list[TypeFact] = field(default_factory=list)
@@ -62,8 +61,7 @@ class TypeChoice:
             self.facts = [new for f in kept for new in (f.if_unproved if f.formula in unproved else [f])]
 
 
-@dataclass
-class TypeCandidates:
+class TypeCandidates(Struct, dict=True):
     """Reads a source only when the ones before it have failed, because exploring states costs most.
 
     stated   the formula that has the first types.

@@ -7,12 +7,14 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
 from typing import Literal
+
+from msgspec import Struct
 
 from tlaverify.kernel.mentions import mentions_next, symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, conjunction, is_builtin, ref
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.systems.actions import disjuncts
@@ -20,8 +22,7 @@ from tlaverify.models.systems.system import Action, TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 
 
-@dataclass(frozen=True, slots=True)
-class Column:
+class Column(Struct, frozen=True):
     """The initial predicate, an action, or the stuttering step. Names are unique in a table."""
 
     name: str

@@ -11,7 +11,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Container, Iterator, Sequence
-from dataclasses import dataclass
+
+from msgspec import Struct
 
 from tlaverify.induction.assumptions.shapes import list_typed
 from tlaverify.induction.graph.graph import Conjunct
@@ -24,8 +25,7 @@ from tlaverify.language.semantics.printing import called
 from tlaverify.models.systems.system import TransitionSystem
 
 
-@dataclass(frozen=True, slots=True)
-class CandidateInvariant:
+class CandidateInvariant(Struct, frozen=True):
     """The conjunction of the formulas that the user gave.
 
     conjuncts  its parts, under names that a proof module can use.

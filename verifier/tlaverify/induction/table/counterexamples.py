@@ -10,10 +10,11 @@ Source: E. Clarke et al., "Counterexample-guided abstraction refinement", CAV 20
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
 from enum import Enum
 from itertools import permutations
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.explain.counterexample.action import STUTTERING
 from tlaverify.explain.counterexample.finite_search import (
@@ -32,6 +33,7 @@ from tlaverify.induction.table.columns import list_columns
 from tlaverify.induction.table.conjuncts import CandidateInvariant
 from tlaverify.induction.table.nearby import NearbySearch
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, builtin, ref
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.models.evaluate.action_taken import ActionTaken
@@ -49,8 +51,7 @@ class Scopes(Enum):
     LARGER = "three elements and three numbers, the sizes in a model, all integers, and near reachable states"
 
 
-@dataclass(frozen=True, slots=True)
-class Refinement:
+class Refinement(Struct, frozen=True):
     """The premises at the end of a search, and its counterexample in which all conjuncts hold, if any."""
 
     premises: tuple[str, ...]

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
 from functools import cached_property, partial
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.explain.refute import Refutation
 from tlaverify.induction.assumptions.shapes import list_typed
@@ -20,14 +21,14 @@ from tlaverify.induction.table.counterexamples import CounterexampleSearch, Scop
 from tlaverify.kernel.diagnostic import error_at
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bind, Term
 
 _SHARE_OF_GLANCE: Final = 0.04
 """Of a brief attempt.  A glance takes a few tenths of a second."""
 
 
-@dataclass
-class FixedCells:
+class FixedCells(Struct, dict=True):
     """The attributes are valid at any time, also after Ctrl-C.
 
     invariant    the conjuncts by their names.

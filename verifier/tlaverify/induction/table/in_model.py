@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
@@ -18,6 +17,7 @@ from tlaverify.induction.table.conjuncts import CandidateInvariant
 from tlaverify.induction.table.reachable import ranges_over_numbers
 from tlaverify.induction.table.table import ModelOutcome
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, conjunction
 from tlaverify.models.evaluate.values import to_text
 from tlaverify.models.modelcheck.decision import ModelAnswer

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from tlaverify.induction.engine.effort import FIRST_PASSES
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import CellKey
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.solvers.schedule.parts import parts_of
 
 

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Final
+
+from msgspec import Struct, field
 
 from tlaverify.encodings.horizon import needs_skolem_function
 from tlaverify.induction.graph.builder import CellBuilder
@@ -31,8 +32,7 @@ if TYPE_CHECKING:
 _UNSORTED: Final = {*STANDARD_MODULE, "REC", "RECSET", "Cardinality"}
 
 
-@dataclass
-class OpenTable:
+class OpenTable(Struct, dict=True):
     """The attributes are valid at any time, also after Ctrl-C.  What is costly is computed when first read.
 
     typed    the conjuncts that give variables their types.

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
 from pathlib import Path
+
+from msgspec import Struct
 
 from tlaverify.check.session.caching import Caches
 from tlaverify.induction.table.table import Cell, LiveCells
@@ -12,8 +13,7 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.solvers.schedule.result import Result
 
 
-@dataclass(frozen=True, slots=True)
-class InductiveOptions:
+class InductiveOptions(Struct, frozen=True):
     """How to check a candidate.
 
     roots       the folders in which to find modules, after that of the specification.

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.opening import open_exploration
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bind
 from tlaverify.models.modelcheck.decision import ModelAnswer
 from tlaverify.models.modelcheck.exploration import ExplorationListener

@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from pathlib import Path
 
 from tlaverify.check.session.modules.workspace import Workspace
@@ -28,6 +27,7 @@ from tlaverify.kernel.binders import eta
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Level, Term, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import library_modules

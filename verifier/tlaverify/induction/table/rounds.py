@@ -6,8 +6,9 @@ import json
 import os
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
 from typing import Any
+
+from msgspec import Struct, field
 
 from tlaverify.induction.engine.effort import Effort
 from tlaverify.induction.finite.cells import ConfirmedStep
@@ -30,8 +31,7 @@ from tlaverify.models.evaluate.values import (
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 
 
-@dataclass(frozen=True, slots=True)
-class Round:
+class Round(Struct, frozen=True):
     """``rows`` has the text of each conjunct.  The premises of a plan need not be conjuncts any more."""
 
     rows: Mapping[str, str] = field(default_factory=dict)

@@ -6,7 +6,6 @@ import os
 import time
 from collections.abc import Callable, Iterator, Sequence, Set
 from contextlib import suppress
-from dataclasses import replace
 from functools import cache, partial
 from typing import Final, TypeVar
 
@@ -61,6 +60,7 @@ from tlaverify.induction.table.written.proof_file import ProofFile
 from tlaverify.induction.table.written.table_proof import TableProof
 from tlaverify.induction.table.written.theorems import UserTheorems
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, builtin, conjunction
 from tlaverify.kernel.verdict import Cause
 from tlaverify.language.semantics.naming import NamesAt

@@ -7,7 +7,6 @@ about the real initial states, and no test of the text recognises every such INI
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from itertools import takewhile
 
 from tlaverify.induction.assumptions.shapes import list_assigned, list_typed
@@ -16,6 +15,7 @@ from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import canonical
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Bind,

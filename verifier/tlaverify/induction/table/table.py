@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field
 from enum import Enum
 from typing import Final, TypeAlias
+
+from msgspec import Struct, field
 
 from tlaverify.check.ledger.model import QuestionPart
 from tlaverify.explain.refute import Refutation
@@ -39,8 +40,7 @@ LiveCells: TypeAlias = dict[str, list[CellStatus | None]]
 """The rows of an unfinished table, by conjunct.  None marks a cell that is not reached yet."""
 
 
-@dataclass(frozen=True, slots=True)
-class Cell:
+class Cell(Struct, frozen=True):
     """Whether Init implies a conjunct, or an action preserves it in all states that satisfy the candidate.
 
     formula     the statement of the cell as TLA+ text.
@@ -81,8 +81,7 @@ class Cell:
         return self.reason in (NOT_REACHED, NOT_TRIED)
 
 
-@dataclass(frozen=True, slots=True)
-class ConjunctRow:
+class ConjunctRow(Struct, frozen=True):
     """A conjunct with a cell for each column.
 
     formula   the conjunct as TLA+ text; it may have several lines.
@@ -102,8 +101,7 @@ class ConjunctRow:
         return self.violated is not None or self.cells[0].status is CellStatus.COUNTEREXAMPLE
 
 
-@dataclass(frozen=True, slots=True)
-class ModelOutcome:
+class ModelOutcome(Struct, frozen=True):
     """The result of exploring the TLC model. At most one of the first three fields is not empty.
 
     violated  the invariants and lemmas that are false in the model, and its faults.  Without a model,
@@ -122,8 +120,7 @@ class ModelOutcome:
     warnings: tuple[Diagnostic, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class InvarianceClaim:
+class InvarianceClaim(Struct, frozen=True):
     """The texts in ``specification => []goal``, and of each conjunct; empty if the module defines it."""
 
     specification: str
@@ -149,8 +146,7 @@ class Inductiveness(Enum):
     INTERRUPTED = "interrupted"
 
 
-@dataclass(frozen=True, slots=True)
-class InductionTable:
+class InductionTable(Struct, frozen=True):
     """The answers for a candidate invariant.
 
     title        the candidate by the names of its parts: ``Inv /\\ Lemma1``.

@@ -7,7 +7,6 @@ same step as an earlier one costs nothing.  ``bench known --ablate`` finds an in
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.encodings.encode import INSTANTIATED
@@ -17,6 +16,7 @@ from tlaverify.induction.graph.attempts import MOST_PASSES, OpenCell, add_assump
 from tlaverify.induction.graph.cells import INIT, WHOLE, CellKey, CellPlan
 from tlaverify.induction.table.open_table import OpenTable
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.models.systems.houdini import houdini
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.induction.finite.cells import ConfirmedStep
@@ -17,6 +16,7 @@ from tlaverify.induction.table.table import NOT_REACHED, NOT_TRIED, Cell, CellSt
 from tlaverify.induction.table.written.table_proof import TableProof
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.rewrite import children
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Symbol, is_builtin
 
 

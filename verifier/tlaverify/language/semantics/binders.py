@@ -18,7 +18,8 @@ Source: "Specifying Systems", section 16.1.2 and table 3 (what a tuple pattern a
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+
+from msgspec import Struct
 
 from tlaverify.kernel.binders import bind, fresh
 from tlaverify.kernel.rewrite import substitute
@@ -36,8 +37,7 @@ from tlaverify.kernel.term import (
 )
 
 
-@dataclass(frozen=True, slots=True)
-class Group:
+class Group(Struct, frozen=True):
     """Variables with a common domain (None: unbounded); ``tupled`` if they form a tuple pattern."""
 
     symbols: tuple[Symbol, ...]

@@ -8,12 +8,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from contextlib import suppress
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.kernel.declarations import map_terms
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Symbol, Term
 from tlaverify.kernel.work import OutOfWork, at_most
 from tlaverify.language.semantics.meaning import statement_digest

@@ -9,11 +9,11 @@ from __future__ import annotations
 import json
 from collections import ChainMap
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from functools import cache
 from importlib import resources
 
 from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol
 from tlaverify.language.semantics.clashes import expanded_digest
 from tlaverify.language.semantics.meaning import reached

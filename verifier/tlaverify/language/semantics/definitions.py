@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 from typing import TYPE_CHECKING, TypeVar
 
 from tlaverify.kernel.binders import bind, fresh, lambda_, with_level
 from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Binder, Bound, Kind, LetDef, Level, Symbol, Term, builtin, ref
 from tlaverify.language.semantics.instance import instantiate_in_let
 from tlaverify.language.semantics.levels import info_of

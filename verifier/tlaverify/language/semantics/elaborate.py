@@ -11,7 +11,8 @@ with the same name.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+
+from msgspec import Struct
 
 from tlaverify.kernel.declarations import local_constant
 from tlaverify.kernel.rewrite import substitute
@@ -40,8 +41,7 @@ from tlaverify.language.semantics.scope import (
 from tlaverify.language.syntax import ast
 
 
-@dataclass(frozen=True, slots=True)
-class Introduced:
+class Introduced(Struct, frozen=True):
     """The declarations of a TAKE or PICK.
 
     ``news`` are the declared constants, with their domains if the bound has one and is not a tuple pattern.
@@ -53,39 +53,34 @@ class Introduced:
     facts: tuple[Term, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class NamedFact:
+class NamedFact(Struct, frozen=True):
     """A theorem or named assumption; the parameters of its instance are already replaced in the statement."""
 
     entry: FactEntry
     statement: Term | Sequent
 
 
-@dataclass(frozen=True, slots=True)
-class StepFact:
+class StepFact(Struct, frozen=True):
     """The name of a step."""
 
     entry: StepEntry
 
 
-@dataclass(frozen=True, slots=True)
-class BackendFact:
+class BackendFact(Struct, frozen=True):
     """A TLAPS pragma: ``SMT``, ``SMTT(60)``, ``PTL``, ..."""
 
     backend: Backend
     args: tuple[Term, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class ModuleFact:
+class ModuleFact(Struct, frozen=True):
     """``MODULE M``: all theorems and assumptions of M that are in scope."""
 
     module: str
     entries: tuple[FactEntry, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class FormulaFact:
+class FormulaFact(Struct, frozen=True):
     """Any other expression.  It must be proved before it can be used (also ``<1>2!1`` and ``Thm!1``)."""
 
     formula: Term | Sequent

@@ -9,7 +9,6 @@ Source: "Specifying Systems", sections 17.5 and 17.6.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from tlaverify.kernel.binders import eta, lambda_
@@ -17,6 +16,7 @@ from tlaverify.kernel.declarations import map_terms
 from tlaverify.kernel.instantiation import NotInstantiable
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.sequent import Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Symbol, Term, builtin, conjunction
 from tlaverify.language.semantics.clashes import imported_names
 from tlaverify.language.semantics.instantiation import ModuleInstance

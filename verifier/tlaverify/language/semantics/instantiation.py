@@ -15,7 +15,6 @@ from __future__ import annotations
 
 from collections import ChainMap
 from contextlib import suppress
-from dataclasses import replace
 from functools import cache
 from typing import TYPE_CHECKING
 
@@ -25,6 +24,7 @@ from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import beta, map_children, subterms
 from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Lambda, Level, Symbol, Term, is_builtin_of
 from tlaverify.language.semantics.instance_values import parameter_limits, substituted_values
 from tlaverify.language.semantics.levels import Analysis, info_of

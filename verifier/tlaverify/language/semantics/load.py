@@ -9,15 +9,17 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
 from functools import cache, lru_cache
 from importlib import resources
 from pathlib import Path
 from typing import Final
 
+from msgspec import Struct, field
+
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, Severity, error_at
 from tlaverify.kernel.identity import Identity
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.clashes import COPY
 from tlaverify.language.semantics.copies import differences, replace_stubs, with_copies
 from tlaverify.language.semantics.files import DISK, Files, file_state, stays_inside
@@ -52,8 +54,7 @@ _IN_TLC: Final = _BUILT_IN | {
 """The library modules that TLC finds whatever its class path is."""
 
 
-@dataclass(frozen=True, slots=True)
-class _Reading:
+class _Reading(Struct, frozen=True):
     """A project's module that is being read, or has been.
 
     found  for each module that it names, the place of the name and the result of the search.

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable, Iterator
-from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Definition, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Level, Symbol, Term, declared_symbol
 from tlaverify.language.semantics import statements
 from tlaverify.language.semantics.clashes import imported_names

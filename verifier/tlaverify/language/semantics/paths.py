@@ -10,8 +10,9 @@ Source: L. Lamport, "TLA+2: A Preliminary Guide", section 6 (naming subexpressio
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
+
+from msgspec import Struct, field
 
 from tlaverify.kernel.binders import lambda_, let, open_lambda
 from tlaverify.kernel.declarations import close_sequent, free_locals
@@ -45,8 +46,7 @@ if TYPE_CHECKING:
 Component = ast.Name | ast.Select | ast.Args
 
 
-@dataclass(slots=True)
-class _Position:
+class _Position(Struct):
     """The current position while a path is followed."""
 
     node: ast.Expr | ast.NewDecl

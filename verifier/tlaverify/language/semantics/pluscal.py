@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from dataclasses import replace
 
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.redefinitions import list_redefinitions
 from tlaverify.language.semantics.translations import point_into_algorithm

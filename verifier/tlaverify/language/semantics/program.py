@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from msgspec import Struct, field
+
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.identity import Identity, identity_of
 from tlaverify.kernel.sequent import Definition, New, Place, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Level, Symbol, Term
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.scope import Defined, Entry, FactEntry, InstanceEntry, Scope
@@ -21,24 +23,21 @@ if TYPE_CHECKING:
     from tlaverify.language.syntax.source import Source
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class DeclaredUnit:
+class DeclaredUnit(Struct, frozen=True, eq=False):
     """CONSTANTS or VARIABLES."""
 
     symbols: tuple[Symbol, ...]
     place: Place
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class DefinedUnit:
+class DefinedUnit(Struct, frozen=True, eq=False):
     """``Op(x) == e`` or ``f[x \\in S] == e``."""
 
     definition: Definition
     place: Place
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class InstanceUnit:
+class InstanceUnit(Struct, frozen=True, eq=False):
     """``I == INSTANCE M`` (or plain INSTANCE, ``entry`` None)."""
 
     entry: InstanceEntry | None
@@ -46,8 +45,7 @@ class InstanceUnit:
     place: Place
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class AssumedUnit:
+class AssumedUnit(Struct, frozen=True, eq=False):
     """ASSUME or AXIOM; ``name`` is None if it has none in the text."""
 
     name: str | None
@@ -57,8 +55,7 @@ class AssumedUnit:
     place: Place
 
 
-@dataclass(frozen=True, eq=False)
-class TheoremUnit:
+class TheoremUnit(Struct, frozen=True, eq=False, dict=True):
     """A theorem.  ``id`` is its name, or ``line 12`` if it has none (``line 12#2`` for a second one there).
 
     before   the scope before the theorem, in which ``node.statement`` is elaborated.  It contains the facts
@@ -94,8 +91,7 @@ class TheoremUnit:
         return inner if self.name is None else inner.bind(self.name, replace(self.entry, theorem=False))
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class RefusedUnit:
+class RefusedUnit(Struct, frozen=True, eq=False):
     """A theorem whose statement could not be read.  Nothing may depend on it, and its name has no meaning.
 
     ``id`` is as for a ``TheoremUnit``; ``why`` is the reason in words.
@@ -107,8 +103,7 @@ class RefusedUnit:
     place: Place
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class UseHideUnit:
+class UseHideUnit(Struct, frozen=True, eq=False):
     """USE or HIDE at module level.  ``elaborate`` resolves its facts and definitions in ``before``.
 
     ``id`` is ``line 12``, as for an unnamed theorem.
@@ -120,8 +115,7 @@ class UseHideUnit:
     place: Place
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class NestedUnit:
+class NestedUnit(Struct, frozen=True, eq=False):
     """A nested module."""
 
     module: ModuleInfo
@@ -140,8 +134,7 @@ Unit = (
 )
 
 
-@dataclass(frozen=True, slots=True, weakref_slot=True, eq=False)
-class ModuleInfo:
+class ModuleInfo(Struct, frozen=True, eq=False, weakref=True):
     """One elaborated module.
 
     units      its own units in the order of the text.
@@ -272,8 +265,7 @@ def _constant_statement(statement: Term | Sequent, scope: Scope) -> bool:
     return _constant_statement(statement.goal, scope)
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class Program:
+class Program(Struct, frozen=True, eq=False):
     """A module with all modules that it extends or instantiates.
 
     ``modules`` has all modules by name (for nested ones, see ``NestedUnit``); ``main`` is the requested one.

@@ -7,11 +7,13 @@ proof step can keep the scope before it.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import TYPE_CHECKING, Final, NamedTuple, Protocol
 
+from msgspec import Struct
+
 from tlaverify.kernel.sequent import Definition, Place, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Lambda, Level, Symbol, Term
 from tlaverify.language.semantics.table import Table
 from tlaverify.language.syntax import ast
@@ -23,8 +25,7 @@ if TYPE_CHECKING:
 Statement = Term | Sequent
 
 
-@dataclass(frozen=True, slots=True)
-class OperatorInfo:
+class OperatorInfo(Struct, frozen=True):
     """The level information of an operator ("Specifying Systems" 17.2).
 
     level    the level of its value if all arguments are constants.
@@ -56,8 +57,7 @@ class OperatorInfo:
         )
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class Text:
+class Text(Struct, frozen=True, eq=False):
     """The syntax tree behind a name, for subexpression references (``Op(a)!1!2``, ``<1>2!Q``).
 
     The body is elaborated in ``scope``, extended by ``params`` (BOUND symbols with their names).  For a name
@@ -77,8 +77,7 @@ class Text:
     operands: tuple[ast.Expr, ...] = ()
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class Declared:
+class Declared(Struct, frozen=True, eq=False):
     """A CONSTANT, VARIABLE, NEW symbol, bound variable or formal parameter."""
 
     symbol: Symbol
@@ -89,8 +88,7 @@ class Declared:
         return (0,) * self.symbol.arity
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class Backend:
+class Backend(Struct, frozen=True, eq=False):
     """A TLAPS pragma such as ``SMT``.  Citing it as a fact selects provers; it states nothing."""
 
     name: str
@@ -98,8 +96,7 @@ class Backend:
     arity: int = 0
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class Defined:
+class Defined(Struct, frozen=True, eq=False):
     """An operator with its definition; ``backend`` is set if the definition has a ``by`` pragma."""
 
     definition: Definition
@@ -113,8 +110,7 @@ class Defined:
         return tuple(p.arity for p in self.definition.params)
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class Interpreted:
+class Interpreted(Struct, frozen=True, eq=False):
     """An operator of a standard module that is in ``kernel.operators``; ``name`` is its name there."""
 
     name: str
@@ -127,8 +123,7 @@ class Interpreted:
         return (0,) * self.arity
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class LetDefined:
+class LetDefined(Struct, frozen=True, eq=False):
     """An operator of an enclosing LET, as a BOUND symbol; ``arities`` are those of its parameters."""
 
     symbol: Symbol
@@ -138,8 +133,7 @@ class LetDefined:
     place: Place | None = None
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class Forward:
+class Forward(Struct, frozen=True, eq=False):
     """An operator between its RECURSIVE declaration and its definition."""
 
     symbol: Symbol
@@ -148,8 +142,7 @@ class Forward:
     place: Place | None = None
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class Meaning:
+class Meaning(Struct, frozen=True, eq=False):
     """A name for a term or operator (Lambda): a member of an INSTANCE in a LET, or ``@`` in a proof."""
 
     term: Term
@@ -183,8 +176,7 @@ class KnownStatement(NamedTuple):
     text: Text | None
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class FactEntry:
+class FactEntry(Struct, frozen=True, eq=False):
     """A named ASSUME, AXIOM or theorem.
 
     name        as it is cited: ``Thm``, ``I!Thm``.
@@ -229,8 +221,7 @@ class FactEntry:
         return tuple(p.arity for p in self.params)
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class StepEntry:
+class StepEntry(Struct, frozen=True, eq=False):
     """A proof step in scope: ``<1>2``.
 
     ``statement`` is the formula that its name represents in an expression; None if the step asserts nothing
@@ -249,8 +240,7 @@ class StepEntry:
         return ()
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class InstanceEntry:
+class InstanceEntry(Struct, frozen=True, eq=False):
     """``I(p) == INSTANCE M WITH ...``: ``members`` has the entries of M after the substitution.
 
     The parameters of the instance are the first parameters of each member.
@@ -263,8 +253,7 @@ class InstanceEntry:
     local: bool = False
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class ModuleEntry:
+class ModuleEntry(Struct, frozen=True, eq=False):
     """A nested module, as named in INSTANCE (and in ``MODULE M`` facts)."""
 
     module: ModuleInfo
@@ -275,23 +264,20 @@ ANY_NAME: Final = "INSTANCE"
 names."""
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class Broken:
+class Broken(Struct, frozen=True, eq=False):
     """A name whose definition was refused.  Its uses are not reported again."""
 
     name: str
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class Unsupported:
+class Unsupported(Struct, frozen=True, eq=False):
     """A member of an instance whose substitution would be unsound.  Its uses are refused."""
 
     name: str
     reason: str
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class Ambiguous:
+class Ambiguous(Struct, frozen=True, eq=False):
     """A name with two different meanings.  Its uses are refused.
 
     ``reason`` follows the name in a message, and ``places`` are those of the meanings.
@@ -327,8 +313,7 @@ def place_of(entry: Entry | None) -> Place | None:
     return entry.definition.place if isinstance(entry, Defined) else getattr(entry, "place", None)
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class Scope:
+class Scope(Struct, frozen=True, eq=False):
     """Everything that is declared, defined, assumed and proved before a place in the text.
 
     module       the module whose text is being read; ``source`` is its text (for places).

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.sequent import Place, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Level, is_builtin_of
 from tlaverify.language.semantics.clashes import TWO_MEANINGS
 from tlaverify.language.semantics.levels import level_of

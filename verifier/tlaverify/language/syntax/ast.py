@@ -4,22 +4,20 @@ Every node has the span of its text.  Names have their canonical ASCII spelling 
 ``\\cup`` ...), whatever spelling or Unicode symbol the text uses.  Comments are gone.  Parentheses remain as
 nodes, because they affect how operators may be combined.
 
-Never change a node: use ``dataclasses.replace``.  The classes are not frozen only because that makes the
-creation of a node four times as slow.
-
 Source: L. Lamport, "Specifying Systems", part IV, and "TLA+2: A Preliminary Guide" for proofs, labels and
 subexpression names.
 """
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.kernel.diagnostic import Diagnostic
 
 
-@dataclass(unsafe_hash=True, slots=True, order=True)
-class Span:
+class Span(Struct, frozen=True, order=True):
     """A range of text: lines and columns count from 1, columns in characters; the end is exclusive."""
 
     line: int
@@ -31,15 +29,33 @@ class Span:
 NOWHERE = Span(0, 0, 0, 0)
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Node:
+_NOT_COMPARED: Final = ("span", "name_spans", "problems")
+
+
+class Node(Struct, frozen=True, kw_only=True):
     """The base class of all nodes.  Equality ignores spans."""
 
-    span: Span = field(compare=False, repr=False, kw_only=True, default=NOWHERE)
+    span: Span = NOWHERE
+
+    def list_parts(self) -> tuple[object, ...]:
+        """The values of the fields, in their order, without the spans."""
+        return tuple([getattr(self, name) for name in self.__struct_fields__ if name not in _NOT_COMPARED])
+
+    def __eq__(self, other: object) -> bool:
+        return type(other) is type(self) and self.list_parts() == other.list_parts()
+
+    def __ne__(self, other: object) -> bool:  # a Struct has its own, which compares all fields
+        return not self == other
+
+    def __hash__(self) -> int:
+        return hash(self.list_parts())
+
+    def __repr__(self) -> str:
+        names = (name for name in self.__struct_fields__ if name not in _NOT_COMPARED)
+        return f"{type(self).__name__}({', '.join(f'{name}={getattr(self, name)!r}' for name in names)})"
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Name(Node):
+class Name(Node, frozen=True):
     """One component ``op(args)`` of a path.
 
     ``name`` is an identifier, an operator in canonical spelling (unary minus is ``-.``), or a step reference
@@ -50,22 +66,19 @@ class Name(Node):
     args: tuple[Expr, ...] = ()
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Select(Node):
+class Select(Node, frozen=True):
     """A component of a subexpression path: ``!1``, ``!<<``, ``!>>``, ``!@``, ``!:``."""
 
     what: str
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Args(Node):
+class Args(Node, frozen=True):
     """A component ``!(e1, ..., en)`` of a subexpression path: instantiates bound variables."""
 
     args: tuple[Expr, ...]
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class OpApp(Node):
+class OpApp(Node, frozen=True):
     """Operator application or reference: ``x``, ``a + b``, ``Op(e)``, ``I!Op(e)``, ``Op(a)!(m)!1``.
 
     Prefix, infix and postfix operators, user-defined or built in, are
@@ -77,48 +90,41 @@ class OpApp(Node):
     path: tuple[Name | Select | Args, ...]
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class NumberLiteral(Node):
+class NumberLiteral(Node, frozen=True):
     value: int
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class DecimalLiteral(Node):
+class DecimalLiteral(Node, frozen=True):
     text: str
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class StringLiteral(Node):
+class StringLiteral(Node, frozen=True):
     """A string literal; ``value`` is unescaped and unquoted."""
 
     value: str
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Paren(Node):
+class Paren(Node, frozen=True):
     body: Expr
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Junction(Node):
+class Junction(Node, frozen=True):
     """A bulleted list; ``op`` is ``/\\`` or ``\\/``."""
 
     op: str
     items: tuple[Expr, ...]
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class BindGroup(Node):
+class BindGroup(Node, frozen=True):
     """``x, y \\in S`` (``tupled`` false), ``<<x, y>> \\in S`` (true), or unbounded (``domain`` None)."""
 
     names: tuple[str, ...]
     domain: Expr | None
     tupled: bool = False
-    name_spans: tuple[Span, ...] = field(compare=False, repr=False, default=())
+    name_spans: tuple[Span, ...] = ()
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Quant(Node):
+class Quant(Node, frozen=True):
     """``kind`` is ``\\A``, ``\\E``, ``\\AA`` or ``\\EE``."""
 
     kind: str
@@ -126,163 +132,140 @@ class Quant(Node):
     body: Expr
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Choose(Node):
+class Choose(Node, frozen=True):
     bind: BindGroup
     body: Expr
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class SetEnum(Node):
+class SetEnum(Node, frozen=True):
     items: tuple[Expr, ...]
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class SetFilter(Node):
+class SetFilter(Node, frozen=True):
     """``{x \\in S : P}``."""
 
     bind: BindGroup
     body: Expr
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class SetMap(Node):
+class SetMap(Node, frozen=True):
     """``{e : x \\in S, ...}``."""
 
     body: Expr
     binds: tuple[BindGroup, ...]
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class FnCons(Node):
+class FnCons(Node, frozen=True):
     """``[x \\in S, ... |-> e]``."""
 
     binds: tuple[BindGroup, ...]
     body: Expr
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class FnApp(Node):
+class FnApp(Node, frozen=True):
     """``f[e1, ..., en]``."""
 
     fn: Expr
     args: tuple[Expr, ...]
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class FnSet(Node):
+class FnSet(Node, frozen=True):
     """``[S -> T]``."""
 
     domain: Expr
     codomain: Expr
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class RecCons(Node):
+class RecCons(Node, frozen=True):
     """``[f |-> e, ...]``."""
 
     fields: tuple[tuple[str, Expr], ...]
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class RecSet(Node):
+class RecSet(Node, frozen=True):
     """``[f : S, ...]``."""
 
     fields: tuple[tuple[str, Expr], ...]
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Field(Node):
+class Field(Node, frozen=True):
     """``e.f``."""
 
     record: Expr
     name: str
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Tuple(Node):
+class Tuple(Node, frozen=True):
     items: tuple[Expr, ...]
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Times(Node):
+class Times(Node, frozen=True):
     """``S1 \\X S2 \\X ...`` (one node for the whole unparenthesised product)."""
 
     factors: tuple[Expr, ...]
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Update(Node):
+class Update(Node, frozen=True):
     """``![e1]...!.f = value``: each path element is the tuple of arguments in brackets, or a field name."""
 
     path: tuple[tuple[Expr, ...] | str, ...]
     value: Expr
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Except(Node):
+class Except(Node, frozen=True):
     fn: Expr
     updates: tuple[Update, ...]
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class At(Node):
+class At(Node, frozen=True):
     """``@`` in an EXCEPT value (or in a proof step: the previous right-hand side)."""
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class If(Node):
+class If(Node, frozen=True):
     test: Expr
     then: Expr
     other: Expr
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Case(Node):
+class Case(Node, frozen=True):
     """``CASE p1 -> e1 [] ... [] OTHER -> e``."""
 
     arms: tuple[tuple[Expr, Expr], ...]
     other: Expr | None
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class LetIn(Node):
+class LetIn(Node, frozen=True):
     units: tuple[Unit, ...]
     body: Expr
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Arity(Node):
+class Arity(Node, frozen=True):
     """A declared or formal operator: ``x`` has arity 0, ``F(_, _)`` arity 2."""
 
     name: str
     arity: int = 0
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class LambdaExpr(Node):
+class LambdaExpr(Node, frozen=True):
     params: tuple[Arity, ...]
     body: Expr
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Box(Node):
+class Box(Node, frozen=True):
     """``[A]_v``."""
 
     action: Expr
     sub: Expr
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Angle(Node):
+class Angle(Node, frozen=True):
     """``<<A>>_v``."""
 
     action: Expr
     sub: Expr
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Fairness(Node):
+class Fairness(Node, frozen=True):
     """``WF_v(A)`` or ``SF_v(A)``; ``kind`` is ``WF_`` or ``SF_``."""
 
     kind: str
@@ -290,8 +273,7 @@ class Fairness(Node):
     action: Expr
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Label(Node):
+class Label(Node, frozen=True):
     """``lab(x, y) :: e``."""
 
     name: str
@@ -299,8 +281,7 @@ class Label(Node):
     body: Expr | AssumeProve
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class NewDecl(Node):
+class NewDecl(Node, frozen=True):
     """``NEW CONSTANT x \\in S``: ``kind`` is CONSTANT, VARIABLE, STATE, ACTION or TEMPORAL."""
 
     kind: str
@@ -308,8 +289,7 @@ class NewDecl(Node):
     domain: Expr | None = None
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class AssumeProve(Node):
+class AssumeProve(Node, frozen=True):
     """``ASSUME a1, ... PROVE g``; ``boxed`` for the ``[]ASSUME ... []PROVE`` form."""
 
     assumes: tuple[NewDecl | Expr | AssumeProve, ...]
@@ -351,23 +331,19 @@ Expr = (
 )
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class ConstantDecl(Node):
+class ConstantDecl(Node, frozen=True):
     ops: tuple[Arity, ...]
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class VariableDecl(Node):
+class VariableDecl(Node, frozen=True):
     names: tuple[Arity, ...]
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class RecursiveDecl(Node):
+class RecursiveDecl(Node, frozen=True):
     ops: tuple[Arity, ...]
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class OpDef(Node):
+class OpDef(Node, frozen=True):
     """``Op(a, F(_)) == e``.
 
     ``pragma`` holds the text inside a ``(*{ ... }*)`` comment that follows the
@@ -381,8 +357,7 @@ class OpDef(Node):
     pragma: str | None = None
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class FnDef(Node):
+class FnDef(Node, frozen=True):
     """``f[x \\in S, ...] == e``."""
 
     name: str
@@ -391,16 +366,14 @@ class FnDef(Node):
     local: bool = False
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Substitution(Node):
+class Substitution(Node, frozen=True):
     """``name <- value``; the value may name an operator (an OpApp without arguments, or a LambdaExpr)."""
 
     name: str
     value: Expr
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class InstanceDef(Node):
+class InstanceDef(Node, frozen=True):
     """``I(x) == INSTANCE M WITH ...``; ``name`` is None for a plain ``INSTANCE M WITH ...``."""
 
     name: str | None
@@ -410,8 +383,7 @@ class InstanceDef(Node):
     local: bool = False
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Assumption(Node):
+class Assumption(Node, frozen=True):
     """ASSUME, ASSUMPTION or AXIOM."""
 
     keyword: str
@@ -419,8 +391,7 @@ class Assumption(Node):
     body: Expr
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Theorem(Node):
+class Theorem(Node, frozen=True):
     """THEOREM, LEMMA, PROPOSITION or COROLLARY; ``proof`` is None if the text has none."""
 
     keyword: str
@@ -429,21 +400,18 @@ class Theorem(Node):
     proof: Proof | None
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class RefusedTheorem(Node):
+class RefusedTheorem(Node, frozen=True):
     """A theorem whose statement has a syntax error (see ``recover``): only its name is known."""
 
     keyword: str
     name: str | None
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Separator(Node):
+class Separator(Node, frozen=True):
     """``----``."""
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Module(Node):
+class Module(Node, frozen=True):
     """``problems`` are the errors in theorems that could not be read (see ``recover``).
 
     ``translated`` says that some units are not in the text: they come from its PlusCal algorithm.
@@ -452,27 +420,23 @@ class Module(Node):
     name: str
     extends: tuple[tuple[str, Span], ...]
     units: tuple[Unit, ...]
-    problems: tuple[Diagnostic, ...] = field(compare=False, repr=False, default=())
+    problems: tuple[Diagnostic, ...] = ()
     translated: bool = False
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class OmittedProof(Node):
+class OmittedProof(Node, frozen=True):
     pass
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Unreadable(OmittedProof):
+class Unreadable(OmittedProof, frozen=True):
     """A proof with a syntax error (see ``recover``)."""
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Obvious(Node):
+class Obvious(Node, frozen=True):
     pass
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class By(Node):
+class By(Node, frozen=True):
     """``BY [ONLY] facts DEF defs``.
 
     A fact is an expression (a step or theorem name is an OpApp) or ``MODULE M`` (an OpApp whose only name is
@@ -485,16 +449,14 @@ class By(Node):
     only: bool = False
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Steps(Node):
+class Steps(Node, frozen=True):
     steps: tuple[Step, ...]
 
 
 Proof = OmittedProof | Obvious | By | Steps
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class StepId(Node):
+class StepId(Node, frozen=True):
     """``<2>3.``: level 2, label ``3``; the label is None for an unnamed step (``<2>``, ``<2>.``)."""
 
     level: int
@@ -506,49 +468,40 @@ class StepId(Node):
         return f"<{self.level}>{self.label or ''}"
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Assertion(Node):
+class Assertion(Node, frozen=True):
     statement: Expr | AssumeProve
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Suffices(Node):
+class Suffices(Node, frozen=True):
     statement: Expr | AssumeProve
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class CaseStep(Node):
+class CaseStep(Node, frozen=True):
     condition: Expr
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Pick(Node):
+class Pick(Node, frozen=True):
     binds: tuple[BindGroup, ...]
     body: Expr
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Take(Node):
+class Take(Node, frozen=True):
     binds: tuple[BindGroup, ...]
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Witness(Node):
+class Witness(Node, frozen=True):
     exprs: tuple[Expr, ...]
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Have(Node):
+class Have(Node, frozen=True):
     formula: Expr
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Define(Node):
+class Define(Node, frozen=True):
     units: tuple[Unit, ...]
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class UseHide(Node):
+class UseHide(Node, frozen=True):
     """``USE``/``HIDE [ONLY] facts DEF defs``, at module level or as a step."""
 
     hide: bool
@@ -557,8 +510,7 @@ class UseHide(Node):
     only: bool = False
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Qed(Node):
+class Qed(Node, frozen=True):
     pass
 
 
@@ -567,8 +519,7 @@ StepBody = (
 )
 
 
-@dataclass(unsafe_hash=True, slots=True)
-class Step(Node):
+class Step(Node, frozen=True):
     """One proof step; ``proof`` is None if the text has none, and for steps that need none."""
 
     id: StepId

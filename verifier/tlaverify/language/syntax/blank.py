@@ -17,6 +17,8 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
 
+from msgspec import Struct
+
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.language.syntax.ast import Span
 from tlaverify.language.syntax.source import Source
@@ -39,8 +41,7 @@ _COMMENT_EDGE = re.compile(r"\(\*|\*\)")
 _WIDE = re.compile("[\t\U00010000-\U0010ffff]")
 
 
-@dataclass(frozen=True, slots=True)
-class Pragma:
+class Pragma(Struct, frozen=True):
     """A ``(*{ ... }*)`` comment: its start (an offset into the blanked text) and its content."""
 
     start: int

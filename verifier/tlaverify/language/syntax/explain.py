@@ -10,10 +10,10 @@ from __future__ import annotations
 import re
 from collections import deque
 from collections.abc import Callable
-from dataclasses import dataclass, field
 from functools import cache
 from typing import Final
 
+from msgspec import Struct, field
 from tree_sitter import Language, LogType, Node, Parser
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
@@ -49,8 +49,7 @@ _LARGE_TEXT_CHARS: Final = 30_000
 _PROCESS = re.compile(r"process version:\d+, version_count:\d+, state:(\d+), row:(\d+), col:(\d+)")
 
 
-@dataclass
-class _Stop:
+class _Stop(Struct):
     """Extracts from the parser's log where it stops."""
 
     state: int = 0

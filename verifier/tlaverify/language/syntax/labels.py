@@ -8,9 +8,6 @@ named, and labels must differ unless they are inside different labels.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from dataclasses import fields
-
 from tlaverify.kernel.diagnostic import error_at
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.source import Source
@@ -39,9 +36,9 @@ def check_labels(module: ast.Module, source: Source) -> None:
         elif isinstance(node, ast.Step):
             stack += [(node.proof, None), (node.body, None if node.id.label is None else {})]
         elif isinstance(node, ast.By | ast.InstanceDef):
-            stack += [(part, None) for part in _parts(node)]
+            stack += [(part, None) for part in reversed(node.list_parts())]
         else:
-            stack += [(part, seen) for part in _parts(node)]
+            stack += [(part, seen) for part in reversed(node.list_parts())]
 
 
 def _note(label: ast.Label, seen: dict[str, ast.Span] | None, source: Source) -> None:
@@ -54,8 +51,3 @@ def _note(label: ast.Label, seen: dict[str, ast.Span] | None, source: Source) ->
         message = f"the label `{label.name}` is used twice"
         hint = f"it is also in line {first.line}: rename one of them"
         raise error_at("label", message, source.place(label.span), hints=(hint,))
-
-
-def _parts(node: ast.Node) -> Iterator[object]:
-    """The parts of a node, in reverse order."""
-    return (getattr(node, f.name) for f in reversed(fields(node)) if f.name not in ("span", "name_spans"))

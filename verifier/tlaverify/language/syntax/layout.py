@@ -24,6 +24,8 @@ from dataclasses import dataclass
 from itertools import pairwise, zip_longest
 from typing import Final
 
+from msgspec import Struct
+
 from tlaverify.language.syntax.blank import Blanked
 from tlaverify.language.syntax.operators import (
     CANONICAL,
@@ -35,8 +37,7 @@ from tlaverify.language.syntax.operators import (
 )
 
 
-@dataclass(frozen=True, slots=True)
-class Insertions:
+class Insertions(Struct, frozen=True):
     """Texts to insert into a text at ascending offsets."""
 
     at: tuple[int, ...] = ()
@@ -99,8 +100,7 @@ _UNIT_WORDS: Final = RESERVED & frozenset(
 )
 
 
-@dataclass(frozen=True, slots=True)
-class _Open:
+class _Open(Struct, frozen=True):
     """An open construct: a bulleted list, a bracket, LET, IF or CASE."""
 
     what: str
@@ -110,8 +110,7 @@ class _Open:
 _Stack = tuple[_Open, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class _Token:
+class _Token(Struct, frozen=True):
     text: str
     start: int
     column: int

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from msgspec import Struct
 
 from tlaverify.language.syntax.steps import QED, step_level, steps_and_units
 
 
-@dataclass(frozen=True, slots=True)
-class LastStep:
+class LastStep(Struct, frozen=True):
     """The last step of a proof without QED: the offsets of its ``<n>name``, and its level."""
 
     start: int

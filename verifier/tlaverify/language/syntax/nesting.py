@@ -11,39 +11,36 @@ overlap, the expression is illegal, unless both are the same left-associative op
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+
+from msgspec import Struct
 
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.ast import Expr, Span
 from tlaverify.language.syntax.operators import BY_THE_BOOK, OPERATORS, Fix, OperatorSyntax
 
 
-@dataclass(frozen=True, slots=True)
-class ChainOperator:
+class ChainOperator(Struct, frozen=True):
     """A prefix, infix or postfix operator in a chain."""
 
     operator: OperatorSyntax
     span: Span
 
 
-@dataclass(frozen=True, slots=True)
-class Subscript:
+class Subscript(Struct, frozen=True):
     """``[e1, ..., en]`` after a function."""
 
     args: tuple[Expr, ...]
     span: Span
 
 
-@dataclass(frozen=True, slots=True)
-class FieldAccess:
+class FieldAccess(Struct, frozen=True):
     """``.f`` after a record."""
 
     name: str
     span: Span
 
 
-@dataclass(frozen=True, slots=True)
-class OpenConstruct:
+class OpenConstruct(Struct, frozen=True):
     """The first part of a construct whose last part extends to the right as far as possible.
 
     Examples are ``\\A x \\in S :``, ``IF p THEN e ELSE``, ``LET ... IN`` and ``lab ::``.  ``build`` creates

@@ -9,9 +9,10 @@ DOMAIN is 9-9).  If SANY's ranges give another tree than the book and TLAPS, we 
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
 from enum import Enum
 from typing import Final
+
+from msgspec import Struct
 
 
 class Fix(Enum):
@@ -22,8 +23,7 @@ class Fix(Enum):
     POSTFIX = "postfix"
 
 
-@dataclass(frozen=True, slots=True)
-class OperatorSyntax:
+class OperatorSyntax(Struct, frozen=True):
     """An operator with its precedence range; ``left`` says that ``a op b op c`` is ``(a op b) op c``."""
 
     name: str

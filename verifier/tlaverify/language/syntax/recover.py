@@ -10,10 +10,12 @@ from __future__ import annotations
 import re
 from bisect import bisect_right
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
 from typing import Final
 
+from msgspec import Struct
+
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.structs import replace
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.blank import Blanked, blank
 from tlaverify.language.syntax.parse import parse_blanked, parse_module
@@ -39,8 +41,7 @@ def parse_readable(source: Source) -> ast.Module:
         return module
 
 
-@dataclass(frozen=True, slots=True)
-class _Broken:
+class _Broken(Struct, frozen=True):
     """A theorem with a syntax error. ``stated`` is true if the error is in the proof, not the statement."""
 
     region: Region

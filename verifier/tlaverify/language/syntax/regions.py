@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.language.syntax.steps import is_citation
 
 
-@dataclass(frozen=True, slots=True)
-class Region:
+class Region(Struct, frozen=True):
     """A theorem's offsets: its keyword is at ``start``, and its proof extends from ``proof`` to ``end``.
 
     proof  equals ``end`` if there is no proof.
@@ -90,8 +90,7 @@ def theorem_regions(text: str) -> tuple[Region, ...] | None:
     return tuple(regions)
 
 
-@dataclass(slots=True)
-class _Open:
+class _Open(Struct):
     """The theorem that is being read; its statement begins at ``body``."""
 
     keyword: str

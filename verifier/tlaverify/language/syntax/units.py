@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from abc import abstractmethod
 from collections.abc import Callable, Iterator
-from dataclasses import replace
 from typing import Final
 
 from tree_sitter import Node
 
+from tlaverify.kernel.structs import replace
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.ast import Arity, Expr, Name, OpApp, Unit
 from tlaverify.language.syntax.expressions import Expressions

@@ -2,16 +2,22 @@
 
 from __future__ import annotations
 
-import dataclasses
 from collections.abc import Callable, Iterator
-from dataclasses import fields
+from inspect import get_annotations
 from typing import Any, Final
 
+from tlaverify.kernel.structs import list_fields, replace
 from tlaverify.language.syntax import ast
+
+
+def _find_annotation(kind: type, name: str) -> str:
+    """The text of a field's type.  It would take long to evaluate the types of all nodes."""
+    return str(next(own[name] for own in map(get_annotations, kind.__mro__) if name in own))
+
 
 _LEAVES: Final = ("Span", "str", "str | None", "int", "bool")
 _PARTS: Final[dict[type, tuple[str, ...]]] = {
-    kind: tuple(f.name for f in dataclasses.fields(kind) if f.type not in _LEAVES)
+    kind: tuple(name for name in list_fields(kind) if _find_annotation(kind, name) not in _LEAVES)
     for kind in vars(ast).values()
     if isinstance(kind, type) and issubclass(kind, ast.Node)
 }
@@ -53,7 +59,7 @@ def move_spans(part: Any, move: Callable[[ast.Span], ast.Span]) -> Any:
     if isinstance(part, tuple):
         return tuple(move_spans(item, move) for item in part)
     if isinstance(part, ast.Node):
-        return type(part)(**{f.name: move_spans(getattr(part, f.name), move) for f in fields(part)})
+        return type(part)(**{name: move_spans(getattr(part, name), move) for name in list_fields(part)})
     return part
 
 
@@ -63,4 +69,4 @@ def map_parts(node: ast.Node, change: Callable[[Any], Any]) -> ast.Node:
     for name in _PARTS[type(node)]:
         if (old := getattr(node, name)) and (new := change(old)) is not old:
             changed[name] = new
-    return dataclasses.replace(node, **changed) if changed else node
+    return replace(node, **changed) if changed else node

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from msgspec import Struct
 
 from tlaverify.models.evaluate.values import Value
 
 
-@dataclass(frozen=True, slots=True)
-class ActionTaken:
+class ActionTaken(Struct, frozen=True):
     """An action with its arguments, such as ``Phase2b(a2)``, and its existential witnesses."""
 
     name: str

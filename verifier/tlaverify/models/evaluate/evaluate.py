@@ -9,8 +9,9 @@ FALSE are always correct.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass, field
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import subterms
@@ -24,8 +25,7 @@ from tlaverify.models.evaluate.work import OutOfFuel, Work
 Operator = Callable[[tuple[Value, ...]], Value | Undefined]
 
 
-@dataclass(frozen=True)
-class Interpretation:
+class Interpretation(Struct, frozen=True):
     """The interpretation of the symbols in a term.
 
     constants    the values of declared constants; for an operator, a closed Lambda or a function of values.

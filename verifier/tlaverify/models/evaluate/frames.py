@@ -7,14 +7,13 @@ a cache for each state.  A variable bound by a quantifier is rigid, so it is bou
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from msgspec import Struct, field
 
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.models.evaluate.values import Undefined, Value
 
 
-@dataclass(eq=False, slots=True)
-class Frame:
+class Frame(Struct, eq=False):
     """A state, and the next state to which primes refer; None if there is none."""
 
     state: dict[Symbol, Value]
@@ -22,8 +21,7 @@ class Frame:
     memo: dict[Symbol, Value | Undefined] = field(default_factory=dict)
 
 
-@dataclass(eq=False, slots=True)
-class Thunk:
+class Thunk(Struct, eq=False):
     """An unevaluated argument."""
 
     term: Term
@@ -31,8 +29,7 @@ class Thunk:
     memo: dict[Frame, Value | Undefined] = field(default_factory=dict)
 
 
-@dataclass(eq=False, slots=True)
-class Closure:
+class Closure(Struct, eq=False):
     """An operator argument, or an operator defined by LET."""
 
     params: tuple[Symbol, ...]

@@ -22,10 +22,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import dataclass
 from decimal import Decimal
 from operator import attrgetter
 from typing import TYPE_CHECKING, Any, ClassVar, Final, TypeAlias
+
+from msgspec import Struct
 
 if TYPE_CHECKING:
     from typing import Self
@@ -33,8 +34,7 @@ if TYPE_CHECKING:
     from tlaverify.models.evaluate.work import Work
 
 
-@dataclass(frozen=True, slots=True)
-class Undefined:
+class Undefined(Struct, frozen=True):
     """TLA+ does not determine the value, or the evaluator cannot find it; ``reason`` says why."""
 
     reason: str

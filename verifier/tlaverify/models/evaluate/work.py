@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from msgspec import Struct, field
 
 from tlaverify.models.evaluate.values import ORDER, Order, Value
 
@@ -11,8 +11,7 @@ class OutOfFuel(Exception):
     """The step budget is used up; the evaluation's result is Undefined."""
 
 
-@dataclass(slots=True)
-class Work:
+class Work(Struct):
     """The budget and the witnesses of an evaluation.
 
     steps      the remaining number of elementary steps; it does not depend on time.

@@ -8,13 +8,13 @@ from __future__ import annotations
 import sqlite3
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
-from dataclasses import replace
 from itertools import islice, product
 from math import inf
 from random import Random
 from typing import Final
 
 from tlaverify.kernel.meter import Operation, charge
+from tlaverify.kernel.structs import replace
 from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile, UnusableCheckpoint
 from tlaverify.models.modelcheck.checkpoints import Checkpoints
 from tlaverify.models.modelcheck.checks import Checks, not_checked

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
 from itertools import starmap
 from typing import Final, TypeAlias
 
+from msgspec import Struct
+
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, builtin, is_builtin, negation
 from tlaverify.models.modelcheck.graph import ExploredGraph
 from tlaverify.models.modelcheck.liveness import TRACE_ITERATIONS
@@ -42,8 +44,7 @@ An initial state has no first key.  A deadlock, or an error in an action, has no
 """
 
 
-@dataclass(frozen=True, slots=True)
-class PartialCheck:
+class PartialCheck(Struct, frozen=True):
     """A part of a check that single states or steps decide.  For ``tentative`` see ``SplitProperty``.
 
     holds_in_all  tests many keys at once; for an action, pairs of keys.

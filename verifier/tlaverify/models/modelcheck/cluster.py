@@ -10,9 +10,10 @@ import os
 import pickle
 import time
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
 from statistics import median
 from typing import Any, Final, NamedTuple, TypeVar
+
+from msgspec import Struct
 
 from tlaverify.models.modelcheck.parcels import Parcel, Parcels
 from tlaverify.models.modelcheck.resources import Cluster
@@ -54,8 +55,7 @@ class ChunkResult(NamedTuple):
     notes: Notes
 
 
-@dataclass(frozen=True, slots=True)
-class RemoteModel:
+class RemoteModel(Struct, frozen=True):
     """How to explore a model elsewhere.
 
     compute  runs there.  It returns None if the chunk needs a closer look, and raises if it has no model.

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from dataclasses import KW_ONLY, dataclass, replace
+from dataclasses import KW_ONLY, dataclass
+
+from msgspec import Struct
 
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.structs import replace
 from tlaverify.models.modelcheck.results import Check, Finding, Status, Violation
 
 
-@dataclass(frozen=True, slots=True)
-class Proof:
+class Proof(Struct, frozen=True):
     """A complete proof of a check for the specification as written.
 
     gap  why it says nothing about the TLC model (``Exploration.proof``); empty if it covers the model.
@@ -18,8 +20,7 @@ class Proof:
     gap: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class Decision:
+class Decision(Struct, frozen=True):
     """The status of one check of a model.
 
     passed       whether the check holds in the model.

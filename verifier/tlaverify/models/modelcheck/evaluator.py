@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from functools import cache
 from typing import Final
 
 from tlaverify.kernel.rewrite import with_symbols
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Level, Symbol, Term, declared_symbol
 from tlaverify.models.evaluate.enabled import solutions
 from tlaverify.models.evaluate.evaluate import Interpretation, truth

@@ -12,13 +12,15 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
 from functools import cached_property, partial
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, Severity
 from tlaverify.kernel.hypotheses import module_assumption
 from tlaverify.kernel.sequent import Hypothesis
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.program import Program
@@ -78,8 +80,7 @@ _FIELDS: Final = 5
 _FAULTS: Final = (ASSERTIONS, EVALUATION)
 
 
-@dataclass(frozen=True, slots=True)
-class ExplorationListener:
+class ExplorationListener(Struct, frozen=True):
     """Callbacks for what happens during an exploration.
 
     violated  a check, as soon as a behaviour violates it.

@@ -10,13 +10,15 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass, replace
 from itertools import islice
 from textwrap import shorten
 from typing import Final
 
+from msgspec import Struct
+
 from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.models.evaluate.show import show_value
 from tlaverify.models.modelcheck.graph import NumberedEdges
@@ -62,8 +64,7 @@ _FAULTS: Final = (_OUTSIDE, _TOO_LONG)
 FAIRNESS_HINT: Final = "check that each action under WF or SF is a part of the next-state relation"
 
 
-@dataclass(frozen=True, slots=True)
-class FairnessDoubt:
+class FairnessDoubt(Struct, frozen=True):
     """Why the properties of a specification may hold vacuously.
 
     is_fatal    whether the specification must not pass.  Otherwise the user gets a warning.

@@ -5,9 +5,10 @@ from __future__ import annotations
 import sys
 from collections import Counter, defaultdict, deque
 from collections.abc import Callable, Collection, Iterable, Reversible, Sequence
-from dataclasses import dataclass, field
 from itertools import chain, count, islice
 from typing import Final, TypeVar
+
+from msgspec import Struct, field
 
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.disk import DiskParents, DiskQueue
@@ -59,8 +60,7 @@ class NumberedEdges:
         return [*map([*self.numbers].__getitem__, self.following)]
 
 
-@dataclass(slots=True)
-class ExploredGraph:
+class ExploredGraph(Struct):
     """The known states, by their keys.
 
     fingerprint  maps the keys of states that count as the same to one number; None if all keys differ.

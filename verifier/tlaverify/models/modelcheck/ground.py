@@ -9,10 +9,11 @@ The instances are in the order in which generated code evaluates the whole formu
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
 from functools import cache
 from itertools import product
 from typing import Any, Final, TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.kernel.binders import forall, fresh, open_bind
 from tlaverify.kernel.rewrite import expand_call, subterms
@@ -43,8 +44,7 @@ _MAX_INSTANCES: Final = 128
 """Each instance costs a lookup in each state."""
 
 
-@dataclass(frozen=True, slots=True)
-class GroundCode:
+class GroundCode(Struct, frozen=True):
     """Code from ``Instance.tracked``, and the arguments that follow the states."""
 
     function: Callable[..., Any]

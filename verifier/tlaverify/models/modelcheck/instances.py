@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from itertools import chain
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.meter import uninterrupted
@@ -26,8 +27,7 @@ _MAX_ITERATIONS: Final = 50_000_000
 """The iterations of generated code for all assumptions.  Some configurations check nothing else."""
 
 
-@dataclass(frozen=True, slots=True)
-class AssumptionValues:
+class AssumptionValues(Struct, frozen=True):
     """The truth of assumptions for the constants of an instance.
 
     false      the first false one, in words, with its ``place``; empty if none is false.

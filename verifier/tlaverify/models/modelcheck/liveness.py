@@ -14,12 +14,13 @@ import mmap
 from collections import defaultdict, deque
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
 from functools import reduce
 from itertools import compress, pairwise
 from math import inf
 from operator import and_
 from typing import Final, TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.modelcheck.graph import NumberedEdges
@@ -50,8 +51,7 @@ _MAX_REACH: Final = 0.125
 """A sweep ends if one slice leads to this share of the graph.  All jobs would then build the same product."""
 
 
-@dataclass(frozen=True, slots=True)
-class StateLasso:
+class StateLasso(Struct, frozen=True):
     """The keys of a behaviour without its stuttering steps; ``loop`` as in ``Trace``."""
 
     keys: tuple[int, ...]

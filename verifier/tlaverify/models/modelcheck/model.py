@@ -5,13 +5,15 @@ from __future__ import annotations
 import re
 from collections.abc import Container, Iterable, Iterator, Mapping
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.rewrite import children, conjuncts, expand_call, subterms
 from tlaverify.kernel.sequent import Definition, Place
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -51,8 +53,7 @@ _SPELLINGS: Final = {"=<": "<=", "\\leq": "<=", "\\geq": ">="}
 _NO_BEHAVIOUR: Final = re.compile(r"@modelBehaviorNoSpec:0\s+(\w+) ==\s+FALSE\s*/\\")
 
 
-@dataclass(frozen=True, slots=True)
-class FiniteModel:
+class FiniteModel(Struct, frozen=True):
     """An instance, and the limits of its exploration.
 
     name                the file name of the configuration; empty for a small instance.
@@ -160,8 +161,7 @@ def _holds(instance: Instance, formula: Term, values: Mapping[Symbol, Model] | N
         return False
 
 
-@dataclass(frozen=True, slots=True)
-class TlcModel:
+class TlcModel(Struct, frozen=True):
     """A TLC configuration with its module.
 
     program  the configuration's module, which is the specification's or extends it, with all that it uses.

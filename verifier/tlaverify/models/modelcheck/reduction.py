@@ -9,12 +9,12 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from contextlib import suppress
-from dataclasses import replace
 from functools import cache
 from itertools import count
 from typing import Final
 
 from tlaverify.kernel.meter import Operation, charge
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Level, Num, Str, Symbol, Term, builtin, declared_symbol, ref
 from tlaverify.models.evaluate.values import FiniteFunction, Model, Value, pairs
 from tlaverify.models.modelcheck.model import FiniteModel

@@ -7,13 +7,13 @@ import tempfile
 import threading
 import zlib
 from collections.abc import Sequence
-from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import Final, NamedTuple
 
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.meaning import exact_digest
 from tlaverify.models.evaluate.values import Value

@@ -5,8 +5,9 @@ from __future__ import annotations
 import os
 import time
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
 from typing import Any, Final, Protocol
+
+from msgspec import Struct
 
 from tlaverify.kernel.memory import available, resident
 
@@ -30,8 +31,7 @@ class Cluster(Protocol):
     def close(self) -> None: ...
 
 
-@dataclass(frozen=True, slots=True)
-class Resources:
+class Resources(Struct, frozen=True):
     """How to explore.  Only ``memory`` can change a result, except near the limit on iterations (ADR 058).
 
     jobs    the number of processes, including the calling one.
@@ -58,8 +58,7 @@ class Resources:
 ONE_PROCESS: Final = Resources()
 
 
-@dataclass(frozen=True, slots=True)
-class Simulation:
+class Simulation(Struct, frozen=True):
     """``runs`` random behaviours of at most ``depth`` steps each.  The ``seed`` determines them."""
 
     runs: int = 1000

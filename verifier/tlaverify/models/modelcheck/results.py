@@ -5,6 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from enum import Enum
 
+from msgspec import Struct
+
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.words import plural
@@ -29,8 +31,7 @@ class CheckKind(Enum):
     EVALUATION = "evaluation"
 
 
-@dataclass(frozen=True, slots=True)
-class Check:
+class Check(Struct, frozen=True):
     """One thing that TLC checks.
 
     name     its name in the configuration or on the command line, or words for a check that has no name.
@@ -71,8 +72,7 @@ class Status(Enum):
     NOT_CHECKED = "not checked"
 
 
-@dataclass(frozen=True, slots=True)
-class Violation:
+class Violation(Struct, frozen=True):
     """A behaviour that violates a check.  ``trace.given`` has all conditions on which that depends.
 
     shortest  whether no shorter behaviour violates the check; False after a random walk, and for a lasso.
@@ -91,8 +91,7 @@ class Violation:
     place: Place | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class ActionCoverage:
+class ActionCoverage(Struct, frozen=True):
     """How many steps an action has taken from the explored states, and how many led to a new state."""
 
     name: str
@@ -101,8 +100,7 @@ class ActionCoverage:
     new_states: int
 
 
-@dataclass(frozen=True, slots=True)
-class ExplorationProgress:
+class ExplorationProgress(Struct, frozen=True):
     """The number of known states, of those on the path to the newest, and of those still to be expanded.
 
     memory  the MiB by which the process has grown.
@@ -182,8 +180,7 @@ class Coverage:
         return f"the model in {self.model}" + (f", where {' and '.join(but)}" if but else "")
 
 
-@dataclass(frozen=True, slots=True)
-class Finding:
+class Finding(Struct, frozen=True):
     """What an exploration has shown about one check.
 
     coverage   the states in which the check was evaluated.

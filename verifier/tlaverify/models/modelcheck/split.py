@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass, field
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.kernel.term import Term, is_builtin
 from tlaverify.models.modelcheck.machine_closure import is_fair_only_to_actions_of_next
@@ -25,8 +26,7 @@ _MAX_STRONG_FAIRNESS_IN_TLC: Final = 30
 """Each SF doubles the cases of TLC's normal form, which it counts in a signed integer of 32 bits."""
 
 
-@dataclass(slots=True)
-class SplitProperty:
+class SplitProperty(Struct):
     """The conjuncts of a property.
 
     initial  the predicates about the initial states.

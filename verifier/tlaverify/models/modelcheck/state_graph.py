@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
 from typing import NamedTuple
+
+from msgspec import Struct
 
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.graph import ExploredGraph
@@ -20,8 +21,7 @@ class GraphEdge(NamedTuple):
     exact: bool
 
 
-@dataclass(frozen=True, slots=True)
-class LabelledGraph:
+class LabelledGraph(Struct, frozen=True):
     """The first ``initial`` of the ``states`` are the initial ones."""
 
     states: list[dict[str, Value]]

@@ -9,8 +9,9 @@ Source: J.-M. Couvreur, "On-the-fly verification of linear temporal logic" (1999
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.models.modelcheck.temporal import Connective, Ltl, either, is_propositional, operands, under
 from tlaverify.models.states.problems import NotExplored
@@ -18,16 +19,14 @@ from tlaverify.models.states.problems import NotExplored
 _MAX_TRANSITIONS: Final = 20_000
 
 
-@dataclass(frozen=True, slots=True)
-class StreettPair:
+class StreettPair(Struct, frozen=True):
     """``<>[]stable \\/ []<>recurring``; None stands for FALSE."""
 
     stable: Ltl | None
     recurring: Ltl | None
 
 
-@dataclass(frozen=True, slots=True)
-class AutomatonEdge:
+class AutomatonEdge(Struct, frozen=True):
     """A transition of an automaton.
 
     guards     the propositional formulas that the step must satisfy.
@@ -39,8 +38,7 @@ class AutomatonEdge:
     postponed: int
 
 
-@dataclass(frozen=True, slots=True)
-class Automaton:
+class Automaton(Struct, frozen=True):
     """The transitions of each node; node 0 is the initial one.
 
     A cycle is accepted if no bit is postponed on all its transitions, and its steps satisfy the ``pairs``.

@@ -9,10 +9,11 @@ Source: L. Lamport, "Specifying Systems", sections 8.1, 8.4 and 8.6.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass
 from itertools import product
 from typing import Literal, TypeAlias
 from weakref import WeakKeyDictionary
+
+from msgspec import Struct
 
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.rewrite import children
@@ -24,8 +25,7 @@ from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import unfold_head
 
 
-@dataclass(frozen=True, slots=True)
-class StepAtom:
+class StepAtom(Struct, frozen=True):
     """A state predicate or an action, or its negation if not ``positive``."""
 
     term: Term
@@ -33,8 +33,7 @@ class StepAtom:
     positive: bool = True
 
 
-@dataclass(frozen=True, slots=True)
-class Connective:
+class Connective(Struct, frozen=True):
     """A conjunction or disjunction of any number of formulas, or ``[]`` or ``<>`` of one."""
 
     op: Literal["and", "or", "always", "eventually"]

@@ -9,11 +9,12 @@ are the same either way.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import repeat
 from math import ceil
 from typing import Final, TypeAlias
+
+from msgspec import Struct, field
 
 from tlaverify.kernel.rewrite import children, expand_call, subterms
 from tlaverify.kernel.sequent import Definition
@@ -55,8 +56,7 @@ The share is an estimate, not a measurement.
 """
 
 
-@dataclass(slots=True, eq=False)
-class _Action:
+class _Action(Struct, eq=False):
     """One of the system's actions.
 
     active     the indices of the variables that it uses.
@@ -82,8 +82,7 @@ class _Action:
     misses: int = 0
 
 
-@dataclass(slots=True, eq=False)
-class _Case:
+class _Case(Struct, eq=False):
     """Neighbouring ground actions with their tracked code, or a whole action without.
 
     name         means the same in all processes, although each chooses its own cases.

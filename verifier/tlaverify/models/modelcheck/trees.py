@@ -14,8 +14,9 @@ Source: U. Acar, G. Blelloch and R. Harper, "Selective memoization" (2003).
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from typing import Any, Final
+
+from msgspec import Struct
 
 from tlaverify.models.states.cells import CellSet, Projection, StateLayout
 
@@ -28,14 +29,12 @@ _MIN_SIZE: Final = 40_000
 _MAX_PROJECTIONS: Final = 20_000
 
 
-@dataclass(slots=True, eq=False)
-class TreeNode:
+class TreeNode(Struct, eq=False):
     field: Projection
     table: dict[int, Any]
 
 
-@dataclass(slots=True, eq=False)
-class Tree:
+class Tree(Struct, eq=False):
     """``roots`` has a node or a result for each change of a step, or under 0 for a single state.
 
     read  all cells that were read for its results.

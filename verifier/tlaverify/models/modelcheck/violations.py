@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from contextlib import nullcontext, suppress
-from dataclasses import replace
 from itertools import pairwise, product
 from typing import Final
 
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bind, Binder, Symbol, Term, builtin, is_builtin, negation
 from tlaverify.models.evaluate.action_taken import ActionTaken
 from tlaverify.models.evaluate.values import Undefined, Value

@@ -11,11 +11,12 @@ from __future__ import annotations
 
 from collections import Counter, deque
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass
 from itertools import chain, filterfalse, islice
 from math import ceil
 from random import Random
 from typing import Any, Final, NamedTuple, Protocol, TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.modelcheck.graph import ExploredGraph, last_items
@@ -69,8 +70,7 @@ class ChunkWorkers(Protocol):
     def map(self, function: Callable[[A], R], chunks: Sequence[A]) -> list[R]: ...
 
 
-@dataclass(frozen=True, slots=True)
-class Expectations:
+class Expectations(Struct, frozen=True):
     """What must hold in a wave.
 
     invariants   each tests many states at once; ``step_tests`` take pairs of states.

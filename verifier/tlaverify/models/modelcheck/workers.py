@@ -15,10 +15,11 @@ import sys
 import warnings
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
 from itertools import groupby
 from math import inf
 from typing import Any, Final, Generic, NoReturn, TypeVar
+
+from msgspec import Struct, field
 
 from tlaverify.kernel.meter import METER, Operation
 from tlaverify.models.modelcheck.channel import MessageChannel
@@ -37,8 +38,7 @@ _ITERATIONS: Final = 100_000_000
 """After this many iterations in one chunk a worker gives up, and the caller's own limit decides."""
 
 
-@dataclass(slots=True)
-class WorkBatch(Generic[A, R]):
+class WorkBatch(Struct, Generic[A, R]):
     """Chunks that were submitted together.
 
     number    is higher than that of all earlier batches.

@@ -14,10 +14,11 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from itertools import repeat
 from operator import getitem
 from typing import Any, Final, Protocol, TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.models.evaluate.values import Function, Value, pairs, to_text
 from tlaverify.models.states.memo import Memo
@@ -40,8 +41,7 @@ _COUNTER_BITS: Final = 24
 """Enough for a table of values that fits into the memory.  Beyond that, the cell grows bit by bit again."""
 
 
-@dataclass(slots=True, eq=False)
-class Projection:
+class Projection(Struct, eq=False):
     """Some cells, and their bits in a key.  The layout keeps ``mask`` up to date."""
 
     cells: CellSet

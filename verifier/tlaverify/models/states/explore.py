@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Final, TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.evaluate.values import Function
@@ -24,8 +25,7 @@ State: TypeAlias = tuple[Any, ...]
 """The values of a system's variables, in their order."""
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class Reached:
+class Reached(Struct, frozen=True, eq=False):
     """States in the order in which they were found.
 
     parents   for each state, the index of its predecessor on a shortest path; -1 for an initial state.

@@ -7,10 +7,10 @@ Source: C. N. Ip and D. L. Dill, "Better verification through symmetry", 1996.
 
 from __future__ import annotations
 
-from dataclasses import replace
 from typing import TypeAlias
 
 from tlaverify.kernel.mentions import reached_subterms, variables_in
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bind, Binder, Symbol, Term
 from tlaverify.models.evaluate.values import ORDER, Model, Value, atoms_of, replace_models
 from tlaverify.models.states.instance import Instance

@@ -7,11 +7,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
+
+from msgspec import Struct, field
 
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Definition, Place, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -40,8 +42,7 @@ from tlaverify.obligations.cite import stated
 from tlaverify.obligations.context import ContextFact
 
 
-@dataclass(frozen=True, slots=True)
-class Claim:
+class Claim(Struct, frozen=True):
     """A theorem ``Spec => []P``: ``specification`` and ``invariant`` as the module writes them."""
 
     theorem: TheoremUnit
@@ -237,8 +238,7 @@ def _place(module: ModuleInfo, entry: Defined) -> Place:
     return entry.definition.place or module.source.place(module.node.span)
 
 
-@dataclass(slots=True)
-class _Parts:
+class _Parts(Struct):
     """The conjuncts of a specification, sorted: ``steps`` are the [A]_v under []."""
 
     init: list[Term] = field(default_factory=list)

@@ -7,6 +7,8 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import groupby
 
+from msgspec import Struct
+
 from tlaverify.kernel.binders import exists
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Bound, Symbol, Term, builtin, ref
@@ -47,8 +49,7 @@ class Action:
         return term
 
 
-@dataclass(frozen=True, eq=False)
-class TransitionSystem:
+class TransitionSystem(Struct, frozen=True, eq=False, dict=True, weakref=True):
     """``init /\\ [][next]_subscript /\\ fairness``, over the constants and variables of a module.
 
     name         its name in the module: ``Spec``, ``I!Spec``; without a name, its formula.

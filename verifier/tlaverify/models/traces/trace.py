@@ -7,9 +7,10 @@ It is found by exploring the states of small instances (``states/``).  So it is 
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
 from itertools import pairwise
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, ref
@@ -25,8 +26,7 @@ LIMIT: Final = 5_000
 """Maximum number of states explored per instance."""
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class Trace:
+class Trace(Struct, frozen=True, eq=False):
     """A behaviour from an initial state to a state that violates ``goal``.
 
     states   the values of the variables.
@@ -50,8 +50,7 @@ class Trace:
     shown: tuple[dict[str, Value], ...] = ()
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class TraceSearch:
+class TraceSearch(Struct, frozen=True, eq=False):
     """The result of exploring an instance.
 
     trace     a behaviour that violates the goal; None if the goal holds in all explored states.

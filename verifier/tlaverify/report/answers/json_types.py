@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from typing import Annotated, Literal, TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.check.session.outcome.transcript import ActionRow
 from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.json_types import CounterexampleObject, Itf
 from tlaverify.explain.render.trace_text import PrintedAction, PrintedTrace, print_trace
 from tlaverify.induction.problem.problem import Problem
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.language.semantics.printing import ONE_LINE, show
@@ -40,29 +43,25 @@ _Results: TypeAlias = Literal[
 ]
 
 
-@dataclass(frozen=True, slots=True)
-class NamedFormula:
+class NamedFormula(Struct, frozen=True):
     name: str
     formula: str
 
 
-@dataclass(frozen=True, slots=True)
-class NeedJson:
+class NeedJson(Struct, frozen=True):
     """A lemma is needed to preserve a formula under an action."""
 
     for_: str
     against: str
 
 
-@dataclass(frozen=True, slots=True)
-class LemmaJson:
+class LemmaJson(Struct, frozen=True):
     name: str
     formula: str
     needed: Sequence[NeedJson]
 
 
-@dataclass(frozen=True, slots=True)
-class UnprovedJson:
+class UnprovedJson(Struct, frozen=True):
     id: str
     verdict: Literal["refuted", "unknown"]
     reason: str
@@ -70,8 +69,7 @@ class UnprovedJson:
     formula: str
 
 
-@dataclass(frozen=True, slots=True)
-class ProofJson:
+class ProofJson(Struct, frozen=True):
     """``text`` is the module that --write writes."""
 
     text: str
@@ -79,8 +77,7 @@ class ProofJson:
     unproved: Sequence[UnprovedJson]
 
 
-@dataclass(frozen=True, slots=True)
-class CounterexampleToInduction:
+class CounterexampleToInduction(Struct, frozen=True):
     """A step that the lemmas do not exclude, where the search ended early.
 
     states    two states; one if the step evaluates an undefined expression.
@@ -115,8 +112,7 @@ class ViolationJson:
     cause: str
 
 
-@dataclass(frozen=True, slots=True)
-class ModelJson:
+class ModelJson(Struct, frozen=True):
     """The explored states of a TLC model, or of a small instance if there is no name.
 
     complete  whether these are all states.
@@ -135,20 +131,17 @@ class ModelJson:
     refused: str
 
 
-@dataclass(frozen=True, slots=True)
-class StepMapping:
+class StepMapping(Struct, frozen=True):
     action: str
     abstract: str
 
 
-@dataclass(frozen=True, slots=True)
-class RankingJson:
+class RankingJson(Struct, frozen=True):
     formula: str
     components: Sequence[str]
 
 
-@dataclass(frozen=True, slots=True)
-class TemporalJson:
+class TemporalJson(Struct, frozen=True):
     """The search for a temporal proof.  Without a proof, the step map and the rankings are conjectures."""
 
     step_map: Sequence[StepMapping]
@@ -158,8 +151,7 @@ class TemporalJson:
     proof: ProofJson | None
 
 
-@dataclass(frozen=True, slots=True)
-class CheckJson:
+class CheckJson(Struct, frozen=True):
     """A row of the table of checks.  A PROPERTY []P is an invariant.
 
     selected  whether it counts for the exit code.

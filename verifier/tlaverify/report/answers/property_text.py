@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import textwrap
 from collections.abc import Iterator, MutableSet
-from dataclasses import replace
 
 from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.trace_text import path_lines
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Term, conjunction, is_builtin, negation
 from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.kernel.words import plural

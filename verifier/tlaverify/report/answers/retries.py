@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.explain.refute import Refutation
 from tlaverify.induction.problem.problem import Problem
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Cause, Refuted, Unknown
 from tlaverify.language.semantics.printing import ONE_LINE, show
@@ -17,8 +19,7 @@ from tlaverify.search.answers.answer import CheckAnswer, ProofAttempt
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
 
 
-@dataclass(frozen=True, slots=True)
-class Retry:
+class Retry(Struct, frozen=True):
     """A suggestion to repeat the command with more options.
 
     options      the options, quoted for a shell.

@@ -7,11 +7,13 @@ from __future__ import annotations
 
 import textwrap
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.session.outcome.transcript import Transcript
 from tlaverify.explain.render.picture import Message, Picture, Row
+from tlaverify.kernel.structs import replace
 from tlaverify.report.html.checks import checks_section
 from tlaverify.report.html.frame import footer, resource, whole_page
 from tlaverify.report.html.markup import Html, tag
@@ -27,8 +29,7 @@ _MIN_COLUMN_PX: Final = 104
 _GAP_PX: Final = 14
 
 
-@dataclass(frozen=True, slots=True)
-class _Columns:
+class _Columns(Struct, frozen=True):
     """The left edge and the width of each column, in pixels."""
 
     left: tuple[int, ...]

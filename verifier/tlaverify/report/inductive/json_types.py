@@ -6,6 +6,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Annotated, Any, Literal
 
+from msgspec import Struct
+
 from tlaverify.explain.render.itf import itf_states, itf_value
 from tlaverify.explain.render.json_types import Itf
 from tlaverify.explain.render.text import WIDTH
@@ -18,8 +20,7 @@ from tlaverify.report.inductive import words
 from tlaverify.report.serialise import ANSWERED, JsonObject, if_unanswered
 
 
-@dataclass(frozen=True, slots=True)
-class ActionJson:
+class ActionJson(Struct, frozen=True):
     """An action with the ITF values of its arguments and its quantified variables."""
 
     name: str
@@ -27,8 +28,7 @@ class ActionJson:
     witnesses: JsonObject
 
 
-@dataclass(frozen=True, slots=True)
-class TraceJson:
+class TraceJson(Struct, frozen=True):
     """A trace, which is a behaviour of the specification under ``conditions``."""
 
     itf: Itf
@@ -37,8 +37,7 @@ class TraceJson:
     text: str
 
 
-@dataclass(frozen=True, slots=True)
-class CounterexampleJson:
+class CounterexampleJson(Struct, frozen=True):
     """A counterexample to induction.  It is ``new`` if the last run had none in this cell."""
 
     itf: Itf
@@ -48,8 +47,7 @@ class CounterexampleJson:
     text: str
 
 
-@dataclass(frozen=True, slots=True)
-class CellJson:
+class CellJson(Struct, frozen=True):
     """The claim that Init implies a conjunct, or that an action preserves it.
 
     premises  the conjuncts that the proof assumes.
@@ -71,8 +69,7 @@ class CellJson:
     next: Suggestion | None
 
 
-@dataclass(frozen=True, slots=True)
-class RowJson:
+class RowJson(Struct, frozen=True):
     """A conjunct, with a cell for each column.  ``false`` says that a reachable state violates it."""
 
     name: str
@@ -82,20 +79,17 @@ class RowJson:
     cells: Sequence[CellJson]
 
 
-@dataclass(frozen=True, slots=True)
-class ViolatedCheck:
+class ViolatedCheck(Struct, frozen=True):
     name: str
     trace: TraceJson | None
 
 
-@dataclass(frozen=True, slots=True)
-class AssumptionJson:
+class AssumptionJson(Struct, frozen=True):
     name: str
     formula: str
 
 
-@dataclass(frozen=True, slots=True)
-class ColumnJson:
+class ColumnJson(Struct, frozen=True):
     name: str
     kind: Annotated[str, Literal["init", "action", "stuttering"]]
 

@@ -6,9 +6,10 @@ import shlex
 import textwrap
 from collections import Counter
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.session.outcome.results import MAY_BE_VACUOUS, doubts_vacuity
 from tlaverify.explain.layout import enumerated, wrap_text
@@ -23,6 +24,7 @@ from tlaverify.induction.table.table import (
     InductionTable,
     Inductiveness,
 )
+from tlaverify.kernel.structs import replace
 from tlaverify.models.modelcheck.decision import ModelAnswer
 from tlaverify.report.answers.violations import violation_lines
 from tlaverify.report.sizes import describe_sizes
@@ -36,8 +38,7 @@ _COUNTED: Final = {
 }
 
 
-@dataclass(frozen=True, slots=True)
-class NextStep:
+class NextStep(Struct, frozen=True):
     """What to do next: a sentence, and a command line if one helps."""
 
     advice: str

@@ -6,6 +6,8 @@ from dataclasses import dataclass
 from enum import Enum
 from typing import TYPE_CHECKING
 
+from msgspec import Struct
+
 from tlaverify.induction.question.subject import Question, Subject
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.term import Term
@@ -19,8 +21,7 @@ if TYPE_CHECKING:  # the search is slow to import, and a violation does not need
     from tlaverify.search.properties.outcome import PropertyOutcome
 
 
-@dataclass(frozen=True, slots=True)
-class ProofAttempt:
+class ProofAttempt(Struct, frozen=True):
     """The result of the search for a proof of one invariant or temporal property.
 
     problem      the problem that was searched; None if the search could not begin.
@@ -112,8 +113,7 @@ class Conclusion(Enum):
     INTERRUPTED = "interrupted"
 
 
-@dataclass(frozen=True, slots=True)
-class InferReport:
+class InferReport(Struct, frozen=True):
     """The answers to a question, in the order of the configuration.
 
     warnings  those about the text, and those that say that a proof may mean less than it seems to.

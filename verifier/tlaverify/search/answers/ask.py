@@ -5,9 +5,10 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.check.session.vacuity.consistency import possibly_vacuous
 from tlaverify.explain.refute import Refutation
@@ -18,6 +19,7 @@ from tlaverify.induction.problem.problem import ModelStates, NotSearched, Proble
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.goals import SafetyGoal, make_goal
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, builtin
 from tlaverify.kernel.verdict import Refuted
 from tlaverify.models.evaluate.values import Value
@@ -39,8 +41,7 @@ from tlaverify.search.properties.graphs import StateGraph
 _OTHER_CHOICES: Final = "false for values other than the model's: looking for a proof for the model's"
 
 
-@dataclass
-class InvariantSearch:
+class InvariantSearch(Struct, dict=True):
     """Searches for proofs of the invariants of one subject. They share types, assumptions and lemmas.
 
     explored   returns states of the TLC model; none if replacements have changed them, and None if the

@@ -7,7 +7,6 @@ another name for a definition of the user's, disappears.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import replace
 from itertools import takewhile
 from typing import Final
 
@@ -25,6 +24,7 @@ from tlaverify.induction.graph.written import WrittenGraph, WrittenRow
 from tlaverify.induction.problem.clauses import NUMBERS
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import canonical, subterms
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.language.semantics.printing import ONE_LINE
 from tlaverify.search.answers.answer import ProofAttempt

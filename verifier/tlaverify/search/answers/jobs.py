@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Final
 
@@ -24,6 +23,7 @@ from tlaverify.induction.graph.facts.helpers import is_large
 from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.problem import list_guesses
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, builtin, is_builtin
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.decision import Proof

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from contextlib import suppress
-from dataclasses import replace
 from itertools import permutations
 from typing import Final
 
 from tlaverify.induction.assumptions.constants import Strength
 from tlaverify.induction.engine.turns import limit_seconds
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.models.evaluate.values import Boolean
 from tlaverify.models.modelcheck.instances import check_small_instances

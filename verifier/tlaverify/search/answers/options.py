@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
+
+from msgspec import Struct
 
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources
@@ -15,8 +16,7 @@ if TYPE_CHECKING:
     from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 
-@dataclass(frozen=True, slots=True)
-class Listener:
+class Listener(Struct, frozen=True):
     """Callbacks for what happens during a run.
 
     progress  a message for each stage.
@@ -33,8 +33,7 @@ class Listener:
     answered: Callable[[CheckAnswer], None] = lambda _: None
 
 
-@dataclass(frozen=True, slots=True)
-class InferOptions:
+class InferOptions(Struct, frozen=True):
     """How to answer a question.
 
     roots       the folders in which to find modules, after that of the specification.

@@ -5,8 +5,9 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.induction.assumptions.consistency import require_consistent
 from tlaverify.induction.assumptions.constants import Strength
@@ -19,6 +20,7 @@ from tlaverify.induction.question.context import NO_GOAL
 from tlaverify.induction.question.goals import SafetyGoal
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Term, conjunction, ref
 from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.results import Check, Finding, Status, Violation
@@ -42,8 +44,7 @@ _SMALL_STATES: Final = 5_000
 """This search for a violation runs in each round, and the TLC model has its own, so it stays short."""
 
 
-@dataclass
-class PropertySearch:
+class PropertySearch(Struct):
     """The search for one property. It shares types, assumptions and proved lemmas with the invariants.
 
     finding   what the TLC model has shown about the property.

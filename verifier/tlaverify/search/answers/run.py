@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.check.session.modules.workspace import Workspace
@@ -15,6 +14,7 @@ from tlaverify.induction.question.assertions import calls_assert, note_sample, s
 from tlaverify.induction.question.opening import open_exploration
 from tlaverify.induction.question.pacing import RUN_SECONDS
 from tlaverify.induction.question.subject import Question, read_subject
+from tlaverify.kernel.structs import replace
 from tlaverify.models.modelcheck.decision import contradiction
 from tlaverify.models.modelcheck.exploration import Exploration, ExplorationListener
 from tlaverify.models.modelcheck.instances import check_small_instances

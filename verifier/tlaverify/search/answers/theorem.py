@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.draft import Draft
 from tlaverify.check.proofs.inline import as_one_proof
@@ -18,6 +19,7 @@ from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.subject import Question, Subject, find_check
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import mentions_next, reached_subterms, variables_in
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Term, conjunction
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
@@ -39,8 +41,7 @@ _FEW_THEOREMS: Final = 2
 """The types and the goal.  Further theorems are meant as lemmas, which only the strategies can cite."""
 
 
-@dataclass(frozen=True, slots=True)
-class PropertyProof:
+class PropertyProof(Struct, frozen=True):
     """``draft`` is None without a proof. It needs the library modules ``extends`` and ``instances``."""
 
     attempt: ProofAttempt

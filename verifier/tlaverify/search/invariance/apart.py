@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
 from itertools import combinations
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.explain.layout import enumerated
 from tlaverify.kernel.term import Symbol
@@ -16,8 +17,7 @@ _MAX_VARIABLES: Final = 3
 """All sets of up to so many variables are tried, and a hint about more would not help a reader."""
 
 
-@dataclass(frozen=True, slots=True)
-class Apart:
+class Apart(Struct, frozen=True):
     """A smallest set of variables whose combined values occur in no reachable state.
 
     values    empty if the state itself is reachable.

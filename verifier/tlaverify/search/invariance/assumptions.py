@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.induction.assumptions.assumptions import state_disjoint
@@ -13,6 +12,7 @@ from tlaverify.induction.problem.families import state_pairwise_intersection
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.hypotheses import module_assumption
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, is_builtin, ref
 from tlaverify.models.evaluate.evaluate import Interpretation, truth
 from tlaverify.models.evaluate.reach import Reach

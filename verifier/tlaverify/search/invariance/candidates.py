@@ -6,10 +6,10 @@ Source: Flanagan and Leino, "Houdini, an annotation assistant for ESC/Java" (200
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import replace
 
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.problem.problem import Problem
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
 

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.draft import Draft, StepsProof
 from tlaverify.check.proofs.module import ProofModule
@@ -23,8 +24,7 @@ from tlaverify.solvers.schedule.result import Result, result_for
 _INTERRUPTED: Final = Unknown("interrupted")
 
 
-@dataclass(frozen=True, slots=True)
-class Checked:
+class Checked(Struct, frozen=True):
     """A module that begins with ``proof``, and the results of its obligations.
 
     source, text, module  the module as a value, printed and parsed.

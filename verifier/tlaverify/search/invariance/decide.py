@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from contextlib import closing
-from dataclasses import replace
 from typing import TypeVar
 
 from tlaverify.induction.graph.attempts import Depth
@@ -16,6 +15,7 @@ from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.problem import NotSearched, Problem
 from tlaverify.induction.problem.types import build_typing
 from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, conjunction
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.kernel.term import Term
 from tlaverify.models.traces.trace import Trace, breaking_step
@@ -17,8 +18,7 @@ _MAX_STATES: Final = 5_000
 """These states only improve a hint, so the exploration stays short."""
 
 
-@dataclass(frozen=True, slots=True)
-class OpenStep:
+class OpenStep(Struct, frozen=True):
     """A CTI for the user: the lemmas and the goal hold before the step, and one fails after it.
 
     way     the two states; its goal is the formula that becomes false. It has only the first state if

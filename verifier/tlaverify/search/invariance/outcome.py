@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field, replace
 from typing import TypeAlias
+
+from msgspec import Struct, field
 
 from tlaverify.induction.graph.graph import Conjunct
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.sequent import Hypothesis
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.trace import Trace
@@ -19,8 +21,7 @@ from tlaverify.search.invariance.open_step import OpenStep
 from tlaverify.search.invariance.proof import InvariantProof
 
 
-@dataclass(frozen=True, slots=True)
-class UsedLemma:
+class UsedLemma(Struct, frozen=True):
     """A lemma as all reports show it.
 
     needs     what it is needed for: each conjunct, with an action that would break it, if one is known.
@@ -40,8 +41,7 @@ def describe_lemma(lemma: Conjunct, problem: Problem) -> UsedLemma:
     return UsedLemma(lemma.name, lemma.formula)
 
 
-@dataclass(frozen=True, slots=True)
-class ProofSummary:
+class ProofSummary(Struct, frozen=True):
     """What a theorem of a written module rests on.  Each assumption comes with its name or origin."""
 
     lemmas: tuple[UsedLemma, ...]
@@ -49,8 +49,7 @@ class ProofSummary:
     obligations: int
 
 
-@dataclass(frozen=True, slots=True)
-class Synthesised:
+class Synthesised(Struct, frozen=True):
     """An invariant with a proof attempt. The property is proved only if ``checked`` has no unproved step.
 
     lemmas       the conjunct of the invariant that states each lemma.
@@ -96,8 +95,7 @@ class Synthesised:
         return frozenset() if self.checked.unproved else self.checked.unused_assumptions
 
 
-@dataclass(frozen=True, slots=True)
-class Inconclusive:
+class Inconclusive(Struct, frozen=True):
     """The search ended without an invariant; ``open`` is a step that the lemmas do not exclude.
 
     interrupted  whether Ctrl-C ended the search.
@@ -116,8 +114,7 @@ class Inconclusive:
     obstacle: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class Falsified:
+class Falsified(Struct, frozen=True):
     """``trace`` violates the goal, under the conditions ``trace.given``.
 
     missing_assumptions  missing assumptions that would exclude the behaviour.

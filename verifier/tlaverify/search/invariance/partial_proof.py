@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from functools import cache
 
 from tlaverify.check.proofs.draft import OpenLeaf, replaced
 from tlaverify.check.proofs.rename import numbered
 from tlaverify.induction.engine.effort import ALL_PASSES_BRIEFLY
 from tlaverify.induction.graph.attempts import Depth
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.models.systems.houdini import houdini
 from tlaverify.search.invariance.checked import check_module

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.proofs.draft import ByProof, DraftStep, StepsProof
@@ -19,6 +18,7 @@ from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import build_typing
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import canonical
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, is_builtin
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.clauses.statement import state_lemma

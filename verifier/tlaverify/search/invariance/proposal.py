@@ -8,13 +8,15 @@ A source is a generator.  It yields a ``Proposal``, and receives the ``Feedback`
 from __future__ import annotations
 
 from collections.abc import Callable, Generator, Sequence
-from dataclasses import dataclass, replace
 from enum import Enum, auto
 from typing import TypeAlias, TypeVar
+
+from msgspec import Struct
 
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.graph.cells import CellKey
 from tlaverify.induction.problem.problem import Problem
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.infer.learn.reasons import Reason
@@ -41,8 +43,7 @@ class Aim(Enum):
     """Only prove that the lemmas, taken as the type invariant, are inductive without the goal."""
 
 
-@dataclass(frozen=True, slots=True)
-class Proposal:
+class Proposal(Struct, frozen=True):
     """A guess that the problem's goal, its types and the lemmas are inductive.  A false one only costs time.
 
     lemmas     distinct state predicates of which each may assume all others, or a learner's clauses.
@@ -66,8 +67,7 @@ class Proposal:
     continues: InvariantProof | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class Feedback:
+class Feedback(Struct, frozen=True):
     """What the prover has found for a proposal.
 
     proof     its rows and cells, for the source to read.

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from msgspec import Struct, field
 
 from tlaverify.induction.engine.turns import pause_if_due, suspend_checkpoints
 from tlaverify.induction.graph.attempts import Depth
@@ -15,8 +15,7 @@ from tlaverify.search.infer.mining.types import weaken_by_splicing
 from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals
 
 
-@dataclass
-class SharedTypes:
+class SharedTypes(Struct):
     """The types of the variables ``read`` that are inductive without lemmas.
 
     mine      tests the choice before the prover does.  None for domains, which steps seldom change.

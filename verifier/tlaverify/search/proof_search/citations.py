@@ -7,14 +7,16 @@ then with a larger one.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.explain.citations.additions import Addition, definitions_around, with_additions
 from tlaverify.explain.refute import Refutation
 from tlaverify.induction.engine.effort import Effort
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import Hypothesis, Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bind, Binder, Level, Symbol, Term, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.obligations.replace import terms_of
@@ -82,8 +84,7 @@ PRAGMAS: Final = ("PTL", "ExpandENABLED")
 """Names in a BY that select a TLAPS backend instead of citing a fact."""
 
 
-@dataclass(frozen=True, slots=True)
-class Premises:
+class Premises(Struct, frozen=True):
     """The premises of a proof: facts to cite and definitions to expand."""
 
     facts: tuple[Hypothesis, ...]
@@ -94,8 +95,7 @@ class Premises:
     """Whether every premise was tested for being needed."""
 
 
-@dataclass(frozen=True, slots=True)
-class SufficientPremises:
+class SufficientPremises(Struct, frozen=True):
     """A selection of premises that proves an obligation, and the effort of that proof.
 
     bare  the obligation without these premises.

@@ -7,13 +7,15 @@ image, the composition of two functions, and a function that chooses a witness f
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
 from itertools import permutations
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.kernel.binders import bind, fresh, instantiate
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition, Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -39,8 +41,7 @@ _X: Final = fresh("x")
 _Y: Final = fresh("y")
 
 
-@dataclass(frozen=True, slots=True)
-class SearchSpace:
+class SearchSpace(Struct, frozen=True):
     """The set ``SUBSET over``, or ``[over -> to]`` if ``to`` is given, or ``Seq(over)``."""
 
     over: Term
@@ -48,8 +49,7 @@ class SearchSpace:
     sequences: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class BuildingBlocks:
+class BuildingBlocks(Struct, frozen=True):
     """The terms of an obligation, with all definitions expanded, that constructions are built from.
 
     functions  the terms that are applied as functions.

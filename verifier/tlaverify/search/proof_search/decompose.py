@@ -7,10 +7,11 @@ After:  its proof has the open steps ``<2>1. TypeOK'`` and ``<2>2. Safe'``.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
 from functools import partial
 from itertools import islice
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.draft import StepsProof
 from tlaverify.kernel.binders import instantiate
@@ -31,8 +32,7 @@ _MAX_TITLE_CHARS: Final = 40
 """A title must fit into an editor's menu."""
 
 
-@dataclass(frozen=True, slots=True)
-class Decomposition:
+class Decomposition(Struct, frozen=True):
     """A way to split a goal: its title for the user, and the function that makes the steps."""
 
     title: str

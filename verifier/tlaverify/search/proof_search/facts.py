@@ -9,14 +9,16 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Sequence, Set
-from dataclasses import dataclass, replace
 from math import log
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.spelling import assumption_text
 from tlaverify.kernel import mentions
 from tlaverify.kernel.operators import RELATIONS
 from tlaverify.kernel.sequent import Hypothesis, New, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term, is_builtin, is_builtin_of
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.naming import NamesAt
@@ -41,8 +43,7 @@ _CONVERGENCE: Final = 2.4
 """The parameters p and c that Meng and Paulson (2009) recommend for their relevance filter."""
 
 
-@dataclass(frozen=True, slots=True)
-class Citable:
+class Citable(Struct, frozen=True):
     """A theorem or assumption that BY can name.
 
     symbols  the symbols in its statement (``collect_symbols``).

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence, Set
 from contextlib import AbstractContextManager, nullcontext, suppress
-from dataclasses import dataclass, field, replace
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.check.proofs.draft import (
     ByProof,
@@ -24,6 +25,7 @@ from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Obligation, Place
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Level, builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.printing import called
@@ -127,8 +129,7 @@ Each may enable another, without end.
 """
 
 
-@dataclass(frozen=True, slots=True)
-class SearchResult:
+class SearchResult(Struct, frozen=True):
     """The result of a search.
 
     draft        the proof; steps that could not be proved are open in it.
@@ -202,8 +203,7 @@ def _choose_citation_share(obligation: Obligation) -> float:
     )
 
 
-@dataclass(slots=True)
-class _ProofSearch:
+class _ProofSearch(Struct):
     """``root`` is the id of the proved theorem or step; ``best`` is the draft with the most proved leaves."""
 
     theorem: ProofContext

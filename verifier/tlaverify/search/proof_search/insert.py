@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
 
 from tlaverify.check.proofs.draft import Draft
 from tlaverify.check.proofs.edit import ModuleEditor, proof_text
@@ -14,6 +13,7 @@ from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.outcome.results import covers
 from tlaverify.check.session.selection.project import SelectedModule
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.extends import extending

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from msgspec import Struct
 
 from tlaverify.kernel.binders import open_bind, placeholder
 from tlaverify.kernel.rewrite import conjuncts, replace_symbols
@@ -10,8 +10,7 @@ from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, is_builtin, ref
 
 
-@dataclass(frozen=True, slots=True)
-class HornClause:
+class HornClause(Struct, frozen=True):
     """A lemma: for all values of ``variables``, ``premises`` give ``conclusions``."""
 
     variables: frozenset[Symbol]

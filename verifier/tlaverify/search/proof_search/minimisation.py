@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.explain.citations.additions import Addition, definitions_around, with_additions
@@ -13,6 +12,7 @@ from tlaverify.induction.engine.minimiser import ShrinkingLeaf, minimise
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Hypothesis, Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Level, Symbol, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.obligations.replace import terms_of

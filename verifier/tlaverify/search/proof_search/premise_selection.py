@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
-from dataclasses import replace
 from typing import Final, TypeAlias
 
 from tlaverify.explain.citations.additions import Addition, definitions_around, worth_expanding
@@ -11,6 +10,7 @@ from tlaverify.kernel import mentions
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Bind,

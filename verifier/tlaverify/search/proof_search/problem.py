@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass, field, replace
 from itertools import count
 from typing import Final, TypeAlias
+
+from msgspec import Struct, field
 
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, OpenLeaf, StepsProof
 from tlaverify.check.proofs.spelling import Spelling
@@ -16,6 +17,7 @@ from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bind, Binder, Level, Term, conjunction, free_name, is_builtin, is_builtin_of
 from tlaverify.language.semantics.printing import ONE_LINE, Writer, called, show
 from tlaverify.language.semantics.program import TheoremUnit
@@ -31,8 +33,7 @@ from tlaverify.search.proof_search.shapes import build_implication
 OPEN: Final = OpenLeaf()
 
 
-@dataclass(frozen=True, slots=True)
-class Subgoal:
+class Subgoal(Struct, frozen=True):
     """An open leaf; ``obligation`` is marked as omitted.
 
     level     the level of the steps in its proof.

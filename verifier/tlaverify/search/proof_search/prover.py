@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import replace
 from itertools import compress
 from typing import Final
 
@@ -13,6 +12,7 @@ from tlaverify.explain.refute import Refutation
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.engine.effort import Effort
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Refuted, is_temporal_encoding
 from tlaverify.solvers.schedule.cache import Cache
 from tlaverify.solvers.schedule.options import REFUTER, Options

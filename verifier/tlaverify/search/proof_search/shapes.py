@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from functools import partial
+
+from msgspec import Struct
 
 from tlaverify.kernel.binders import map_body, open_bind
 from tlaverify.kernel.mentions import symbols_in
@@ -32,8 +33,7 @@ from tlaverify.models.systems.unfold import unfold_head
 Definitions = Mapping[Symbol, Definition]
 
 
-@dataclass(frozen=True, slots=True)
-class TemporalGoal:
+class TemporalGoal(Struct, frozen=True):
     """A goal such as ``Spec => []P``, taken apart.
 
     assumed  the premises as they are written in the goal.

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.edit import Edit, ModuleEditor
 from tlaverify.check.session.prove import Prover
@@ -14,6 +15,7 @@ from tlaverify.explain.citations.needed import NeededCitations, needed_citations
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import is_temporal_encoding
 from tlaverify.language.syntax.source import Source
 from tlaverify.solvers.schedule.options import Options
@@ -26,8 +28,7 @@ A proof that only just succeeds is no improvement.
 """
 
 
-@dataclass(frozen=True, slots=True)
-class MinimisedSteps:
+class MinimisedSteps(Struct, frozen=True):
     """What the BY proofs need, and the steps that stay as they are.
 
     failed         the id of an unproved obligation of each step that has one.

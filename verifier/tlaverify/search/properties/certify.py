@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from contextlib import suppress
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.check.proofs.draft import OBVIOUS
@@ -14,6 +13,7 @@ from tlaverify.induction.engine.turns import BudgetSpent, note_progress
 from tlaverify.induction.graph.trials import CellTrials, is_cut_short
 from tlaverify.induction.graph.writer import list_words
 from tlaverify.induction.problem.problem import Problem
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.search.invariance.checked import Checked, check_module
 from tlaverify.search.invariance.proof import GraphView

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from string import digits
+
+from msgspec import Struct
 
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.rewrite import substitute
@@ -15,8 +16,7 @@ from tlaverify.search.properties.proof.module import PropertyPlan
 from tlaverify.search.properties.reduction import Reduced
 
 
-@dataclass(frozen=True, slots=True)
-class PropertyOutcome:
+class PropertyOutcome(Struct, frozen=True):
     """The reduction of a property, and what keeps it from a proof.
 
     parts     the parts that were reduced to premises.

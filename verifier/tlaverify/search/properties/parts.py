@@ -8,9 +8,10 @@ The proof checks every rewriting here, so a wrong one can only make the proof fa
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, field
 from itertools import product
 from typing import Final, TypeAlias
+
+from msgspec import Struct, field
 
 from tlaverify.kernel.binders import bind, fresh, open_bind
 from tlaverify.kernel.rewrite import substitute
@@ -42,8 +43,7 @@ _MAX_LISTED: Final = 4
 """Each listed element gets a part of its own, with its own proof."""
 
 
-@dataclass(frozen=True, slots=True)
-class FairAction:
+class FairAction(Struct, frozen=True):
     """For all ``bounds``: if ``enabled`` eventually always holds, ``taken`` holds infinitely often.
 
     strong   whether it suffices that ``enabled`` holds infinitely often.
@@ -78,23 +78,20 @@ class FairAction:
             )
 
 
-@dataclass(frozen=True, slots=True)
-class Initially:
+class Initially(Struct, frozen=True):
     """The predicate holds in each initial state."""
 
     predicate: Term
 
 
-@dataclass(frozen=True, slots=True)
-class Always:
+class Always(Struct, frozen=True):
     """``[](trigger => []formula)``, where the formula is a state predicate or ``[A]_v``."""
 
     formula: Term
     trigger: Term = TRUE
 
 
-@dataclass(frozen=True, slots=True)
-class Liveness:
+class Liveness(Struct, frozen=True):
     """The form of each behaviour that violates a liveness property.
 
     trigger  holds in some state. It includes the initial predicate if that state is the first one.
@@ -114,8 +111,7 @@ class Liveness:
 Claim: TypeAlias = Initially | Always | Liveness
 
 
-@dataclass(frozen=True, slots=True)
-class PropertyPart:
+class PropertyPart(Struct, frozen=True):
     r"""``\A bounds : formula``, a conjunct of a property. ``claim`` implies the formula."""
 
     bounds: tuple[Bound, ...]
@@ -139,8 +135,7 @@ class Variables:
         return open_bind(term, lambda symbol: self.declare(symbol.name))
 
 
-@dataclass
-class _Violation:
+class _Violation(Struct):
     """A ``Liveness`` under construction. ``moved`` says that the trigger need not be the first state."""
 
     trigger: list[Term] = field(default_factory=list)

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
 from functools import cached_property
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.induction.problem.choices import choose_extremum
 from tlaverify.kernel.binders import bind, lambda_
@@ -51,8 +52,7 @@ from tlaverify.search.properties.step_map import MappedAction, map_steps
 from tlaverify.search.properties.vocabulary import RankingVocabulary
 
 
-@dataclass(frozen=True, slots=True)
-class Reduced:
+class Reduced(Struct, frozen=True):
     """A part of a property with its premises, which are closed formulas.
 
     states   state predicates that must hold in all reachable states.

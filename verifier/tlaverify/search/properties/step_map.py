@@ -7,15 +7,17 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
 from itertools import islice, product
 from typing import Final, NamedTuple
+
+from msgspec import Struct
 
 from tlaverify.induction.problem.walk import walk
 from tlaverify.kernel.binders import fresh_like
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.operators import CONNECTIVES, RELATIONS
 from tlaverify.kernel.rewrite import conjuncts, expand_call, substitute
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -48,8 +50,7 @@ _MAX_CONDITIONS: Final = 80
 """Each condition is evaluated for all steps of the action."""
 
 
-@dataclass(frozen=True, slots=True)
-class Target:
+class Target(Struct, frozen=True):
     """An abstract step: a step of ``action``, or a stuttering step if that is None.
 
     formula    says so, in terms of the concrete action's parameters.
@@ -63,8 +64,7 @@ class Target:
     condition: Term | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class MappedAction:
+class MappedAction(Struct, frozen=True):
     """The abstract steps that a concrete action implements; none if they are not known.
 
     abstract  the abstract specification's ``[Next]_v``.

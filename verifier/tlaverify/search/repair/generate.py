@@ -5,8 +5,9 @@ from __future__ import annotations
 import re
 import textwrap
 from collections.abc import Iterable, Mapping, Sequence, Set
-from dataclasses import dataclass, replace
 from pathlib import Path
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.edit import Edit
 from tlaverify.check.proofs.recipe import CONTINUED, GENERATED, THEOREMS, UNPROVED, Recipe, listed_after
@@ -20,6 +21,7 @@ from tlaverify.induction.graph.outline import Outline
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.writer import write_proof
 from tlaverify.induction.graph.written import WrittenGraph
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, builtin
 from tlaverify.language.syntax import ast
 from tlaverify.models.modelcheck.results import CheckKind
@@ -39,8 +41,7 @@ from tlaverify.search.shortening.reasons import explain_lemmas
 from tlaverify.search.shortening.steps import drop_unreached_definitions, minimise_steps
 
 
-@dataclass(frozen=True, slots=True)
-class GeneratedModule:
+class GeneratedModule(Struct, frozen=True):
     """A proof module, and the graph that it was written from, if any.
 
     theorems  the name of the theorem of each check.

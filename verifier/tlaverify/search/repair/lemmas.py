@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence, Set
-from dataclasses import dataclass
 from typing import Final, TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.edit import Edit
 from tlaverify.check.session.outcome.results import covers
@@ -60,8 +61,7 @@ def repair_invariants(bench: Workbench, version: Version, protected: Set[str], s
     return version
 
 
-@dataclass(frozen=True)
-class _InvariantRepair:
+class _InvariantRepair(Struct, frozen=True):
     """The repair of the induction with the index ``number``."""
 
     bench: Workbench

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass, field
 from difflib import SequenceMatcher
 from itertools import islice
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.check.proofs.edit import Edit, ModuleEditor
 from tlaverify.kernel.diagnostic import Diagnostic
@@ -44,8 +45,7 @@ _SIMILAR: Final = 0.6
 _IDENTIFIER: Final = re.compile(r"\w+")
 
 
-@dataclass(frozen=True, slots=True)
-class Evidence:
+class Evidence(Struct, frozen=True):
     """What is known of renamings.
 
     stated   the renamings that the user has named, from old to new names.

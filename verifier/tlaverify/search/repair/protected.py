@@ -6,9 +6,10 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.edit import ModuleEditor
 from tlaverify.induction.table.written.proof_file import is_proof_file, read_proof_file
@@ -103,8 +104,7 @@ def digest(statement: Term | Sequent, module: ModuleInfo) -> str:
     return statement_digest(statement, module.definitions.get)
 
 
-@dataclass(frozen=True)
-class Protection:
+class Protection(Struct, frozen=True):
     """Compares the versions of a module with ``baseline``, the first version that can be read.
 
     names    the protected names.

@@ -5,9 +5,10 @@ from __future__ import annotations
 import os
 from collections.abc import Callable, Mapping, Sequence, Set
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel, SpecTheorem, theorems_of
 from tlaverify.check.ledger.violations import describe_false_lemmas, find_violations, is_refutation, models_of
@@ -27,6 +28,7 @@ from tlaverify.induction.table.table import CellStatus
 from tlaverify.induction.table.written.proof_file import is_proof_file, mark_generated
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.extends import extending
@@ -60,8 +62,7 @@ They cost less than one false step.
 """
 
 
-@dataclass(frozen=True, slots=True)
-class RepairOptions:
+class RepairOptions(Struct, frozen=True):
     """How to repair.
 
     renamed     renamings that the user states, from old to new names.
@@ -80,8 +81,7 @@ class RepairOptions:
     skipped: tuple[Path, ...] = ()
 
 
-@dataclass(frozen=True)
-class ModuleRepair:
+class ModuleRepair(Struct, frozen=True):
     """The result for one module.
 
     before, after  its text.  They are equal if nothing was mended, or if a property is false.

@@ -6,9 +6,10 @@ This needs no elaboration, so it also works on a module that mentions names whic
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass, fields
+from collections.abc import Iterable, Mapping
 from typing import TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.edit import Edit, ModuleEditor
 from tlaverify.language.syntax import ast
@@ -17,8 +18,7 @@ _Scope: TypeAlias = Mapping[str, int]
 """For each local name, the offset at which it is bound."""
 
 
-@dataclass(frozen=True, slots=True)
-class Occurrence:
+class Occurrence(Struct, frozen=True):
     """An identifier in the text.
 
     binder     the offset of the occurrence that binds it; None if it names something at the module's level.
@@ -92,10 +92,10 @@ class _Resolver:
                     if isinstance(part, ast.Name):
                         outer = (p.name if isinstance(p, ast.Name) else "" for p in node.path[:i])
                         self._use(part.name, part.span, {}, "!".join(outer) + "!")
-                    self.visit(tuple(_list_parts(part)), scope)
+                    self.visit(tuple(part.list_parts()), scope)
             case ast.Name() | ast.Arity() | ast.Assumption():
                 self._use(node.name, node.span, scope)
-                self.visit(tuple(_list_parts(node)), scope)
+                self.visit(tuple(node.list_parts()), scope)
             case ast.Quant() | ast.SetMap() | ast.FnCons():
                 self.visit(node.body, self._bind_groups(node.binds, scope))
             case ast.Choose() | ast.SetFilter():
@@ -116,7 +116,7 @@ class _Resolver:
                 for step in node.steps:
                     scope = self._visit_step(step, scope)
             case ast.Node():
-                self.visit(tuple(_list_parts(node)), scope)
+                self.visit(tuple(node.list_parts()), scope)
             case tuple():
                 for item in node:
                     self.visit(item, scope)
@@ -178,7 +178,3 @@ class _Resolver:
             self.visit(body, scope)
         self.visit(step.proof, inside)
         return after
-
-
-def _list_parts(node: ast.Node) -> Iterator[object]:
-    return (getattr(node, field.name) for field in fields(node) if field.compare)

@@ -7,8 +7,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
 from typing import TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.edit import Edit, ModuleEditor
 from tlaverify.language.syntax import ast
@@ -131,8 +132,7 @@ def rename_symbols(editor: ModuleEditor, names: Mapping[str, str], qualifier: st
     yield from () if qualifier else editor.rename_in_comments(names)
 
 
-@dataclass(frozen=True, slots=True)
-class Induction:
+class Induction(Struct, frozen=True):
     r"""A proof that the predicate ``name`` is inductive.
 
     initiation   the theorem or step ``Init => I``; None if there is none.

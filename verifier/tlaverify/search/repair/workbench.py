@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.edit import Edit, ModuleEditor
 from tlaverify.check.proofs.recipe import THEOREMS, auxiliary_theorems, is_generated, listed_after
@@ -19,6 +20,7 @@ from tlaverify.induction.engine.effort import FIRST_PASSES
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.obligations.outline import walk_steps
 from tlaverify.search.repair.statements import Provable
@@ -27,8 +29,7 @@ from tlaverify.solvers.schedule.options import REFUTER
 from tlaverify.solvers.schedule.result import Result
 
 
-@dataclass(frozen=True)
-class Version:
+class Version(Struct, frozen=True, dict=True):
     """One text of the module.  ``changes`` says in words how it differs from the file."""
 
     text: str

@@ -6,10 +6,10 @@ The module has simpler and fewer lemmas.  Its theorems share an invariant, so ea
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence, Set
-from dataclasses import replace
 
 from tlaverify.induction.graph.graph import Role
 from tlaverify.induction.graph.written import WrittenGraph
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.language.syntax import ast
 from tlaverify.models.systems.unfold import unfold_head

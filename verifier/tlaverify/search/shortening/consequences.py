@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from itertools import permutations
 from typing import Final
 
@@ -16,6 +15,7 @@ from tlaverify.induction.graph.outline import InductionLemmas, Outline
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.writer import list_members, list_words
 from tlaverify.induction.graph.written import WrittenGraph
+from tlaverify.kernel.structs import replace
 from tlaverify.search.shortening.steps import check_edits
 from tlaverify.solvers.minimal import minimal
 

@@ -9,7 +9,6 @@ Our encodings compare the sets that a step counts. tlapm does not, and it applie
 
 from __future__ import annotations
 
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.check.proofs.comments import Comment
@@ -23,6 +22,7 @@ from tlaverify.induction.graph.written import WrittenGraph
 from tlaverify.induction.problem.counting import counts_state
 from tlaverify.kernel.mentions import mentions_next, symbols_in
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, conjunction
 
 _MAX_FAILURES: Final = 2

@@ -12,7 +12,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable
 from copy import copy
-from dataclasses import replace
 from itertools import compress
 from typing import Final
 
@@ -24,6 +23,7 @@ from tlaverify.induction.problem.clauses import split_clause
 from tlaverify.kernel.binders import exists, forall, open_bind, placeholder
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import conjuncts, substitute
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, conjunction, ref
 from tlaverify.search.shortening.consequences import can_change_premise, has_overlapping_lemmas
 from tlaverify.search.shortening.names import name_lemma, suggest_titles

@@ -7,7 +7,6 @@ the lemma without it, one action at a time.
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from functools import partial
 from typing import Final
 
@@ -19,6 +18,7 @@ from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.written import WrittenGraph
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.structs import replace
 from tlaverify.search.shortening.steps import check_edits
 
 _MAX_TRIALS: Final = 30

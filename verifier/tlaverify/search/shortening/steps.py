@@ -10,7 +10,6 @@ types and the actions always stay, so that a step survives most changes of the s
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof
@@ -28,6 +27,7 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Hypothesis, Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Level, Term, builtin, conjunction, is_builtin, is_builtin_of
 from tlaverify.language.semantics.printing import called
 from tlaverify.solvers.minimal import bisect

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
 from typing import Any, Final, cast
+
+from msgspec import Struct
 
 from tlaverify.solvers.pool import death
 from tlaverify.solvers.schedule.wire import pickle_message
@@ -14,8 +15,7 @@ _SILENCE_S: Final = 3_600.0
 """Budgets end the work, not the clock.  This only ends a worker that hangs."""
 
 
-@dataclass(frozen=True, slots=True)
-class WorkerCall:
+class WorkerCall(Struct, frozen=True):
     """A generator function with its argument.  Both can be pickled, and it always yields the same results."""
 
     function: Callable[[Any], Iterable[object]]
@@ -31,8 +31,7 @@ class WorkerCall:
         return results
 
 
-@dataclass(frozen=True, slots=True)
-class CallFailure:
+class CallFailure(Struct, frozen=True):
     """The last result of a call whose worker has died or, if ``is_defect``, has raised an exception."""
 
     reason: str

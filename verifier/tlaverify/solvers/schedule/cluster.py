@@ -18,9 +18,10 @@ import time
 import warnings
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from concurrent.futures import Future, wait
-from dataclasses import dataclass
 from functools import partial
 from typing import Any, Final
+
+from msgspec import Struct
 
 from tlaverify.solvers.pool import Death, WorkerJob
 from tlaverify.solvers.schedule.identity import versions
@@ -43,8 +44,7 @@ class ClusterProblem(ValueError):
     """The cluster cannot be used; the message says why."""
 
 
-@dataclass(slots=True)
-class _Flight:
+class _Flight(Struct):
     job: WorkerJob
     future: Any
     refusals: int = 0

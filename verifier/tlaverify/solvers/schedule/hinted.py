@@ -9,12 +9,14 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, replace
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.encodings.encode import encode_named, hypotheses_of
 from tlaverify.encodings.stating import Digests, Hint, used
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Answer, NotApplicable, Outcome, Proved, Query, Verdict, text_digest
 from tlaverify.solvers.request import Request, request_key
 from tlaverify.solvers.schedule.cache import is_reusable
@@ -33,8 +35,7 @@ SHARED_BUDGET_S: Final = 0.01
 """Nominal seconds for a whole query in a shared context: about as long as it takes to make a new context."""
 
 
-@dataclass(frozen=True, slots=True)
-class HintedProof:
+class HintedProof(Struct, frozen=True):
     """A proof found with a hint, and the CPU seconds spent on encoding its queries."""
 
     proved: Proved

@@ -14,11 +14,11 @@ import os
 import shutil
 import sys
 from collections.abc import Iterator
-from dataclasses import fields
 from functools import cache
 from pathlib import Path
 from typing import Final
 
+from tlaverify.kernel.structs import list_fields
 from tlaverify.solvers.driver import Driver
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.portfolio import Portfolio, drivers_of, load_portfolio, select
@@ -148,7 +148,7 @@ def options_identity(options: Options) -> str:
     if not all(versions):
         return ""
     chosen = [
-        (f.name, repr(getattr(options, f.name))) for f in fields(options) if f.name not in VERDICT_NEUTRAL
+        (name, repr(getattr(options, name))) for name in list_fields(options) if name not in VERDICT_NEUTRAL
     ]
     parts = [chosen, _portfolio(portfolio), [repr(d) for d in drivers.values()], versions]
     return hashlib.sha256(json.dumps(parts).encode()).hexdigest()

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
 from functools import partial
+
+from msgspec import Struct, field
 
 from tlaverify.encodings.encode import encode_instantiated
 from tlaverify.encodings.instantiation import GroundInstance, GroundProblem
@@ -19,8 +20,7 @@ class _NotFound(Exception):
     """One case of the goal stays open, so the others do not matter."""
 
 
-@dataclass
-class InstantiatingPass:
+class InstantiatingPass(Struct):
     """The search for one obligation.
 
     each, total  its budgets for one case of the goal and for all, in Z3's resource units.

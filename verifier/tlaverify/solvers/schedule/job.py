@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
 from typing import Final, cast
+
+from msgspec import Struct
 
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Error, Unknown, Verdict
@@ -26,8 +27,7 @@ CANCELLED: Final = "cancelled"
 """The reason of an ``Unknown`` whose token was cancelled."""
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class Goal:
+class Goal(Struct, frozen=True, eq=False):
     """An obligation to prove.
 
     token  cancels the work on it; the verdict is then ``Unknown``.

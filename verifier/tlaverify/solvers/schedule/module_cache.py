@@ -14,12 +14,14 @@ import json
 import os
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, Final
 
+from msgspec import Struct
+
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Omitted, Proved, Refuted, Unknown, Verdict, restore, seal, verdict_on
 from tlaverify.language.semantics.files import Files, state_of
 from tlaverify.solvers.schedule.identity import options_identity, program_identity
@@ -39,8 +41,7 @@ from tlaverify.solvers.schedule.stored import structure, to_json
 _MAX_FIGURES: Final = 20_000
 
 
-@dataclass(frozen=True, slots=True)
-class LastVerdict:
+class LastVerdict(Struct, frozen=True):
     """The last verdict of an obligation: ``proved``, ``omitted``, ``failed``, or empty if there is none.
 
     cited  the ids of the theorems that its proof uses.

@@ -7,8 +7,9 @@ import multiprocessing
 import pickle
 import threading
 from collections.abc import Callable
-from dataclasses import dataclass
 from typing import Any, Final, cast
+
+from msgspec import Struct
 
 from tlaverify.solvers.pool import Pool
 from tlaverify.solvers.schedule.calls import CallJob, WorkerCall
@@ -22,8 +23,7 @@ from tlaverify.solvers.schedule.workers import RUNNER
 Versions = tuple[tuple[str, str], ...]
 
 
-@dataclass(frozen=True, slots=True)
-class VersionMismatch:
+class VersionMismatch(Struct, frozen=True):
     """The reply of a machine that has different versions and therefore did not run the task."""
 
     versions: Versions

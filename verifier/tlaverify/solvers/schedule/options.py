@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from msgspec import Struct
 
 REFUTER = "tlaverify.explain.refute:refute"
 """The default search for counterexamples, for callers that want one."""
@@ -14,8 +14,7 @@ DECIDER = "tlaverify.obligations.temporal.leaf:decide_temporal"
 """The temporal decision procedure for the workers; it returns queries or a failure."""
 
 
-@dataclass(frozen=True, slots=True)
-class Options:
+class Options(Struct, frozen=True):
     """How obligations are proved.
 
     jobs        the number of worker processes; None: one for each core.

@@ -7,7 +7,6 @@ gives   Inv /\\ Pick => Inv'   and   Inv /\\ Drop => Inv'
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.kernel.binders import forall, open_bind
@@ -15,6 +14,7 @@ from tlaverify.kernel.hypotheses import restate
 from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term, builtin, is_builtin
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.systems.actions import disjuncts

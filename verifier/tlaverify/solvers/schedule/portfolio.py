@@ -22,11 +22,13 @@ from __future__ import annotations
 
 import tomllib
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
 from functools import lru_cache
 from pathlib import Path
 from typing import Any, Literal, cast, get_args
 
+from msgspec import Struct
+
+from tlaverify.kernel.structs import replace
 from tlaverify.solvers.driver import Driver, OptionValue, load_driver
 from tlaverify.solvers.schedule.options import Options
 
@@ -41,8 +43,7 @@ class PortfolioError(ValueError):
     """A portfolio is missing, unreadable or invalid."""
 
 
-@dataclass(frozen=True, slots=True)
-class Pass:
+class Pass(Struct, frozen=True):
     """One attempt of a portfolio; the module's docstring describes the fields."""
 
     name: str
@@ -57,8 +58,7 @@ class Pass:
     restarts: int = 0
 
 
-@dataclass(frozen=True, slots=True)
-class Portfolio:
+class Portfolio(Struct, frozen=True):
     """An ordered list of passes, and the nominal seconds that all of them may use for one obligation."""
 
     passes: tuple[Pass, ...]

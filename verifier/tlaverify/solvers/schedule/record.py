@@ -12,11 +12,13 @@ import hashlib
 import json
 import os
 from collections.abc import Mapping
-from dataclasses import dataclass, field, replace
 from typing import Any
+
+from msgspec import Struct, field
 
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Cited, Place
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import (
     Answer,
     Cause,
@@ -40,8 +42,7 @@ def position_of(place: Place) -> str:
     return f"{os.path.basename(place.path)}:{place.line}:{place.column}"  # noqa: PTH119 -- much faster
 
 
-@dataclass(frozen=True, slots=True)
-class Meanings:
+class Meanings(Struct, frozen=True):
     """How a module reads its own theorems and those that it imports.  The keys come from ``position_of``.
 
     statements   the digest of each theorem, with all definitions that it uses.
@@ -60,8 +61,7 @@ class Meanings:
         return self.scopes.get(position_of(theorem), frozenset())
 
 
-@dataclass(frozen=True, slots=True)
-class ModuleRecord:
+class ModuleRecord(Struct, frozen=True):
     """The results of a run of a module.
 
     outlines     all its theorems and module-level USEs; ``results`` has their results by the outline's id.
@@ -110,8 +110,7 @@ def _lasts(attempt: Attempt) -> bool:
     return is_cacheable(outcome)
 
 
-@dataclass(frozen=True, slots=True)
-class StoredResult:
+class StoredResult(Struct, frozen=True):
     """A reproducible result without its obligation.  It has one of the first three fields.
 
     sealed   the values of ``kernel.verdict.seal``.
@@ -147,8 +146,7 @@ def store_result(result: Result, key: str) -> StoredResult:
     )
 
 
-@dataclass(frozen=True, slots=True)
-class _StoredObligation:
+class _StoredObligation(Struct, frozen=True):
     """``rests_on`` has indices into the module's ``cited``, because many obligations share each fact."""
 
     id: str
@@ -159,8 +157,7 @@ class _StoredObligation:
     result: StoredResult
 
 
-@dataclass(frozen=True, slots=True)
-class _StoredModule:
+class _StoredModule(Struct, frozen=True):
     """``record`` lacks its results.  The key covers the program, so the format needs no number."""
 
     record: ModuleRecord

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from msgspec import Struct
 
 from tlaverify.kernel.sequent import Cited, Obligation, Place
 from tlaverify.kernel.verdict import Cause, Outcome, Proved, Verdict, verdict_on
@@ -11,8 +11,7 @@ HORIZONS = ("untyped-horizon", "typed-horizon", "untyped-wide")
 """The encodings that state only some instances of the facts with quantifier alternation."""
 
 
-@dataclass(frozen=True, slots=True)
-class Attempt:
+class Attempt(Struct, frozen=True):
     """One query given to one solver, or a pass that did not apply: ``outcome`` is None, ``note`` says why.
 
     name      the pass's name in the portfolio.
@@ -44,8 +43,7 @@ class Attempt:
         return self.encoding.partition("/")[0] in (*HORIZONS, "numeric", "uninterpreted", "sorted")
 
 
-@dataclass(frozen=True, slots=True)
-class Confirmation:
+class Confirmation(Struct, frozen=True):
     """A second, independent proof of a proved obligation.
 
     solver     another solver that proved it; empty if none did.
@@ -64,8 +62,7 @@ class Confirmation:
     checker: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class Parts:
+class Parts(Struct, frozen=True):
     """The cases of an unproved obligation, by name: those that are proved separately, and the open ones.
 
     uncited  the definitions of open cases that the proof may not expand.
@@ -82,8 +79,7 @@ class Parts:
         return f"open for {', '.join(self.open)}{missing}; holds for {', '.join(self.holds)}"
 
 
-@dataclass(frozen=True, slots=True)
-class Result:
+class Result(Struct, frozen=True):
     """An obligation's verdict and how it was reached.
 
     id, step, kind, place  as in the obligation.
@@ -146,8 +142,7 @@ def result_for(
     )
 
 
-@dataclass(frozen=True, slots=True)
-class RunResult:
+class RunResult(Struct, frozen=True):
     """All results, in the order in which the obligations were given.
 
     interrupted  Ctrl-C (KeyboardInterrupt) stopped the run; the rest is ``Unknown("interrupted")``.

@@ -1,4 +1,4 @@
-"""Store dataclasses as JSON, and read them with cattrs.  A value of another type is refused, not converted.
+"""Store records as JSON, and read them with cattrs.  A value of another type is refused, not converted.
 
 >>> from tlaverify.solvers.schedule.result import Parts
 >>> structure(json.loads(to_json(Parts(("A",), ()))), Parts)
@@ -9,11 +9,13 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable
-from dataclasses import fields, is_dataclass
 from enum import Enum
 from functools import cache
-from typing import TYPE_CHECKING, Any, TypeVar, get_args, get_origin
+from typing import TYPE_CHECKING, Any, TypeVar, get_args, get_origin, get_type_hints
 
+from msgspec import Struct
+
+from tlaverify.kernel.structs import is_record, list_fields
 from tlaverify.solvers.schedule.result import Result
 
 if TYPE_CHECKING:
@@ -23,7 +25,7 @@ T = TypeVar("T")
 
 
 def to_json(value: object) -> str:
-    """Raises TypeError for anything but plain values, dataclasses, enums and frozen sets."""
+    """Raises TypeError for anything but plain values, records, enums and frozen sets."""
     return json.dumps(value, default=_unstructure)
 
 
@@ -32,7 +34,7 @@ def _unstructure(value: Any) -> object:
         return value.value
     if isinstance(value, frozenset):
         return sorted(value)
-    return {field.name: getattr(value, field.name) for field in fields(value)}
+    return {name: getattr(value, name) for name in list_fields(value)}
 
 
 def structure(plain: object, kind: type[T], sparse: bool = False) -> T:
@@ -47,10 +49,15 @@ def structure(plain: object, kind: type[T], sparse: bool = False) -> T:
         raise ValueError(str(problem)) from problem
 
 
+def list_omissible(kind: type[Struct]) -> set[str]:
+    """The fields whose default is the empty string."""
+    defaults = zip(reversed(kind.__struct_fields__), reversed(kind.__struct_defaults__), strict=False)
+    return {name for name, default in defaults if default == ""}
+
+
 @cache
 def _make_converter(sparse: bool) -> Converter:
     from cattrs import Converter  # this takes 30 ms, which a run that reads nothing should not pay
-    from cattrs.gen import make_dict_structure_fn
 
     converter = Converter(detailed_validation=False)
 
@@ -59,20 +66,20 @@ def _make_converter(sparse: bool) -> Converter:
         return get_origin(kind)([converter.structure(item, element) for item in _require(plain, list)])
 
     def make_reader(kind: Any) -> Callable[[Any, Any], Any]:
-        build, names = make_dict_structure_fn(kind, converter), {field.name for field in fields(kind)}
-        optional = {field.name for field in fields(kind) if sparse and field.default == ""}
+        types, names = get_type_hints(kind), set(list_fields(kind))
+        optional = list_omissible(kind) if sparse else set()
 
         def read(plain: Any, _: Any) -> Any:
             if wrong := (_require(plain, dict).keys() | optional) ^ names:
                 raise ValueError(f"wrong or missing keys {sorted(wrong)}")
-            return build(plain, kind)
+            return kind(**{name: converter.structure(item, types[name]) for name, item in plain.items()})
 
         return read
 
     for exact in (str, int, bool, float, Result):  # no JSON is a Result, because a verdict needs its seal
         converter.register_structure_hook(exact, _require)
     converter.register_structure_hook_func(_is_collection, read_collection)
-    converter.register_structure_hook_factory(is_dataclass, make_reader)
+    converter.register_structure_hook_factory(is_record, make_reader)
     return converter
 
 

@@ -10,13 +10,16 @@ import time
 import traceback
 from collections import defaultdict
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from itertools import count
 from pathlib import Path
 from typing import Final, cast
 
+from msgspec import Struct
+
 from tlaverify.encodings.encode import INSTANTIATED
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Level
 from tlaverify.kernel.verdict import (
     Answer,
@@ -68,8 +71,7 @@ _COMMON_SERIES: Final = 1
 _SERIES_NUMBERS: Final = count(_COMMON_SERIES + 1)
 
 
-@dataclass(frozen=True, slots=True)
-class Task:
+class Task(Struct, frozen=True):
     """An obligation for a worker, with the attempts of earlier workers that died.
 
     plan    the settings for this obligation; None: the worker's own.
@@ -80,22 +82,19 @@ class Task:
     plan: Plan | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class Started:
+class Started(Struct, frozen=True):
     """Progress message: an attempt begins."""
 
     attempt: Attempt
 
 
-@dataclass(frozen=True, slots=True)
-class Finished:
+class Finished(Struct, frozen=True):
     """Progress message: an attempt has ended."""
 
     attempt: Attempt
 
 
-@dataclass(frozen=True, slots=True)
-class Report:
+class Report(Struct, frozen=True):
     """The reply to a Task: the verdict and the attempts of all workers; the rest as in a Result."""
 
     verdict: Verdict
@@ -148,8 +147,7 @@ class _PassFailed(Exception):
     """A query is not unsatisfiable, so the pass does not need its other queries."""
 
 
-@dataclass(slots=True)
-class _Encoded:
+class _Encoded(Struct):
     """The queries of a strategy, or the reason why there are none."""
 
     queries: tuple[Query, ...] = ()

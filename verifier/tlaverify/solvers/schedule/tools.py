@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, replace
 from typing import Final, cast
+
+from msgspec import Struct
 
 from tlaverify.encodings.stating import Hint
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Outcome, Query, Verdict, prove
 from tlaverify.solvers.driver import Driver
 from tlaverify.solvers.engine import Engine, make_engine
@@ -19,8 +21,7 @@ from tlaverify.solvers.schedule.portfolio import Pass, Portfolio, drivers_of, lo
 from tlaverify.solvers.worker import resolve
 
 
-@dataclass(frozen=True, slots=True)
-class Plan:
+class Plan(Struct, frozen=True):
     """The settings of a worker process.
 
     ``drivers`` belong to the passes of the portfolios.  ``timeout``, ``memory`` and ``recheck`` are as in

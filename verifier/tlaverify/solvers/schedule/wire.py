@@ -14,11 +14,13 @@ from __future__ import annotations
 import io
 import pickle
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.sequent import Definition, Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol
 from tlaverify.language.semantics.table import Table
 
@@ -26,8 +28,7 @@ MAX_STREAM_BYTES: Final = 1 << 20
 """After so many bytes, both sides forget what was sent.  A byte takes about 20 in a worker's memory."""
 
 
-@dataclass(frozen=True, slots=True)
-class PackedObligation:
+class PackedObligation(Struct, frozen=True):
     """A pickled obligation.  Unless it is the ``first`` of a stream, it refers to the earlier ones."""
 
     data: bytes

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Answer, Outcome
 from tlaverify.language.semantics.printing import show
 from tlaverify.obligations.temporal.present import facts_of_the_present

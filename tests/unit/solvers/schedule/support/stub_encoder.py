@@ -17,11 +17,11 @@ from __future__ import annotations
 
 import os
 import threading
-from dataclasses import replace
 from pathlib import Path
 
 from tlaverify.kernel.exact import exact_queries
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Str
 from tlaverify.kernel.verdict import NotApplicable, Query
 from tlaverify.obligations.ptl.decide import Satisfiable

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import TYPE_CHECKING, Final
 
+from msgspec import Struct
+
 from tlaverify.check.session.advice.fact_checker import FactChecker
 from tlaverify.check.session.advice.trials import Trials
+from tlaverify.kernel.structs import replace
 from tlaverify.solvers.schedule.options import REFUTER
 from tlaverify.solvers.schedule.run import run_or_raise
 
@@ -28,8 +30,7 @@ if TYPE_CHECKING:  # most of these imports are needed only after a failure
     from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 
-@dataclass(frozen=True, slots=True)
-class Explanation:
+class Explanation(Struct, frozen=True):
     """The explanation of one unproved obligation.
 
     reading    the interpretation of the counterexample.

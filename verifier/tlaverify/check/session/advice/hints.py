@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING, Final
 
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Refuted, Unknown
 
 if TYPE_CHECKING:

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import os
 from collections.abc import Sequence
-from dataclasses import replace
 from pathlib import Path
 
 from tlaverify.check.session.modules.translations import require_current_translations
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.program import ModuleInfo, Program
 from tlaverify.models.modelcheck.model import TlcModel
 from tlaverify.models.modelcheck.resources import Cluster, Resources

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 from pathlib import Path
 
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.language.semantics.program import Program
 from tlaverify.language.semantics.scope import Defined

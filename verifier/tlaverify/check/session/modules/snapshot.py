@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
+
+from msgspec import Struct, field
 
 from tlaverify.check.audit.meanings import meanings_of
 from tlaverify.check.session.modules.unchanged import unchanged_theorems
@@ -28,8 +29,7 @@ from tlaverify.obligations.outline import StepOutline, outline_of
 from tlaverify.solvers.schedule.record import Meanings
 
 
-@dataclass(eq=False)
-class TheoremSnapshot:
+class TheoremSnapshot(Struct, eq=False):
     """A theorem, or a USE between theorems.  Its obligations are generated when they are first needed."""
 
     context: ProofContext
@@ -66,8 +66,7 @@ class TheoremSnapshot:
         return self._made
 
 
-@dataclass(frozen=True, eq=False)
-class Snapshot:
+class Snapshot(Struct, frozen=True, eq=False, dict=True):
     """An immutable snapshot of the module in ``path``.
 
     program   the module with everything that it EXTENDS and INSTANCEs; None if it could not be read.

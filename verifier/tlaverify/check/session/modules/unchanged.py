@@ -7,10 +7,10 @@ import json
 import os
 import re
 from collections.abc import Iterator
-from dataclasses import replace
 from itertools import accumulate
 from pathlib import Path
 
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.program import ModuleInfo, NestedUnit, Program, TheoremUnit
 from tlaverify.language.syntax import ast
 

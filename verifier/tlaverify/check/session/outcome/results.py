@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, field
 from functools import cached_property
+
+from msgspec import Struct, field
 
 from tlaverify.check.audit.dependencies import Dependencies, OpenFact
 from tlaverify.kernel.diagnostic import Diagnostic
@@ -43,8 +44,7 @@ def covers(step: str, item: str) -> bool:
     return item.startswith(step) and (len(item) == len(step) or item[len(step)] in "!/")
 
 
-@dataclass(frozen=True, slots=True)
-class StepFigures:
+class StepFigures(Struct, frozen=True):
     """The combined result of a step and everything below it.
 
     verdict      the worst verdict of its obligations; ``partial`` if some were not selected.
@@ -56,8 +56,7 @@ class StepFigures:
     solver_s: float
 
 
-@dataclass(frozen=True)
-class TheoremRun:
+class TheoremRun(Struct, frozen=True, dict=True):
     """A theorem with the results of its selected obligations.
 
     left_out    for each obligation that was not selected, the step that it belongs to.
@@ -124,8 +123,7 @@ def _figures(results: list[Result], partial: bool) -> StepFigures:
     return StepFigures(verdict, len(results), sum(r.solver_seconds for r in results))
 
 
-@dataclass(frozen=True)
-class ModuleRun:
+class ModuleRun(Struct, frozen=True):
     """A module that was selected; ``readable`` is false if its text has errors."""
 
     name: str
@@ -140,8 +138,7 @@ class ModuleRun:
         return any(isinstance(v, Error) and v.reported for v in verdicts)
 
 
-@dataclass(frozen=True)
-class Summary:
+class Summary(Struct, frozen=True):
     """The counts at the end of a report.  The verdicts count obligations.
 
     ``steps_proved`` and ``theorems_proved`` count steps and theorems.  ``partial`` counts theorems of which
@@ -163,8 +160,7 @@ class Summary:
     may_be_vacuous: bool = False
 
 
-@dataclass(frozen=True)
-class Run:
+class Run(Struct, frozen=True):
     """The results of everything that was selected.
 
     partial      the selection left out a theorem, a step or a module.

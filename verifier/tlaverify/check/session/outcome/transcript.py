@@ -7,8 +7,9 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass
 from typing import Literal, TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.check.audit.dependencies import OpenFact
 from tlaverify.check.session.outcome.results import Summary
@@ -20,8 +21,7 @@ Sequents: TypeAlias = Callable[[], Mapping[str, Obligation]]
 """Returns the obligations of a run by id.  A transcript does not hold them, so this may read modules."""
 
 
-@dataclass(frozen=True, slots=True)
-class Tried:
+class Tried(Struct, frozen=True):
     """One query given to one solver; if a pass did not apply, ``answer`` is empty and ``note`` says why."""
 
     name: str
@@ -35,8 +35,7 @@ class Tried:
     cached: bool
 
 
-@dataclass(frozen=True, slots=True)
-class CheckedObligation:
+class CheckedObligation(Struct, frozen=True):
     """An obligation and its verdict in words.
 
     where           its step in words, ``<1>2 of THEOREM Correct``.
@@ -79,8 +78,7 @@ class CheckedObligation:
         return self.breaks or next(map(str, self.parts), "")
 
 
-@dataclass(frozen=True, slots=True)
-class CheckedStep:
+class CheckedStep(Struct, frozen=True):
     """A theorem or step with the result of everything below it; ``verdict`` is empty if unchecked."""
 
     id: str
@@ -99,8 +97,7 @@ class CheckedStep:
             yield from child.walk()
 
 
-@dataclass(frozen=True, slots=True)
-class CheckedTheorem:
+class CheckedTheorem(Struct, frozen=True):
     """A theorem with its tree of steps and its selected obligations, out of ``total``.
 
     rests_on  the assumptions and library facts that it depends on, directly or through cited theorems.
@@ -117,8 +114,7 @@ class CheckedTheorem:
     open: tuple[OpenFact, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class CheckedModule:
+class CheckedModule(Struct, frozen=True):
     """A selected module, with the text that was read (empty if it could not be read)."""
 
     name: str
@@ -128,8 +124,7 @@ class CheckedModule:
     theorems: tuple[CheckedTheorem, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class CheckRow:
+class CheckRow(Struct, frozen=True):
     """A row of the table of checks.
 
     status   as in JSON; ``summary`` is the text of the row.
@@ -145,8 +140,7 @@ class CheckRow:
     trace: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class ActionRow:
+class ActionRow(Struct, frozen=True):
     """How many steps an action took in the exploration of a model, and how many led to a new state."""
 
     action: str
@@ -155,8 +149,7 @@ class ActionRow:
     new_states: int
 
 
-@dataclass(frozen=True, slots=True)
-class CheckTable:
+class CheckTable(Struct, frozen=True):
     """The checks of one model, and the errors and warnings about it."""
 
     title: str
@@ -165,16 +158,14 @@ class CheckTable:
     coverage: tuple[ActionRow, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class SourceDigest:
+class SourceDigest(Struct, frozen=True):
     """A module file that was read, with the SHA-256 of its text."""
 
     path: str
     digest: str
 
 
-@dataclass(frozen=True, slots=True)
-class Circumstances:
+class Circumstances(Struct, frozen=True):
     """The metadata of a run.
 
     version  the version of this program.
@@ -192,8 +183,7 @@ class Circumstances:
     exit: int = 0
 
 
-@dataclass(frozen=True, slots=True)
-class Transcript:
+class Transcript(Struct, frozen=True):
     """All data of a run that reports can show.
 
     sources  all module files that were read, without the package library.

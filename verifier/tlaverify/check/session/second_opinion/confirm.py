@@ -7,12 +7,14 @@ changes: a failure of the second proof does not contradict the first.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
+
+from msgspec import Struct
 
 from tlaverify.check.audit.citations import LINK
 from tlaverify.check.session.outcome.results import reason
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Answer, Proved, is_temporal_encoding
 from tlaverify.solvers.schedule.result import Confirmation, Result
 
@@ -42,8 +44,7 @@ _TRIVIAL: Final = "trivial"
 _UNREAD: Final = Confirmation(reason="its module was not read")
 
 
-@dataclass(slots=True)
-class _Proof:
+class _Proof(Struct):
     """A proved obligation and its confirmations; ``failed`` is the reason of the first failed attempt."""
 
     obligation: Obligation

@@ -5,7 +5,6 @@ A second solver cannot notice a wrong obligation.  This test can, because it sta
 
 from __future__ import annotations
 
-from dataclasses import replace
 from functools import partial
 from typing import Final
 
@@ -15,6 +14,7 @@ from tlaverify.check.session.outcome.results import Run, TheoremRun
 from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.structs import replace
 
 GATE_STEPS: Final = 8_000
 """The evaluator's steps for each theorem in the gate: about 20 ms."""

@@ -15,15 +15,17 @@ import sys
 import tempfile
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.session.outcome.results import Run
 from tlaverify.check.session.second_opinion.confirm import with_confirmations
 from tlaverify.check.session.selection.project import Project, SelectedModule
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.structs import replace
 from tlaverify.language.syntax import ast
 from tlaverify.obligations.outline import walk_steps
 from tlaverify.solvers.schedule.options import Options
@@ -37,8 +39,7 @@ _SUMMARY: Final = re.compile(
 )
 
 
-@dataclass(frozen=True, slots=True)
-class TlapmObligation:
+class TlapmObligation(Struct, frozen=True):
     """An obligation by its start, with the last status that tlapm has reported for it."""
 
     line: int
@@ -50,8 +51,7 @@ class TlapmObligation:
         return self.status in ("proved", "trivial")
 
 
-@dataclass(frozen=True, slots=True)
-class TlapmReport:
+class TlapmReport(Struct, frozen=True):
     """What tlapm has said about one file.  A ``problem`` says why the whole run does not count."""
 
     obligations: tuple[TlapmObligation, ...] = ()

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import replace
 from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
@@ -27,6 +26,7 @@ from tlaverify.check.session.selection.project import (
 from tlaverify.check.session.selection.proof_files import ProofFiles, is_meant_for
 from tlaverify.kernel.identity import Identity, identity_of
 from tlaverify.kernel.sequent import Cited
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import prove_trivial
 from tlaverify.solvers.schedule.record import ModuleRecord, position_of
 from tlaverify.solvers.schedule.result import result_for

@@ -5,10 +5,11 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
 from glob import glob
 from pathlib import Path
+
+from msgspec import Struct, field
 
 from tlaverify.check.session.selection.folders import Folders
 from tlaverify.check.session.selection.selectors import IdSelector, LineSelector, PathSelector, Selector
@@ -20,8 +21,7 @@ from tlaverify.models.states.tlc.find import linked_folders, used_modules
 from tlaverify.models.states.tlc.project import include_folders
 
 
-@dataclass
-class ModuleFile:
+class ModuleFile(Struct):
     """A module's file with the selectors that lead to it.
 
     whole      whether a file or folder selector matches the module, which selects all its theorems.
@@ -35,8 +35,7 @@ class ModuleFile:
     selectors: list[LineSelector | IdSelector] = field(default_factory=list)
 
 
-@dataclass
-class ModuleFiles:
+class ModuleFiles(Struct):
     """The selected files and any problems.  Files are in selector order, and sorted within a folder."""
 
     files: list[ModuleFile] = field(default_factory=list)

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
 from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
+
+from msgspec import Struct, field
 
 from tlaverify.check.session.internal import internal_error
 from tlaverify.check.session.modules.translations import judge_staleness
@@ -31,6 +32,7 @@ from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Cited, Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Omitted
 from tlaverify.solvers.schedule.record import Meanings, ModuleRecord
 
@@ -42,8 +44,7 @@ if TYPE_CHECKING:
     from tlaverify.solvers.schedule.result import Result
 
 
-@dataclass(frozen=True)
-class SelectedTheorem:
+class SelectedTheorem(Struct, frozen=True):
     """A theorem with its selected obligations.
 
     obligations  the selected ones; empty if the module's results came from the cache,
@@ -72,8 +73,7 @@ class SelectedTheorem:
         return (*steps, *(o.step for o in self.obligations if o.omitted))
 
 
-@dataclass(frozen=True)
-class SelectedModule:
+class SelectedModule(Struct, frozen=True):
     """A module file that was selected.
 
     info, program  None if it could not be read (``name`` is then the file's), or was not read because
@@ -152,8 +152,7 @@ def _lazy_workspace() -> Callable[[], Workspace]:
     return cache(create)
 
 
-@dataclass(frozen=True)
-class Project:
+class Project(Struct, frozen=True):
     """The modules and theorems that a command works on.
 
     partial      the selection left something out.

@@ -9,22 +9,21 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from pathlib import Path
+
+from msgspec import Struct
 
 from tlaverify.obligations.step_outline import StepOutline
 
 
-@dataclass(frozen=True, slots=True)
-class PathSelector:
+class PathSelector(Struct, frozen=True):
     """A module file, a folder, or a pattern of files; it selects whole modules."""
 
     text: str
 
 
-@dataclass(frozen=True, slots=True)
-class LineSelector:
+class LineSelector(Struct, frozen=True):
     """``FILE:LINE``: the innermost step or theorem whose text or proof covers the line."""
 
     text: str
@@ -32,8 +31,7 @@ class LineSelector:
     line: int
 
 
-@dataclass(frozen=True, slots=True)
-class IdSelector:
+class IdSelector(Struct, frozen=True):
     """``MODULE!THEOREM!<1>2`` or a pattern of ids; ``module`` is the pattern for the module's name.
 
     within  the module is already known, so that ``THEOREM!<1>2`` is enough.

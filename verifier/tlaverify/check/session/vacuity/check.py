@@ -11,9 +11,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import nullcontext, suppress
-from dataclasses import dataclass, replace
 from functools import partial
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.falsify.claim import split_sequent
 from tlaverify.check.falsify.search import SearchOutcome, falsify_claim
@@ -42,6 +43,7 @@ from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.meter import METER
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Place, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, builtin, negation, ref
 from tlaverify.kernel.verdict import Refuted
 from tlaverify.models.evaluate.evaluate import Interpretation, truth
@@ -77,8 +79,7 @@ _MAX_INITIAL_ITERATIONS: Final = 100_000
 _UNEXPLORED: Final = (NotExplored, OutOfSteps, DiagnosticError, RecursionError)
 
 
-@dataclass(frozen=True, slots=True)
-class Vacuity:
+class Vacuity(Struct, frozen=True):
     """Evidence that a proof is vacuous, or a doubt.
 
     code     CONTRADICTORY or VACUOUS for evidence, UNDECIDED for a doubt.

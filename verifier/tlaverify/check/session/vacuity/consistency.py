@@ -7,11 +7,13 @@ include the theorem's own ASSUMEs and its lemmas.  ``session.vacuity`` examines 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
+
+from msgspec import Struct
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.statement import obligation_digest
+from tlaverify.kernel.structs import replace
 from tlaverify.solvers.minimal import shrink
 from tlaverify.solvers.schedule.record import is_reproducible
 
@@ -29,8 +31,7 @@ _MAX_TRIED: Final = 24
 """Unsat cores with more facts than this are not minimised."""
 
 
-@dataclass(frozen=True, slots=True)
-class Consistency:
+class Consistency(Struct, frozen=True):
     """The result of checking the assumptions of a proof.
 
     contradictory  a small contradictory subset of them; empty if no contradiction was proved.

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
 from functools import cache, partial
 from typing import TYPE_CHECKING, Final
+
+from msgspec import Struct
 
 from tlaverify.check.audit.citations import LINK
 from tlaverify.check.audit.dependencies import Dependencies, DependencyGraph
@@ -24,6 +25,7 @@ from tlaverify.check.session.vacuity.consistency import (
 )
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.sequent import Cited
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, is_builtin
 from tlaverify.solvers.schedule.record import position_of
 
@@ -104,8 +106,7 @@ def with_consistency(
     return out
 
 
-@dataclass(frozen=True, slots=True)
-class _Premises:
+class _Premises(Struct, frozen=True):
     """What a theorem takes from its module.  The first three are the arguments of ``VacuityCheck.check``."""
 
     assumptions: Obligation | None

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from typing import TYPE_CHECKING
+
+from tlaverify.kernel.structs import replace
 
 if TYPE_CHECKING:
     from tlaverify.check.session.selection.project import SelectedModule

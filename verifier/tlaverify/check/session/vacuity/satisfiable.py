@@ -8,7 +8,6 @@ assumptions, too, then there is no contradiction to find.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import replace
 from functools import partial
 from itertools import combinations
 from typing import Final
@@ -33,6 +32,7 @@ from tlaverify.kernel.identity import identity_of
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Num, Symbol, Term, builtin, conjunction, negation, ref
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.constants.modelled import term_of_value

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from contextlib import AbstractContextManager
-from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from tlaverify.api.check_observer import CheckObserver
@@ -22,6 +21,7 @@ from tlaverify.frontends.cli.output.console import Console
 from tlaverify.frontends.cli.output.reply import asked_for
 from tlaverify.frontends.cli.signals import reporting
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.structs import replace
 from tlaverify.report.diagnostics import Lines, source_lines
 from tlaverify.report.failures import failure
 from tlaverify.report.progress import LiveProgress, PlainProgress, Plan, Progress, View

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from pathlib import Path
 
 from tlaverify.api.check_request import CheckRequest
@@ -24,6 +23,7 @@ from tlaverify.frontends.cli.output.reports import formats_of, sequents_of, writ
 from tlaverify.frontends.cli.output.transcripts import transcript_of
 from tlaverify.frontends.cli.signals import final_exit, reporting, stop_requested
 from tlaverify.frontends.cli.solver_options import options_of
+from tlaverify.kernel.structs import replace
 from tlaverify.report.confirmed import confirmation_lines, tested_lines
 from tlaverify.report.formats import document
 from tlaverify.report.not_proved import not_proved

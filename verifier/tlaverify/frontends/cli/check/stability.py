@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import time
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Annotated
 
 import typer
 
 from tlaverify.frontends.cli.flags import ProofFlags, with_flags
+from tlaverify.kernel.structs import replace
 
 
 @dataclass(frozen=True, slots=True)

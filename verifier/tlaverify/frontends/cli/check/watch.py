@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import time
 from collections.abc import Sequence
-from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.frontends.cli.flags import ProofFlags, with_flags
 from tlaverify.frontends.cli.signals import forget_stop, stop_requested
+from tlaverify.kernel.structs import replace
 
 if TYPE_CHECKING:
     from tlaverify.frontends.cli.config import Settings

@@ -5,12 +5,13 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import TYPE_CHECKING, Annotated
 
 import typer
 
 from tlaverify.frontends.cli.flags import ProofFlags, with_flags
+from tlaverify.kernel.structs import replace
 
 if TYPE_CHECKING:
     from tlaverify.check.audit.dependencies import Dependency

@@ -4,7 +4,7 @@ if possible."""
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Final
 
@@ -14,6 +14,7 @@ from tlaverify.check.session.exits import Exit
 from tlaverify.frontends.cli.flags import ProofFlags, with_flags
 from tlaverify.frontends.cli.output.traces import check_module_file, write_file, write_trace
 from tlaverify.frontends.cli.signals import final_exit
+from tlaverify.kernel.structs import replace
 
 if TYPE_CHECKING:
     from tlaverify.api.explaining import ExplainResult

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -20,6 +19,7 @@ from tlaverify.frontends.cli.signals import final_exit, reporting
 from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.induction.table.table import Cell, InductionTable, LiveCells
 from tlaverify.induction.table.written.target import ProofTarget
+from tlaverify.kernel.structs import replace
 from tlaverify.report.document import Document, to_json
 from tlaverify.report.inductive.text import (
     MAX_DETAILS,

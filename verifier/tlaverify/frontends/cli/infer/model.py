@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack
-from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal
+
+from msgspec import Struct
 
 from tlaverify.api.accounting import left_out_models, selection_notes
 from tlaverify.api.documents.infer import infer_document, infer_exit, models_document, unanswered_model
@@ -35,6 +36,7 @@ from tlaverify.frontends.cli.signals import final_exit, reporting
 from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.induction.question.subject import Question
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply
 from tlaverify.models.modelcheck.results import Status
 from tlaverify.report.answers.coverage import action_rows
@@ -47,8 +49,7 @@ if TYPE_CHECKING:
     from tlaverify.frontends.cli.infer.flags import InferFlags
 
 
-@dataclass(frozen=True, slots=True)
-class ModelResult:
+class ModelResult(Struct, frozen=True):
     """What is left of one model's run.  It is plain data, so that another process can send it.
 
     document  its JSON document; None unless that format is wanted.

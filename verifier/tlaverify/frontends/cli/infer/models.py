@@ -15,9 +15,10 @@ import tempfile
 from collections.abc import Iterator, Mapping, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import ExitStack, chdir, redirect_stderr, redirect_stdout, suppress
-from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import IO, Any
+
+from msgspec import Struct, field
 
 from tlaverify.api.accounting import selection_notes
 from tlaverify.api.configurations import pair_module
@@ -29,6 +30,7 @@ from tlaverify.frontends.cli.infer.model import ModelResult, answer_model, faile
 from tlaverify.frontends.cli.output.console import Console
 from tlaverify.frontends.cli.signals import listen, one_command, reporting
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.structs import replace
 from tlaverify.models.states.tlc.find import (
     configurations_in,
     configurations_of,
@@ -40,8 +42,7 @@ from tlaverify.models.states.tlc.find import (
 from tlaverify.models.states.tlc.project import record_of, settings_above
 
 
-@dataclass(frozen=True, slots=True)
-class _Task:
+class _Task(Struct, frozen=True):
     """One model.  ``files`` has the texts to run it on, by absolute path, if another machine runs it."""
 
     file: Path

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from pathlib import Path
 
 from tlaverify.check.audit.dependencies import DependencyGraph
@@ -18,6 +17,7 @@ from tlaverify.frontends.cli.output.reports import ENDINGS, PICTURE, formats_of,
 from tlaverify.frontends.cli.output.transcripts import circumstances
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.modelcheck.results import CheckKind
 from tlaverify.models.systems.unfold import unfold_head

@@ -6,7 +6,6 @@ import os
 import re
 from collections.abc import Callable, Iterator
 from contextlib import suppress
-from dataclasses import replace
 from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeGuard
@@ -20,6 +19,7 @@ from tlaverify.frontends.cli.output.console import Console
 from tlaverify.induction.question.subject import Question, read_subject
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Term
 from tlaverify.language.syntax.source import source_of
 from tlaverify.models.modelcheck.results import CheckKind, Status

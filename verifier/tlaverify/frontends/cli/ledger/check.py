@@ -4,12 +4,12 @@ regression."""
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.frontends.cli.ledger.flags import CheckFlags, LedgerFlags, gate_settings, require_format
 from tlaverify.frontends.cli.signals import final_exit, reporting
+from tlaverify.kernel.structs import replace
 
 if TYPE_CHECKING:
     from tlaverify.api.gate.compare import Comparison

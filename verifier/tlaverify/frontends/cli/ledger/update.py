@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.frontends.cli.flags import with_flags
 from tlaverify.frontends.cli.ledger.flags import PATHS, UpdateFlags, gate_settings, require_format
+from tlaverify.kernel.structs import replace
 
 if TYPE_CHECKING:
     from tlaverify.api.gate.run import GateRun

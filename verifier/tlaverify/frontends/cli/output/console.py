@@ -9,9 +9,10 @@ import time
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, field
 from functools import cache
 from typing import TYPE_CHECKING, Final, TextIO
+
+from msgspec import Struct, field
 
 from tlaverify.frontends.cli.signals import check_stop
 from tlaverify.kernel.diagnostic import Diagnostic
@@ -28,8 +29,7 @@ MAX_REMARKS: Final = 2
 """The number of warnings, and of notes, that a command prints if ``--verbose`` can show the others."""
 
 
-@dataclass
-class Console:
+class Console(Struct):
     """Writes to the two streams.
 
     machine  whether standard output contains a single machine-readable document; text then goes to standard

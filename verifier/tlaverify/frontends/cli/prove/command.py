@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import TYPE_CHECKING, Annotated, Final
 
 from tlaverify.frontends.cli.flags import ProofFlags
+from tlaverify.kernel.structs import replace
 
 if TYPE_CHECKING:
     import typer

@@ -5,7 +5,7 @@ from __future__ import annotations
 import shlex
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -13,6 +13,7 @@ import typer
 
 from tlaverify.check.session.exits import exit_for
 from tlaverify.frontends.cli.flags import ProofFlags, with_flags
+from tlaverify.kernel.structs import replace
 
 if TYPE_CHECKING:
     from tlaverify.api.documents.minimise import MinimisedProof

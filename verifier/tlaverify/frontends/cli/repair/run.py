@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
@@ -32,6 +31,7 @@ from tlaverify.frontends.cli.output.console import Console, make_console
 from tlaverify.frontends.cli.output.reply import asked_for, reply
 from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.words import plural
 from tlaverify.language.syntax.source import read_source
 from tlaverify.models.modelcheck.decision import contradiction

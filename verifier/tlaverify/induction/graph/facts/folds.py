@@ -10,10 +10,11 @@ state, because solvers seldom find these themselves.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, replace
 from functools import partial
 from itertools import islice
 from typing import Final, TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
 from tlaverify.induction.graph.facts.writer import FactWriter, OperatorFacts
@@ -21,6 +22,7 @@ from tlaverify.induction.problem.folds import ELEMENT, FOLD_LEFT, VALUE, FoldCal
 from tlaverify.kernel.binders import exists, forall, fresh
 from tlaverify.kernel.mentions import reached, symbols_in, variables_in
 from tlaverify.kernel.rewrite import children, substitute, subterms
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Bound,
@@ -136,8 +138,7 @@ def _state_unless_empty(sequence: Term, claims: Sequence[Term]) -> Term:
     return builtin("=>", negation(builtin("=", sequence, builtin("<<>>"))), conjunction(claims))
 
 
-@dataclass(frozen=True, slots=True)
-class _Laws:
+class _Laws(Struct, frozen=True):
     """One guess.  In the methods, ``start`` is the accumulator; a fold without one ignores it.
 
     elements, result  the types of an element and of the value.

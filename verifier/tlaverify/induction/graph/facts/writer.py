@@ -7,10 +7,11 @@ definitions that unfold the operator, and ``HELPERS`` those that its facts need 
 from __future__ import annotations
 
 from collections.abc import Container, Iterable, Mapping, Sequence
-from dataclasses import dataclass
 from functools import cache
 from importlib.resources import files
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit
@@ -44,8 +45,7 @@ _MARK: Final = "_of_the_proof"
 """The printer renames all that has a name of the text.  This suffix exempts the text's own variables."""
 
 
-@dataclass(frozen=True, slots=True)
-class OperatorFacts:
+class OperatorFacts(Struct, frozen=True):
     """The definitions and theorems about one use of an operator.  Their proofs need no assumption.
 
     value, change  the names of the theorems that a cell about one state, or about a step, cites.

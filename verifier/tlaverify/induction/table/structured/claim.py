@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Container, Iterable, Iterator
-from dataclasses import dataclass
 from enum import IntEnum, auto
 from functools import cached_property
 from itertools import islice, product
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.induction.graph.cells import INIT, CellKey, CellPlan, CellProof
 from tlaverify.induction.graph.graph import Role
@@ -45,8 +46,7 @@ class InstanceReach(IntEnum):
     ALL = auto()
 
 
-@dataclass(frozen=True, slots=True)
-class CellClaim:
+class CellClaim(Struct, frozen=True):
     """The premises and the action imply the goal.  Without a column, all is about one state."""
 
     goal: str
@@ -55,8 +55,7 @@ class CellClaim:
     primed: tuple[str, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class GoalCase:
+class GoalCase(Struct, frozen=True):
     """The goal's constants that are parameters of the action, and the conditions on the others."""
 
     aliases: tuple[tuple[Symbol, Term], ...] = ()

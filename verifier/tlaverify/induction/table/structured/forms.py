@@ -7,10 +7,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from functools import partial
 from itertools import chain
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep
 from tlaverify.induction.graph.cells import INIT, deduplicate, join_steps
@@ -35,8 +36,7 @@ from tlaverify.kernel.term import (
 from tlaverify.models.systems.unfold import all_conjuncts
 
 
-@dataclass(frozen=True, slots=True)
-class Form:
+class Form(Struct, frozen=True):
     """The quantifiers around a call.  ``lemma`` relates this to the formula; it is empty for inner ones."""
 
     bounds: tuple[Bound, ...]

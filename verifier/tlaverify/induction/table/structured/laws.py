@@ -11,12 +11,13 @@ quantifiers for verifying parameterized systems", PLDI 2016.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
 from enum import IntEnum, auto
 from functools import partial
 from itertools import combinations, islice, permutations, product
 from math import prod
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.induction.problem.finiteness import CARDINALITY
 from tlaverify.induction.problem.sites import Site, select_needed
@@ -57,8 +58,7 @@ class Breadth(IntEnum):
     """All of that, and two sets may cover a third."""
 
 
-@dataclass(frozen=True, slots=True)
-class Terms:
+class Terms(Struct, frozen=True):
     """The subterms of a step, by their origin.
 
     domains     those of its constants.

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Container, Iterable, Sequence
-from dataclasses import replace
 from typing import Final, TypeVar
 
 from tlaverify.check.proofs.draft import ByProof, Draft, leaves, replaced
@@ -23,6 +22,7 @@ from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import beta, canonical, expand_call, subterms
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Bind,

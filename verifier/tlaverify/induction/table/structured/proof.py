@@ -13,8 +13,9 @@ LEMMA SendKeepsBound == TypeOK /\ Bound /\ (\E p \in Proc : Send(p)) => Bound'
 from __future__ import annotations
 
 from collections.abc import Container, Sequence
-from dataclasses import dataclass, replace
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.induction.engine.effort import Effort
@@ -27,13 +28,13 @@ from tlaverify.induction.table.structured.steps import LemmaSteps
 from tlaverify.induction.table.structured.theory import Theory
 from tlaverify.kernel.binders import bind
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Binder, Bound, Symbol, Term, builtin, is_builtin, ref
 
 _INCLUSION: Final = (Effort("first", 0.5, ("typed-def",)),)
 
 
-@dataclass(frozen=True, slots=True)
-class Tactic:
+class Tactic(Struct, frozen=True):
     """One way to prove a case.
 
     hides_quorums    whether the predicates about quantified sets stay folded.  No set is then counted.

@@ -6,7 +6,6 @@ The predicate has the form ``LET F[k \in Nat] == ... F[j] ... IN F[b]``.  The ce
 from __future__ import annotations
 
 from collections.abc import Container, Iterator
-from dataclasses import replace
 from itertools import chain
 
 from tlaverify.check.proofs.draft import ByProof
@@ -20,6 +19,7 @@ from tlaverify.induction.table.structured.variants import is_explicit_function
 from tlaverify.kernel.binders import instantiate, lambda_, open_bind, open_lambda
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.rewrite import children, map_children
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Bind, Bound, Lambda, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.recursion.facts import is_recursive_function

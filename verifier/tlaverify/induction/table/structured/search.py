@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof
@@ -23,6 +22,7 @@ from tlaverify.induction.table.structured.proof import StructuredProof, Tactic
 from tlaverify.induction.table.structured.recursion import prove_by_stability
 from tlaverify.induction.table.structured.theory import Theory
 from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol
 
 _QUICK: Final = (Effort("first", 1.5, ("typed-def",)),)

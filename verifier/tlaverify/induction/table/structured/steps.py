@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Container, Hashable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
 from itertools import islice
 from typing import Final, TypeAlias
 
@@ -18,6 +17,7 @@ from tlaverify.induction.graph.trials import is_cut_short
 from tlaverify.induction.table.structured.notation import BRIEF_EFFORTS, Notation
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bind, Term, builtin, conjunction, is_builtin
 from tlaverify.solvers.minimal import bisect
 from tlaverify.solvers.schedule.result import Result

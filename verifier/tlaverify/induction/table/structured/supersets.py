@@ -6,7 +6,6 @@ r"""Guess a finite superset of a counted set from the types, and prove that it i
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
 from functools import cached_property, partial, reduce
 from itertools import chain, permutations
 from typing import Final, TypeAlias
@@ -23,6 +22,7 @@ from tlaverify.induction.table.structured.variants import (
 )
 from tlaverify.kernel.binders import bind, forall, instantiate, open_bind
 from tlaverify.kernel.rewrite import children, conjuncts, subterms
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Bind,

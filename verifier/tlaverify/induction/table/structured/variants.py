@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from itertools import permutations
 from typing import TypeGuard
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.induction.table.structured.notation import Notation, find_module_name
@@ -27,8 +28,7 @@ from tlaverify.kernel.term import (
 )
 
 
-@dataclass(frozen=True, slots=True)
-class GeneratedType:
+class GeneratedType(Struct, frozen=True):
     r"""``\E A \in SUBSET U, ... : variable = value``, where each element of A adds its own message."""
 
     sets: tuple[Bound, ...]

@@ -12,7 +12,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
-from dataclasses import replace
 
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import ByProof
@@ -21,6 +20,7 @@ from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, WHOLE, CellKey, CellPlan, CellProof, join_steps
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.table.columns import list_columns
+from tlaverify.kernel.structs import replace
 from tlaverify.models.systems.system import TransitionSystem
 
 

@@ -9,15 +9,17 @@ from __future__ import annotations
 import hashlib
 import re
 from collections.abc import Container, Iterable, Sequence
-from dataclasses import dataclass, replace
 from itertools import pairwise, takewhile
 from textwrap import wrap
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.module import ProofModule
 from tlaverify.check.proofs.rename import words_in
 from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.kernel.diagnostic import error_at
+from tlaverify.kernel.structs import replace
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.ast import Span
 from tlaverify.language.syntax.blank import blank
@@ -33,8 +35,7 @@ _DIGESTS: Final = re.compile(
 _RETIRED: Final = "\\* No longer part of the proof:"
 
 
-@dataclass(frozen=True, slots=True)
-class Piece:
+class Piece(Struct, frozen=True):
     """Lines of a module.
 
     code    the text without comments.
@@ -52,8 +53,7 @@ class Piece:
     above: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class ProofFile:
+class ProofFile(Struct, frozen=True):
     """``head`` ends with the EXTENDS, and ``tail`` begins with the line that ends the module."""
 
     head: Piece = Piece("", is_generated=True)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
-from dataclasses import replace
 from textwrap import wrap
 from typing import Final
 
@@ -22,6 +21,7 @@ from tlaverify.induction.table.conjuncts import CandidateInvariant
 from tlaverify.induction.table.written.by_action import list_labels, write_lemmas
 from tlaverify.induction.table.written.proof_file import Piece, ProofFile, select_kept
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, free_name
 
 

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import os
-from dataclasses import dataclass
 from pathlib import Path
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.recipe import auxiliary_theorems, describe_changed_question
@@ -24,8 +25,7 @@ from tlaverify.language.syntax.source import source_of
 from tlaverify.models.systems.read import claims
 
 
-@dataclass(frozen=True, slots=True)
-class ProofTarget:
+class ProofTarget(Struct, frozen=True):
     """A file with its content before the run; None if it did not exist."""
 
     path: Path

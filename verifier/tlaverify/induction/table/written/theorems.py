@@ -8,9 +8,10 @@ from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import ByProof
@@ -32,6 +33,7 @@ from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import canonical, conjuncts
 from tlaverify.kernel.sequent import New, Obligation, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Bind,
     Binder,
@@ -55,8 +57,7 @@ _MAX_THEOREMS: Final = 8
 """Each one is proved again, and makes the queries larger.  Those nearest to the cell's words come first."""
 
 
-@dataclass(frozen=True, slots=True)
-class _Theorem:
+class _Theorem(Struct, frozen=True):
     """``opened`` has the definitions that hide its rows, and ``goals`` the rows that it shows."""
 
     name: str

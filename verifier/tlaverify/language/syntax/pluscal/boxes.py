@@ -9,9 +9,10 @@ from __future__ import annotations
 
 import textwrap
 from collections.abc import Iterable
-from dataclasses import dataclass
 from functools import cached_property
 from typing import Final, TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.language.syntax.ast import NOWHERE, Span
 from tlaverify.language.syntax.pluscal.expressions import Expression
@@ -22,8 +23,7 @@ _Line: TypeAlias = list[tuple[str, Span]]
 """Pieces of text, each with its origin in the algorithm."""
 
 
-@dataclass(frozen=True)
-class TextBox:
+class TextBox(Struct, frozen=True, dict=True):
     """Parts beside or above each other.  They are laid out only once, however deeply boxes are nested.
 
     origin  that of the pieces that have none.

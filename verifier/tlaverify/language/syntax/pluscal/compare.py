@@ -9,8 +9,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, fields
 from typing import Any, Final
+
+from msgspec import Struct
 
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import map_parts, nodes
@@ -24,8 +25,7 @@ INLINED: Final = "Terminating"
 _NAMES_AT_END: Final = re.compile(r"<< \w+(?:,\s+\w+)* >>$", re.MULTILINE)
 
 
-@dataclass(frozen=True, slots=True)
-class Difference:
+class Difference(Struct, frozen=True):
     """The declaration or definition ``name`` differs.  A span is None if that side lacks it."""
 
     name: str
@@ -164,7 +164,6 @@ def _narrow(one: ast.Node, other: ast.Node) -> tuple[ast.Node, ast.Node]:
 
 
 def _children(node: ast.Node) -> Iterator[ast.Node]:
-    for field in fields(node):
-        value = getattr(node, field.name)
+    for value in node.list_parts():
         parts = value if isinstance(value, tuple) else (value,)
         yield from (part for part in parts if isinstance(part, ast.Node))

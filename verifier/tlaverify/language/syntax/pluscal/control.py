@@ -7,9 +7,11 @@ gives    a: if x > 0 then x := x - 1; pc := "a" else pc := "b" end if
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
 from itertools import pairwise
 
+from msgspec import Struct
+
+from tlaverify.kernel.structs import replace
 from tlaverify.language.syntax.ast import NOWHERE, Span
 from tlaverify.language.syntax.pluscal.expressions import Expression, expression_of
 from tlaverify.language.syntax.pluscal.tree import (
@@ -23,8 +25,7 @@ from tlaverify.language.syntax.pluscal.tree import (
 )
 
 
-@dataclass(slots=True, eq=False)
-class AtomicStep:
+class AtomicStep(Struct, eq=False):
     """A step: its name, its process or procedure, its statements, and its label (empty without ``pc``)."""
 
     name: str

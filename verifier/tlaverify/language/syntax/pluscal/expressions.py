@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass
 from itertools import takewhile
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.language.syntax.pluscal.tokens import Token, tokens
 
@@ -13,8 +14,7 @@ _Line = list[Token]
 _FIELD: Final = (":", "|->", "↦")
 
 
-@dataclass(slots=True, eq=False)
-class Expression:
+class Expression(Struct, eq=False):
     """Lines of tokens.  ``anchors`` has, for each line, the token above that determines its indentation."""
 
     lines: list[_Line]

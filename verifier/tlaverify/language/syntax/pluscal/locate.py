@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
 from functools import lru_cache
 from itertools import pairwise
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.ast import Span
@@ -30,8 +31,7 @@ _OUTSIDE: Final = re.compile(r'"(?:\\.|[^"\\\n])*"|\\\*[^\n]*|\(\*')
 _INSIDE: Final = re.compile(r"\(\*|\*\)")
 
 
-@dataclass(frozen=True, slots=True)
-class PlusCalOptions:
+class PlusCalOptions(Struct, frozen=True):
     """How an algorithm is translated.
 
     fair        whether it is a ``--fair algorithm``.
@@ -56,8 +56,7 @@ class PlusCalOptions:
     span: Span = ast.NOWHERE
 
 
-@dataclass(frozen=True, slots=True)
-class Located:
+class Located(Struct, frozen=True):
     """An algorithm in a file.  Lines count from 1.
 
     text         the file, with blanks up to the name of the algorithm.

@@ -6,8 +6,9 @@ Example: label a in the processes p and q       gives       a_ in p, a in q
 from __future__ import annotations
 
 from collections import Counter
-from dataclasses import dataclass
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.language.syntax.pluscal.expressions import Expression, expression_of
 from tlaverify.language.syntax.pluscal.tree import Algorithm, Block, Declaration, Statement, Unit
@@ -44,8 +45,7 @@ def _close_calls(algorithm: Algorithm) -> None:
             unit.called += [n for n in called.get(name, ()) if n not in unit.called]
 
 
-@dataclass(slots=True, eq=False)
-class _Entry:
+class _Entry(Struct, eq=False):
     kind: int
     name: str
     context: str

@@ -8,8 +8,9 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_left
-from dataclasses import dataclass
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.language.syntax.ast import NOWHERE, Span
 
@@ -30,8 +31,7 @@ _BESIDE: Final = re.compile(r'"(?:\\.|[^"\\\n])*"|\\\*[^\n]*|\(\*|\*\)')
 _INSIDE: Final = re.compile(r"\(\*|\*\)")
 
 
-@dataclass(slots=True, eq=False)
-class Token:
+class Token(Struct, eq=False):
     """A token (strings with their quotes), its current or new column, and its line, both from 0.
 
     origin  where the user wrote it; NOWHERE if the translation has added it.

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Final
 
+from msgspec import Struct
+
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
+from tlaverify.kernel.structs import replace
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.parse import parse_module
 from tlaverify.language.syntax.pluscal.boxes import TextBox, above
@@ -35,8 +37,7 @@ _SHARES_SET: Final = "pcal.trans lets all processes choose from the set of one o
 _FOLLOWED: Final = "our translation follows the algorithm; TLC may differ on that of pcal.trans"
 
 
-@dataclass(frozen=True)
-class Translation:
+class Translation(Struct, frozen=True, dict=True):
     """The translation of an algorithm.
 
     text        the lines between BEGIN TRANSLATION and END TRANSLATION.

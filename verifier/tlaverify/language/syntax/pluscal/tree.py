@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
-from dataclasses import dataclass, field
 from itertools import chain, pairwise
+
+from msgspec import Struct, field
 
 from tlaverify.language.syntax.ast import NOWHERE, Span
 from tlaverify.language.syntax.pluscal.expressions import Expression
 
 
-@dataclass(slots=True, eq=False)
-class Statement:
+class Statement(Struct, eq=False):
     """A statement.
 
     names   depends on ``kind``:
@@ -42,8 +42,7 @@ class Statement:
 Block = list[Statement]
 
 
-@dataclass(slots=True, eq=False)
-class Declaration:
+class Declaration(Struct, eq=False):
     """``name = value`` or ``name \\in value``."""
 
     name: str
@@ -52,8 +51,7 @@ class Declaration:
     origin: Span = NOWHERE
 
 
-@dataclass(slots=True, eq=False)
-class Unit:
+class Unit(Struct, eq=False):
     """A procedure or a process.
 
     called       the procedures that it calls
@@ -95,16 +93,14 @@ class Unit:
         return found
 
 
-@dataclass(slots=True, eq=False)
-class Macro:
+class Macro(Struct, eq=False):
     """A macro."""
 
     parameters: list[str]
     body: Block
 
 
-@dataclass(slots=True, eq=False)
-class Algorithm:
+class Algorithm(Struct, eq=False):
     """An algorithm; ``body`` is used only if there are no processes.
 
     jumps  whether the algorithm has a ``goto``, or a label written ``l:+`` or ``l:-``; these need ``pc``

@@ -4,13 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sized
 from contextlib import suppress
-from dataclasses import dataclass, replace
 from itertools import takewhile
 from typing import TYPE_CHECKING, Final
+
+from msgspec import Struct
 
 from tlaverify.kernel.binders import fresh, instantiate
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import conjuncts, subterms
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -47,8 +49,7 @@ _MAX_CACHED_SIZE: Final = 512
 """Constant sets up to this size, such as the quorums, are enumerated once and reused by every loop."""
 
 
-@dataclass(frozen=True, slots=True)
-class Loop:
+class Loop(Struct, frozen=True):
     """``for names in items``.  With an ``entry``, the items are pairs of an argument and a value."""
 
     names: str

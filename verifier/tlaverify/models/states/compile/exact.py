@@ -7,10 +7,10 @@ value of the term, because it reasons about all sufficiently large numbers at on
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import replace
 from typing import Any, Final
 
 from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Symbol, Term, ref
 from tlaverify.language.semantics.readings import is_project_copy
 from tlaverify.models.evaluate.evaluate import Interpretation, evaluate

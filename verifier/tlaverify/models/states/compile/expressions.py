@@ -11,7 +11,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping
 from copy import copy
-from dataclasses import replace
 from itertools import count
 from typing import Any, Final, TypeAlias
 
@@ -19,6 +18,7 @@ from tlaverify.kernel.binders import let
 from tlaverify.kernel.operators import NUMBERS
 from tlaverify.kernel.rewrite import expand_call
 from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Bind,

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from functools import cache
 from itertools import compress
 from typing import Final, TypeGuard
+
+from msgspec import Struct
 
 from tlaverify.kernel.binders import open_first
 from tlaverify.kernel.mentions import reached, variables_in
@@ -54,8 +55,7 @@ _SETS: Final = frozenset(
 )
 
 
-@dataclass(frozen=True, slots=True)
-class Reads:
+class Reads(Struct, frozen=True):
     """The variables that a term reads in the current state and in the next state."""
 
     now: frozenset[Symbol] = _NONE

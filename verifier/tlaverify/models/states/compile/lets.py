@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from dataclasses import replace
 from functools import lru_cache
 from typing import TYPE_CHECKING, Final
 
@@ -11,6 +10,7 @@ from tlaverify.kernel.binders import fresh_like, lambda_, open_first
 from tlaverify.kernel.binders import let as let_term
 from tlaverify.kernel.rewrite import children, substitute, subterms
 from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Lambda, Let, LetDef, Symbol, Term, is_builtin_of, ref
 from tlaverify.language.semantics.readings import name_in_tlc
 from tlaverify.models.states.compile.tracked import is_alias

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING
 
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Lambda, Term, is_builtin
 from tlaverify.language.semantics.readings import name_in_tlc
 from tlaverify.models.states.compile.views import CodeScope, Var

@@ -8,13 +8,15 @@ tuples also assign values.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass, field, replace
 from itertools import islice, takewhile
 from typing import TYPE_CHECKING, Final
+
+from msgspec import Struct, field
 
 from tlaverify.kernel.binders import fresh_like, instantiate, map_body, open_first
 from tlaverify.kernel.rewrite import conjuncts, expand_call, subterms
 from tlaverify.kernel.sequent import Definition, Place
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Str, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.evaluate.values import FALSE, TRUE
 from tlaverify.models.states.compile import binders, lets, tracked
@@ -69,8 +71,7 @@ def write_generator(
     return name
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class _Item:
+class _Item(Struct, frozen=True, eq=False):
     """A conjunct to translate, with its bound variables and the definition that contains it."""
 
     term: Term
@@ -85,8 +86,7 @@ class _Item:
 _Todo = tuple[_Item, ...]
 
 
-@dataclass(slots=True)
-class _Shared:
+class _Shared(Struct):
     """Conjuncts that follow a disjunction, with a generator per set of assigned variables."""
 
     todo: _Todo

@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from typing import Final
 
+from msgspec import Struct
+
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import LetDef, Symbol
 from tlaverify.models.evaluate.kinds import Kind
 
@@ -60,8 +63,7 @@ class Var:
         return f"{self.text}()" if self.delayed else self.text
 
 
-@dataclass(frozen=True, slots=True)
-class StateView:
+class StateView(Struct, frozen=True):
     """A state in generated code.
 
     codes  the expression for each variable's value; None if it has no value yet.
@@ -72,7 +74,7 @@ class StateView:
 
     codes: Mapping[Symbol, str | None]
     text: str
-    assigned: Mapping[Symbol, str] = field(default_factory=dict)
+    assigned: Mapping[Symbol, str] = {}
     tracked: bool = False
 
     @staticmethod
@@ -97,8 +99,7 @@ class StateView:
         return frozenset(v for v, code in self.codes.items() if code is not None)
 
 
-@dataclass(frozen=True, slots=True)
-class CodeScope:
+class CodeScope(Struct, frozen=True):
     """The scope of generated code: the current state, the next state or None, and the bound variables.
 
     is_message  whether the value is only printed.
@@ -106,7 +107,7 @@ class CodeScope:
 
     now: StateView
     after: StateView | None = None
-    bound: Mapping[Symbol, Var] = field(default_factory=dict)
+    bound: Mapping[Symbol, Var] = {}
     is_message: bool = False
 
     def binding(self, names: Mapping[Symbol, Var]) -> CodeScope:

@@ -6,19 +6,20 @@ These values are examples: they suggest which instances to search.  No proof dep
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field, fields
 from functools import cached_property
 from typing import Any
 
+from msgspec import field
+
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.structs import list_fields
 from tlaverify.kernel.term import Kind, Num, Str, Symbol, Term, builtin, ref
 from tlaverify.models.evaluate.values import ORDER, Boolean, Function, Model, Value, to_text
 from tlaverify.models.systems.system import TransitionSystem
 
 
-@dataclass(frozen=True, eq=False)
-class SystemWithExamples(TransitionSystem):
+class SystemWithExamples(TransitionSystem, frozen=True, eq=False, dict=True):
     """A system with examples for its constants.
 
     examples   values of declared constants.
@@ -47,7 +48,7 @@ class SystemWithExamples(TransitionSystem):
 
 def with_examples(system: TransitionSystem, **known: Any) -> SystemWithExamples:
     """Add examples to a system; ``known`` are attributes of ``SystemWithExamples``."""
-    own = {f.name: getattr(system, f.name) for f in fields(type(system)) if f.init}
+    own = {name: getattr(system, name) for name in list_fields(system)}
     return SystemWithExamples(**{**own, **known})
 
 

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import dataclass
 from itertools import chain
 from math import comb, prod
 from random import Random
 from typing import Any, Final
+
+from msgspec import Struct
 
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.lazy import FunctionSet, Interval, Powerset, Product, RecordSet
@@ -22,8 +23,7 @@ _SAMPLES: Final = 10
 """The number of combinations that are drawn if there are more."""
 
 
-@dataclass(frozen=True, slots=True)
-class NumberedSet:
+class NumberedSet(Struct, frozen=True):
     """A finite set.  ``element`` gives another of its elements for each number below ``size``."""
 
     size: int

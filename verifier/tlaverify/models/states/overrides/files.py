@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import os
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.files import state_of
@@ -24,8 +25,7 @@ class DataError(Unlisted):
         self.hint, self.place = hint, place
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class Output:
+class Output(Struct, frozen=True, eq=False):
     """What a specification has written to a file.  The parts are linked, so that a copy costs nothing.
 
     appends   whether the file's old text stays.
@@ -45,8 +45,7 @@ class Output:
         return "".join(part.last for part in reversed(parts))
 
 
-@dataclass(slots=True)
-class DataFiles:
+class DataFiles(Struct):
     """What a specification may see of the machine, and what it has seen.  The methods raise DataError.
 
     bases        the folders in which a relative name is looked up.  Output goes into the first.

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Final
+
+from msgspec import Struct
 
 from tlaverify.models.evaluate.values import (
     Function,
@@ -33,8 +34,7 @@ _NAMED: Final = "s:"
 """The prefix of a register with a name."""
 
 
-@dataclass(frozen=True, slots=True)
-class Moment:
+class Moment(Struct, frozen=True):
     """The point of a run at which a term is evaluated.
 
     level  the number of states on the path to the current one.

@@ -9,10 +9,11 @@ from __future__ import annotations
 import itertools
 import operator
 from collections.abc import Callable
-from dataclasses import dataclass
 from enum import Enum
 from functools import cached_property, partial
 from typing import Any, Final
+
+from msgspec import Struct
 
 from tlaverify.kernel.term import Kind, Symbol, Term
 from tlaverify.language.semantics.readings import is_project_copy, name_in_tlc
@@ -44,8 +45,7 @@ class Effect(Enum):
     RUN = "it reads or changes the run, so its result may not be cached"
 
 
-@dataclass(frozen=True)
-class Override:
+class Override(Struct, frozen=True, dict=True):
     """The implementation of an operator.
 
     signature    the types of the arguments, and ``-> bool`` if the result is Python's True or False.  A first

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Level
 from tlaverify.language.semantics.name_errors import ambiguous_name
 from tlaverify.language.semantics.printing import show

@@ -7,9 +7,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Final, NamedTuple
+
+from msgspec import Struct, field
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.sequent import Place
@@ -55,8 +56,7 @@ _LIST_SECTIONS: Final = {
 KEYWORDS: Final = (*_SINGLE_NAME_SECTIONS, *_LIST_SECTIONS)
 
 
-@dataclass(frozen=True, slots=True)
-class Configuration:
+class Configuration(Struct, frozen=True):
     """The contents of a configuration file.
 
     values    ``N = 3``, by name; a definition may get a value, too.

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 from collections.abc import Mapping
-from dataclasses import replace
 from pathlib import Path
 
 from tlaverify.kernel.binders import fresh
@@ -13,6 +12,7 @@ from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.operators import OPERATORS
 from tlaverify.kernel.rewrite import expand_call, map_children
 from tlaverify.kernel.sequent import Definition, Place
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, ref
 from tlaverify.language.semantics.files import project_folder
 from tlaverify.language.semantics.problems import did_you_mean

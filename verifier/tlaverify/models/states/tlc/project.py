@@ -10,13 +10,13 @@ import os
 import re
 import tomllib
 from collections.abc import Iterator, Mapping
-from dataclasses import replace
 from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import Any, Final
 
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.files import named_path
 from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.models.states.tlc.record import InductiveRecord, ModelRecord

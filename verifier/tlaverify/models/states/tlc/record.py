@@ -5,9 +5,10 @@ from __future__ import annotations
 import hashlib
 import os
 from collections.abc import Iterator
-from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
+
+from msgspec import Struct
 
 if TYPE_CHECKING:
     from tlaverify.models.evaluate.values import Value
@@ -17,8 +18,7 @@ ASSERTIONS_NAME: Final = "assertions"
 """What users call the two checks that have no definition."""
 
 
-@dataclass(frozen=True, slots=True)
-class ModelRecord:
+class ModelRecord(Struct, frozen=True):
     """A model, or what one source says of it: a table of the settings, or the flags.
 
     config       the .cfg file, or the module's file if it has a CONFIG part or there is no configuration.
@@ -111,8 +111,7 @@ class ModelRecord:
 NO_OVERRIDES: Final = ModelRecord()
 
 
-@dataclass(frozen=True, slots=True)
-class InductiveRecord:
+class InductiveRecord(Struct, frozen=True):
     """An ``[[inductive]]`` table of the settings: a question of ``verify inductive`` for the gate."""
 
     module: Path

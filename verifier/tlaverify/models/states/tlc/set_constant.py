@@ -7,11 +7,11 @@ every string without an error.  So the new value must have the kind of the old o
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Str
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.program import ModuleInfo

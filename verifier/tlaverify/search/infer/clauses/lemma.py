@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
 from functools import cached_property
 from itertools import permutations, product
 from typing import Any, Final, NamedTuple
+
+from msgspec import Struct
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Symbol, Term, builtin, ref
@@ -18,8 +19,7 @@ _SURCHARGE: Final = 0.5
 """A guard, a quantifier or an atom of a later tier makes a lemma harder, but less than a literal does."""
 
 
-@dataclass(frozen=True, slots=True)
-class Literal:
+class Literal(Struct, frozen=True):
     """An atom applied to variables of the lemma, or its negation."""
 
     atom: Atom
@@ -27,8 +27,7 @@ class Literal:
     positive: bool
 
 
-@dataclass(frozen=True, slots=True)
-class Guard:
+class Guard(Struct, frozen=True):
     r"""A relation between two variables of the lemma: ``#``, ``<``, ``\in`` or ``\notin``.
 
     The elements of a set may be numbers in one instance and model values in another; ``<`` is false of these.

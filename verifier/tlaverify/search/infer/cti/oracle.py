@@ -10,10 +10,11 @@ import random
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from copy import copy
-from dataclasses import dataclass, field
 from enum import Enum, auto
 from itertools import chain
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.encodings.finite.circuit import FALSE, Assignment, Lit
 from tlaverify.encodings.finite.step import SymbolicStep
@@ -52,8 +53,7 @@ class Consecution(Enum):
     UNKNOWN = auto()
 
 
-@dataclass(frozen=True, slots=True)
-class GroundAction:
+class GroundAction(Struct, frozen=True):
     """``possible`` says that the states are a step, apart from the variables whose assignments escape.
 
     escapes  for each variable, that its assignment escapes in such a step.
@@ -63,8 +63,7 @@ class GroundAction:
     escapes: Mapping[Symbol, Lit] = field(default_factory=dict)
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class CTI:
+class CTI(Struct, frozen=True, eq=False):
     """A counterexample to induction: a step from the state ``before`` that falsifies ``target``.
 
     target  the lemma that becomes false; None stands for the goal, here and in all queries.

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.encodings.finite.ground import Limits, Precision
@@ -12,6 +11,7 @@ from tlaverify.induction.finite.steps import StepSolver
 from tlaverify.induction.problem.problem import NotSearched, Problem
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.language.semantics.printing import show
 from tlaverify.language.semantics.scope import Defined

@@ -8,12 +8,12 @@ and     \E Q \in Quorums(config[s]) : \A v \in Q : term[v] <= t     for t \in Na
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import replace
 
 from tlaverify.induction.problem.type_structure import Template, TypeStructure
 from tlaverify.kernel.binders import bind, open_bind
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bind, Binder, Symbol, Term, is_builtin, ref
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+
+from msgspec import Struct
 
 from tlaverify.kernel.term import is_builtin
 from tlaverify.search.infer.grammar.sources import SOURCES, GrammarContext
 
 
-@dataclass(frozen=True, slots=True)
-class GrammarRules:
+class GrammarRules(Struct, frozen=True):
     """A grammar as data. Sources are named by their keys in ``SOURCES``.
 
     first          pairs (source, tier) to admit at once. The tier "guard" is for relations between constants,

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from typing import Any, Final
 
 from tlaverify.induction.problem.type_structure import Template
 from tlaverify.kernel.binders import forall, open_bind
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Bind, Term, builtin, conjunction, is_builtin, is_builtin_of
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.problems import UNDEFINED, NotExplored

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
-from dataclasses import replace
 from itertools import islice, permutations
 from math import inf
 from typing import Any, Final
 
 from tlaverify.kernel.meter import Operation, charge
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.search.infer.clauses.lemma import Guard, Lemma, Literal
 from tlaverify.search.infer.learn.cover import NoMoreCovers, Refute

@@ -8,8 +8,8 @@ Without this step, mutual exclusion of n labels needs a lemma for each of their 
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import replace
 
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Str, Term, builtin, is_builtin
 from tlaverify.search.infer.clauses.lemma import Lemma, Literal
 from tlaverify.search.infer.grammar.vocabulary import AtomTable

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
+from msgspec import Struct
+
 from tlaverify.kernel.term import Symbol
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.search.infer.cti.oracle import CTI, Consecution, CtiOracle
@@ -81,8 +83,7 @@ class SynthesisState:
         )
 
 
-@dataclass(frozen=True, kw_only=True)
-class Learner:
+class Learner(Struct, frozen=True, kw_only=True):
     """Proposes lemmas. This base class proposes only the written ones; subclasses add clauses.
 
     share  the learner stops when the strategy has used this share of its SAT budget.

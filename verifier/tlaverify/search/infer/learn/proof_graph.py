@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
 from typing import Final, TypeAlias
 
+from msgspec import Struct, field
+
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.models.systems.houdini import houdini
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
@@ -16,8 +18,7 @@ _MAX_MINIMISED: Final = 30
 """More lemmas are not minimised, because each removal may cost a whole run of Houdini."""
 
 
-@dataclass(frozen=True, slots=True)
-class LemmaProposal:
+class LemmaProposal(Struct, frozen=True):
     """Lemmas that make a goal inductive in small instances, with their likely premises.
 
     lemmas  the needed lemmas, in breadth-first order from the goal.

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.kernel.term import Term
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
@@ -16,8 +17,7 @@ TYPES: Final = Lemma((), (), ())
 """Stands for the type invariant as a target."""
 
 
-@dataclass(frozen=True, slots=True)
-class Reason:
+class Reason(Struct, frozen=True):
     """Without ``lemma``, a step of ``action`` could make ``target`` false; None stands for the goal."""
 
     lemma: Lemma

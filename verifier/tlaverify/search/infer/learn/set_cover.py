@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.kernel.term import Symbol, is_builtin
@@ -17,8 +16,7 @@ _MAX_REFUTATIONS: Final = 60
 """Each refutation evaluates a clause in the samples, so one counterexample gets a limited number."""
 
 
-@dataclass(frozen=True, kw_only=True)
-class SetCover(Learner):
+class SetCover(Learner, frozen=True, kw_only=True):
     """A clause costs 1 for each atom, plus the cost of its highest tier, plus 1 if it leaves the CTI's slice.
 
     max_elements  for each tier, the largest number of distinct elements in a clause.

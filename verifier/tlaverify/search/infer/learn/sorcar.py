@@ -8,8 +8,6 @@ Source: Neider et al., "Sorcar: property-driven algorithms for learning conjunct
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.states.walks import spread
 from tlaverify.search.infer.clauses.lemma import Lemma
@@ -21,8 +19,7 @@ from tlaverify.search.infer.learn.generalise import make_refuter
 from tlaverify.search.infer.learn.learner import Learner, SynthesisState
 
 
-@dataclass(frozen=True, kw_only=True)
-class Sorcar(Learner):
+class Sorcar(Learner, frozen=True, kw_only=True):
     """``walks`` is the number of random walks that start from the states of an abandoned lemma's CTI."""
 
     max_atoms: int

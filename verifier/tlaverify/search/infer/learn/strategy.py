@@ -5,9 +5,10 @@ from __future__ import annotations
 import math
 import tomllib
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Final
+
+from msgspec import Struct
 
 from tlaverify.induction.problem.families import find_families
 from tlaverify.induction.problem.problem import Problem
@@ -40,8 +41,7 @@ _REQUIREMENTS: Final[Mapping[str, Callable[[Problem], bool]]] = {
 }
 
 
-@dataclass(frozen=True, slots=True)
-class SizePlan:
+class SizePlan(Struct, frozen=True):
     """Chooses the instances of a search; ``strategies.toml`` explains the fields."""
 
     search: str
@@ -60,8 +60,7 @@ class SizePlan:
         return _SAMPLES[which](instances, self)
 
 
-@dataclass(frozen=True, slots=True)
-class InferenceStrategy:
+class InferenceStrategy(Struct, frozen=True):
     """One configuration of the synthesis loop; ``strategies.toml`` explains the fields."""
 
     sizes: SizePlan

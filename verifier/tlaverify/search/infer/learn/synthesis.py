@@ -5,7 +5,6 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from enum import Enum, auto
 from itertools import chain
 from typing import Final
@@ -16,6 +15,7 @@ from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import checkpoint
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import conjunction
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma

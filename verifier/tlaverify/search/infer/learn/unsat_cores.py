@@ -9,7 +9,6 @@ Source: Een, Mishchenko and Brayton, "Efficient implementation of property direc
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
 from itertools import combinations
 from typing import Any, Final
 
@@ -44,8 +43,7 @@ _MAX_CLAUSES: Final = 8
 """The number of clauses from which lemmas are made.  Each is evaluated in all samples."""
 
 
-@dataclass(frozen=True, kw_only=True)
-class UnsatCores(SetCover):
+class UnsatCores(SetCover, frozen=True, kw_only=True):
     """Falls back to set cover. A core may mention at most ``max_members`` single members of quorums."""
 
     max_members: int

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.operators import is_formula
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Level, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.states.overrides.table import Effect, override_of
 from tlaverify.models.states.problems import NotExplored, OutOfSteps

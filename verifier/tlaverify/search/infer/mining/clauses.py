@@ -8,14 +8,16 @@ reason for it excludes all counterexamples of the same action, so the search max
 from __future__ import annotations
 
 from collections.abc import Container, Iterator, Sequence
-from dataclasses import dataclass, replace
 from functools import cache, partial, reduce
 from itertools import accumulate, chain, islice
 from operator import and_, or_
 from typing import Final
 
+from msgspec import Struct
+
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import Operation, charge
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Str, Symbol, Term, builtin, conjunction, ref
 from tlaverify.models.states.explore import State
 from tlaverify.models.traces.walks import Walks
@@ -53,8 +55,7 @@ _CUBES_PER_NODE: Final = 50
 """For the meter: so many cubes take as long as one node of a learner."""
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class _Literal:
+class _Literal(Struct, frozen=True, eq=False):
     """A comparison or its negation.
 
     possible  the reachable rows in which it is not false.
@@ -71,8 +72,7 @@ class _Literal:
     reads: set[Symbol]
 
 
-@dataclass(frozen=True, slots=True)
-class _Cube:
+class _Cube(Struct, frozen=True):
     table: ScopeTable
     literals: tuple[_Literal, ...]
     excluded: int

@@ -8,7 +8,6 @@ Both only guide the search: numbers, sequences and large sets are cut.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
 from itertools import chain, cycle, islice
 from typing import Final, NamedTuple, Protocol
 
@@ -21,6 +20,7 @@ from tlaverify.induction.finite.problem import FixedSystem
 from tlaverify.induction.finite.steps import Core, NoAnswer, StepSolver, decode_state
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import replace_terms
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Num, Symbol, Term, builtin, ref
 from tlaverify.models.evaluate.values import FiniteFunction, Value, pairs
 from tlaverify.models.traces.walks import Walks

@@ -7,8 +7,9 @@ to prove.  So each path has a list of ever weaker facts, which ends with the fac
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.induction.assumptions.types_from_states import ConstantSets, Seen, infer_type
 from tlaverify.induction.problem.fresh_names import pick_unused_name
@@ -42,8 +43,7 @@ _MAX_TUPLE: Final = 4
 """A longer value of fixed length is more likely an array than a tuple with different parts."""
 
 
-@dataclass(eq=False)
-class Path:
+class Path(Struct, eq=False):
     """A part of the state.
 
     scope   the bound variables of ``term`` and of their domains, outermost first.

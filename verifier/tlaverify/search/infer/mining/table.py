@@ -7,9 +7,10 @@ formula in all rows are the bits of one integer.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from random import Random
 from typing import Final, TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.induction.graph.facts.operators import find_uses
 from tlaverify.induction.problem.finiteness import find_cardinality, is_known_finite
@@ -43,8 +44,7 @@ _MAX_LOOKUPS: Final = 24
 """Each key fits many tables, and the comparisons grow with the square of the terms."""
 
 
-@dataclass(frozen=True, slots=True)
-class MinedComparison:
+class MinedComparison(Struct, frozen=True):
     """``left relation right``, where the relation is ``=``, ``<=`` or membership.
 
     mixed  whether it compares numbers that the specification never relates.  That is mostly true by chance.

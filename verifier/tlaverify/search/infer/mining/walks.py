@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from functools import cache
 from itertools import cycle, product
 from typing import Final
@@ -17,6 +16,7 @@ from tlaverify.induction.finite.unroll import ShortestViolation, UnrollTask, unr
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import children
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Bind, Binder, Num, Symbol, Term, conjunction, is_builtin
 from tlaverify.models.evaluate.evaluate import Interpretation
 from tlaverify.models.evaluate.evaluate import evaluate as evaluate_term

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
+
+from msgspec import Struct
 
 from tlaverify.induction.problem.type_structure import Template
 from tlaverify.kernel.binders import placeholder
@@ -13,8 +14,7 @@ from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Bind, Bound, Symbol, Term, free_name, ref
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class Atom:
+class Atom(Struct, frozen=True, eq=False):
     """A formula of the vocabulary.
 
     index  its position in the vocabulary.

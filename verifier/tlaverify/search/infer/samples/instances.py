@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from copy import copy
-from dataclasses import replace
 from functools import cached_property, partial
 from typing import Final
 
@@ -14,6 +13,7 @@ from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Num, Symbol, Term, builtin, conjunction, is_builtin, is_builtin_of
 from tlaverify.models.evaluate.reach import Reach
 from tlaverify.models.evaluate.values import FiniteFunction, Value, pairs

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterator, Mapping
-from dataclasses import dataclass, replace
 from typing import Final, NamedTuple
+
+from msgspec import Struct
 
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import reached_subterms, symbols_in
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, conjunction, is_builtin
 from tlaverify.models.evaluate.values import Boolean
 from tlaverify.models.states.constants import small_instances
@@ -24,8 +26,7 @@ _MOST_TEST_ELEMENTS: Final = 5
 """The next size at which a majority changes.  Its states are affordable only if the other sets are small."""
 
 
-@dataclass(frozen=True, slots=True)
-class Size:
+class Size(Struct, frozen=True):
     """The size of an instance.
 
     sets     for each constant: the number of elements of a set, or the value of a number.  For a Boolean or a
@@ -51,8 +52,7 @@ class Size:
         return replace(self, sets=tuple((s, min(n, limit)) for s, n in self.sets))
 
 
-@dataclass(frozen=True, slots=True)
-class Dimensions:
+class Dimensions(Struct, frozen=True):
     """The ways in which the instances of a problem differ.
 
     small       two elements in each set, or the nearest size that satisfies the assumptions.

@@ -12,7 +12,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import suppress
-from dataclasses import replace
 from itertools import chain
 from typing import Final
 
@@ -21,6 +20,7 @@ from tlaverify.induction.assumptions.consistency import require_consistent
 from tlaverify.induction.engine.turns import BudgetSpent, Cost, limit_seconds, pause
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.problem.problem import Problem
+from tlaverify.kernel.structs import replace
 from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.problems import NotExplored

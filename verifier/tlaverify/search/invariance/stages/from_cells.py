@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from itertools import chain
 from math import inf
 from typing import Final
@@ -18,6 +17,7 @@ from tlaverify.induction.problem.families import guess_family_facts
 from tlaverify.induction.problem.types import Typing, build_typing
 from tlaverify.induction.question.types import TypeChoice
 from tlaverify.kernel.mentions import reached_subterms, variables_in
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, builtin, conjunction, is_builtin, ref
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from itertools import chain, islice
 from typing import Final
 
@@ -20,6 +19,7 @@ from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import Typing
 from tlaverify.kernel.mentions import reached_subterms, variables_in
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Symbol, Term, conjunction, is_builtin
 from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.infer.mining.mine import Mine, split_universal

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Final, TypeAlias
+
+from msgspec import Struct, field
 
 from tlaverify.induction.assumptions.types_from_states import read_typing
 from tlaverify.induction.evidence.instances import gather_evidence
@@ -19,6 +20,7 @@ from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import Typing
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import symbols_in, variables_in
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
@@ -50,8 +52,7 @@ _LEARNER_SECONDS: Final = 8.0
 CircuitSupport: TypeAlias = SupportSearch[CircuitOracle]
 
 
-@dataclass
-class SharedState:
+class SharedState(Struct, dict=True):
     """What the inferences for the goals of one system share.
 
     open_types  the type invariants that the prover did not find inductive.
@@ -132,8 +133,7 @@ class SharedState:
         return replace(problem, system=system, typing=replace(reduced, open=typing.open), related=related)
 
 
-@dataclass
-class InferenceRun:
+class InferenceRun(Struct, dict=True):
     """One inference; ``stages.infer`` explains the first fields. Stages may replace the types of ``problem``.
 
     widened    whether the types had to be widened, because steps may leave their intervals.

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.induction.engine.turns import suspend_checkpoints
@@ -17,6 +16,7 @@ from tlaverify.induction.graph.cells import INIT, NEXT, CellKey
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.models.traces.trace import breaking_step
 from tlaverify.models.traces.walks import FAILURES, Walks

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable
-from dataclasses import dataclass, replace
 from functools import partial
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.explain.refute import Refutation
@@ -17,6 +18,7 @@ from tlaverify.induction.problem.families import guess_family_facts, guess_famil
 from tlaverify.induction.problem.problem import NotSearched, Problem, widen_types
 from tlaverify.induction.problem.types import Typing
 from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, conjunction
 from tlaverify.kernel.verdict import Refuted
 from tlaverify.models.states.instance import Instance
@@ -54,8 +56,7 @@ class AssumptionsMissing(Exception):
         self.result: Final = result
 
 
-@dataclass(frozen=True, slots=True)
-class Failure:
+class Failure(Struct, frozen=True):
     """How a search has ended without a proof.  ``feedback`` is None if it has found no invariant."""
 
     result: Synthesised | Inconclusive

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import replace
 
 from tlaverify.induction.engine.turns import Cost, pause
 from tlaverify.induction.graph.attempts import Depth
@@ -13,6 +12,7 @@ from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.problem import NotSearched, Problem
 from tlaverify.induction.problem.types import Typing, extract_typing
 from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import all_conjuncts

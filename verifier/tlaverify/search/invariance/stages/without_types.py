@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
@@ -13,6 +12,7 @@ from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Symbol, Term, conjunction, is_builtin, ref
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.infer.mining.mine import Mine

@@ -7,12 +7,12 @@ After:  the step ``Q => R``; the rest is propositional temporal logic.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from itertools import islice, product
 from typing import Final
 
 from tlaverify.check.proofs.draft import StepsProof
 from tlaverify.kernel.hypotheses import theorem
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Level, Term, builtin, is_builtin, is_builtin_of, negation
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.search.proof_search.inferred import InferredInvariants

@@ -9,15 +9,17 @@ In the same way, a fact about all sets or functions of a kind is instantiated wi
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass, replace
 from itertools import chain, count, islice
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.draft import DraftStep, StepsProof
 from tlaverify.encodings.matching import match
 from tlaverify.kernel.binders import fresh, instantiate, open_bind
 from tlaverify.kernel.rewrite import conjuncts, substitute, subterms
 from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -51,8 +53,7 @@ Each costs an attempt at the goal.
 """
 
 
-@dataclass(frozen=True, slots=True)
-class _Target:
+class _Target(Struct, frozen=True):
     """A variable that can be instantiated with a set or function from ``space``.
 
     formula  the formula about the variable, either in the goal or in a fact.

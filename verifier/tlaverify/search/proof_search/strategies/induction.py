@@ -7,15 +7,17 @@ After:  ``P(n) == A(n) => G(n)``; ``P(0)``; ``P(n) => P(n + 1)``; hence P holds 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, replace
 from itertools import islice
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.draft import ByProof, StepsProof
 from tlaverify.kernel.binders import bind, forall, fresh, open_bind
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import replace_symbols, substitute, subterms
 from tlaverify.kernel.sequent import New, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -58,8 +60,7 @@ _RULES: Final = {
 """The library's induction rules for each kind of domain, the simplest first."""
 
 
-@dataclass(frozen=True, slots=True)
-class _Claim:
+class _Claim(Struct, frozen=True):
     r"""A claim for induction: ``holds`` is true for all ``variable \in whole``.
 
     ``whole`` is Nat, ``Seq(S)`` or ``SUBSET S``. If ``must_prove_finite`` is set, no fact states that S is

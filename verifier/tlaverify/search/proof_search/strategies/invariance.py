@@ -7,12 +7,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.check.proofs.draft import DraftStep, OpenLeaf, StepsProof
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Kind,
     Level,

@@ -6,8 +6,9 @@ Source: L. Lamport, "The Temporal Logic of Actions", rules WF1 and SF1.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from functools import partial
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.draft import DraftStep, StepsProof
 from tlaverify.kernel.binders import instantiate, map_body, open_bind
@@ -43,8 +44,7 @@ from tlaverify.search.proof_search.strategies.invariance import list_known_invar
 from tlaverify.search.proof_search.strategies.strengthen import add_primed
 
 
-@dataclass(frozen=True, slots=True)
-class LeadsTo:
+class LeadsTo(Struct, frozen=True):
     """The goal ``given => (before ~> after)``; ``known`` are state predicates that always hold."""
 
     claim: TemporalGoal
@@ -67,8 +67,7 @@ class LeadsTo:
         return problem.prove_implication((self.before,), optional, builtin("ENABLED", step))
 
 
-@dataclass(frozen=True, slots=True)
-class FairnessCondition:
+class FairnessCondition(Struct, frozen=True):
     """``WF_v(A)`` or ``SF_v(A)``.
 
     follows  the step that derives it, if fairness is assumed for all processes and A is an action of one.

@@ -9,7 +9,6 @@ Each step expands the names that it meets, so its obligation stays equivalent.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, Draft, StepsProof
@@ -18,6 +17,7 @@ from tlaverify.check.proofs.rename import words_in
 from tlaverify.check.proofs.spelling import instance_of
 from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.rewrite import conjuncts, map_children, subterms
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, conjunction, is_builtin
 from tlaverify.search.properties.proof.titles import find_subject
 from tlaverify.search.properties.ranking.rules import Measure, Position, Ranking

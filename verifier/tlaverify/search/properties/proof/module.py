@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.check.proofs.draft import Draft, replaced
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.check.proofs.rename import cite_as
 from tlaverify.check.proofs.spelling import as_operand
 from tlaverify.induction.graph.assumption_units import name_assumption, write_added_assumption
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Term
 from tlaverify.models.systems.actions import above_actions, actions_of
 from tlaverify.search.invariance.proof import InvariantProof
@@ -27,8 +29,7 @@ from tlaverify.search.properties.ranking.rules import Measure, Position, Shrinki
 from tlaverify.search.properties.reduction import Reduced
 
 
-@dataclass(frozen=True, slots=True)
-class PropertyPlan:
+class PropertyPlan(Struct, frozen=True):
     """Everything that determines the proof of ``Spec => formula``.
 
     premises   the proof that the premises of all ``parts`` always hold.

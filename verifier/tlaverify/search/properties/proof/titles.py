@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
 
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.induction.problem.nouns import take_first_words, to_camel_case
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Level, Term
 from tlaverify.search.properties.parts import FALSE, TRUE, Always, Initially, Liveness, PropertyPart
 from tlaverify.search.properties.ranking.rules import Component, Helpful, Measure, Monotone, Position

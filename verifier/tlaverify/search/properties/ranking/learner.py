@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from functools import cached_property
 from graphlib import TopologicalSorter
 from itertools import chain
@@ -17,6 +16,7 @@ from typing import Final, NamedTuple, TypeVar
 from tlaverify.induction.problem.type_structure import Template
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bound, Num, Term, builtin, conjunction, is_builtin, negation, ref
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem

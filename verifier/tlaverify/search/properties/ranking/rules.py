@@ -11,8 +11,9 @@ Feautrier and Gonnord, "Multi-dimensional rankings" (SAS 2010), for the greedy c
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import TypeAlias
+
+from msgspec import Struct
 
 from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
 from tlaverify.kernel.binders import placeholder
@@ -24,8 +25,7 @@ from tlaverify.search.properties.vocabulary import ELEMENT
 _INDEX = placeholder("i")
 
 
-@dataclass(frozen=True, slots=True)
-class Helpful:
+class Helpful(Struct, frozen=True):
     """A fair action that is never taken where ``case`` holds is not enabled there, either.
 
     guard  a state predicate that implies ``fair.enabled``.
@@ -60,8 +60,7 @@ class Helpful:
         return negation(self.region)
 
 
-@dataclass(frozen=True, slots=True)
-class Monotone:
+class Monotone(Struct, frozen=True):
     """A predicate that stays true changes at most once. With bounds, this is a finite set that only grows."""
 
     bounds: tuple[Bound, ...]
@@ -76,8 +75,7 @@ class Monotone:
         return builtin("<=>", self.predicate, prime(self.predicate))
 
 
-@dataclass(frozen=True, slots=True)
-class Measure:
+class Measure(Struct, frozen=True):
     """A natural number that never increases is eventually constant. It counts only while ``case`` holds.
 
     title  the term to show instead of ``value``.
@@ -110,8 +108,7 @@ class Measure:
         return self.value if self.case == TRUE else builtin("IF", self.case, self.value, Num(0))
 
 
-@dataclass(frozen=True, slots=True)
-class Position:
+class Position(Struct, frozen=True):
     """A queue cannot shrink for ever while it holds an element that moves towards its head.
 
     element  a predicate about ELEMENT.
@@ -165,8 +162,7 @@ class Position:
         return substitute(self.element, {ELEMENT: builtin("APPLY", self.queue, index)})
 
 
-@dataclass(frozen=True, slots=True)
-class Shrinking:
+class Shrinking(Struct, frozen=True):
     """A finite set that never gains an element is eventually constant."""
 
     bounds: tuple[Bound, ...]
@@ -194,8 +190,7 @@ def needs_finite_bounds(component: Component) -> bool:
     return bool(component.bounds) and (not isinstance(component, Helpful) or component.fair.strong)
 
 
-@dataclass(frozen=True, slots=True)
-class Ranking:
+class Ranking(Struct, frozen=True):
     """Shows that no behaviour has the form of a ``Liveness``.
 
     trigger, pending  as in ``Liveness``, but without ENABLED.

@@ -7,21 +7,22 @@ So the proof gets a copy, in which the names avoid the user's.
 from __future__ import annotations
 
 from collections.abc import Container, Mapping
-from dataclasses import dataclass, replace
 from functools import cache
 from importlib.resources import files
+
+from msgspec import Struct
 
 from tlaverify.check.proofs.edit import ModuleEditor
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.rename import renamed_proof, renamed_text
 from tlaverify.check.proofs.template import read_units
 from tlaverify.induction.problem.fresh_names import pick_unused_name
+from tlaverify.kernel.structs import replace
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import nodes
 
 
-@dataclass(frozen=True, slots=True)
-class LawModule:
+class LawModule(Struct, frozen=True):
     """The definitions and theorems of a module, by their names.
 
     arities  those of the definitions.
