@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof
+from tlaverify.encodings.encode import STRATEGIES
 from tlaverify.induction.engine.effort import Effort
 from tlaverify.induction.engine.minimiser import ShrinkingLeaf, minimise
 from tlaverify.induction.graph.trials import CellTrials
@@ -13,6 +14,7 @@ from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, conjunction, is_builtin
+from tlaverify.kernel.verdict import Cause
 from tlaverify.language.semantics.printing import called
 from tlaverify.solvers.minimal import bisect
 from tlaverify.solvers.schedule.result import Result
@@ -42,6 +44,16 @@ def find_needed_assumptions(
 
     minimise([leaf], check, _MAX_WORK_OF_ASSUMPTIONS * trials.prover.options.budget)
     return leaf.kept
+
+
+def narrow_effort(effort: Effort, proof: Result) -> Effort:
+    """Keep the encodings that have found the proof or run out of resources.
+
+    One that has given up would do so with fewer assumptions, too.  Those after the proof are slow to fail.
+    """
+    hopeful = (a for a in proof.attempts if a.outcome and a.outcome.cause is Cause.BUDGET)
+    names = {attempt.encoding.partition("/")[0] for attempt in (*hopeful, *proof.attempts[-1:])}
+    return replace(effort, encodings=tuple(sorted(names))) if names and names <= {*STRATEGIES} else effort
 
 
 class _Assumptions(ShrinkingLeaf[Term]):

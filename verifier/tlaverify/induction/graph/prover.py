@@ -33,7 +33,7 @@ from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, CellFailure, CellKey, CellPlan, CellProof
 from tlaverify.induction.graph.facts.helpers import is_large
 from tlaverify.induction.graph.facts.operators import OPERATORS
-from tlaverify.induction.graph.minimise import find_needed_assumptions
+from tlaverify.induction.graph.minimise import find_needed_assumptions, narrow_effort
 from tlaverify.induction.graph.operator_theorems import OperatorTheorems
 from tlaverify.induction.graph.trials import CellTrials, explain_failure, is_cut_short, list_obligations
 from tlaverify.induction.graph.writer import write_fact, write_trial
@@ -341,17 +341,19 @@ class _Rounds:
             else:
                 by_effort.setdefault(plan.effort, {})[key] = self._obligations[key, cell]
         suggested = {key: self._graph.plans.get(key, CellPlan()) for key in batch}
+        proofs: dict[CellKey, Result] = {}
         for effort, cells in by_effort.items():
             for key, result in self._decide(cells, effort):
                 if result.proved:
+                    proofs[key] = result
                     self._record_proof(key, batch[key])
                     continue
                 failure = CellFailure(batch[key], explain_failure(result), is_cut_short(result), result.work)
                 self._record_failure(key, failure)
                 self._prover.failures[self._builder.build_cell(key, batch[key]), effort] = failure
         for key in batch:
-            if key in self._graph.proved:
-                self._learn_from_proof(key, suggested[key])
+            if key in proofs:
+                self._learn_from_proof(key, suggested[key], proofs[key])
 
     def _find_obstacle(self, key: CellKey, cell: CellProof) -> str:
         """Why the cell cannot go to the solvers; empty if it can."""
@@ -390,7 +392,7 @@ class _Rounds:
         self._graph.proved.add(key)
         self._graph.failures.pop(key, None)
 
-    def _learn_from_proof(self, key: CellKey, suggested: CellPlan) -> None:
+    def _learn_from_proof(self, key: CellKey, suggested: CellPlan, result: Result) -> None:
         """Keep only the needed ones of the added assumptions, and remember the plan."""
         plan, prover = self._graph.plans[key], self._prover
         added = plan.assumptions - suggested.assumptions - self._list_free_assumptions(key)
@@ -400,7 +402,8 @@ class _Rounds:
             effort = MOST_PASSES if plan.effort == ALL_PASSES else plan.effort
             in_order = [formula for formula in self._builder.scope.optional if formula in added]
             likely = {f for plans in prover.successes.values() for other in plans for f in other.assumptions}
-            needed = find_needed_assumptions(first, in_order, effort, prover.trials, likely)
+            narrow = narrow_effort(effort, result)
+            needed = find_needed_assumptions(first, in_order, narrow, prover.trials, likely)
             if needless := added.difference(needed):
                 plan = self._graph.plans[key] = replace(
                     plan, assumptions=plan.assumptions - needless, effort=effort
