@@ -136,7 +136,8 @@ def cite_theorems(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
 
 def keep_quantifiers(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """An argument about quorums follows a chain of messages, whose numbers no trigger matches."""
-    return table.structured.keep_quantifiers(key)
+    yield replace(_make_core_plan(table, key), effort=attempts.HORIZON)  # that is cheaper than a lemma
+    yield from table.structured.keep_quantifiers(key)
 
 
 def assume_next_state(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
