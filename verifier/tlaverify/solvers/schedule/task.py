@@ -461,9 +461,10 @@ class PortfolioRun:
         except Exception:  # the ordinary query reports it
             return None
         outcome = engine.ask(request)
-        # What the common context has seen depends on the number of workers, so a failure there is not final.
-        is_final = outcome.answer is Answer.UNSAT or (is_own and outcome.cause is Cause.INCOMPLETE)
-        return outcome if is_final else None
+        # What the common context has seen depends on the number of workers.  That changes what a query costs,
+        # but hardly whether its triggers suffice: a new context has proved none of 404 on which it gave up.
+        has_given_up = self.tools.plan.trial and outcome.cause is Cause.INCOMPLETE
+        return outcome if outcome.answer is Answer.UNSAT or has_given_up else None
 
     def _outcome(self, step: Pass, query: Query, units: int) -> tuple[Outcome, Outcome | None]:
         """The outcome to use, and the cached one.  They are the same unless the cache is being rechecked."""
