@@ -8,7 +8,6 @@ from contextlib import suppress
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.term import Term
 from tlaverify.language.semantics.readings import name_in_tlc
-from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.modelcheck.results import ASSERTIONS, Check, CheckKind, Finding, Status
 from tlaverify.models.states.constants import SIZES, small_instances
@@ -30,6 +29,8 @@ def sample_assertions(
     system: TransitionSystem, invariants: Sequence[Term], limit: int, instances: Sequence[Instance] = ()
 ) -> Finding:
     """Look for a failed Assert in ``limit`` states of each instance, or else of small ones."""
+    from tlaverify.models.modelcheck.instances import check_small_instances  # few runs need the model checker
+
     chosen = list(instances)
     for size in () if instances else (*SIZES, 1):
         with suppress(NotExplored):

@@ -6,7 +6,6 @@ from collections.abc import Iterable, Mapping, Sequence
 from hashlib import sha256
 
 from tlaverify.check.ledger.model import QuestionPart
-from tlaverify.check.ledger.models import list_settings
 from tlaverify.induction.question.assertions import calls_assert
 from tlaverify.induction.question.subject import Subject
 from tlaverify.kernel.term import Term, builtin
@@ -51,6 +50,8 @@ def record_question(
         )
     if subject.model is not None:
         # Without fixed constants, the model is explored with its replacements.
+        from tlaverify.check.ledger.models import list_settings  # it imports the model checker
+
         settings = (s for s in list_settings(subject.model) if s.setting.endswith(("<-", "(...)")))
         parts += (QuestionPart("replacement", s.setting.split()[1], s.value) for s in settings)
     return tuple(sorted(set(parts)))

@@ -11,17 +11,13 @@ from tlaverify.induction.finite.decider import CellDecider
 from tlaverify.induction.finite.last_check import UNTESTED, list_last_checks
 from tlaverify.induction.question.assertions import calls_assert, note_sample, sample_assertions
 from tlaverify.induction.question.context import QuestionContext
-from tlaverify.induction.question.opening import open_exploration
-from tlaverify.induction.question.pacing import PacedExploration, has_assertions
 from tlaverify.induction.table.conjuncts import CandidateInvariant
-from tlaverify.induction.table.reachable import ranges_over_numbers
 from tlaverify.induction.table.table import ModelOutcome
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, conjunction
 from tlaverify.models.evaluate.values import to_text
 from tlaverify.models.modelcheck.decision import ModelAnswer
-from tlaverify.models.modelcheck.exploration import MAX_STATES, ExplorationListener
 from tlaverify.models.modelcheck.results import (
     ASSERTIONS,
     Check,
@@ -56,6 +52,12 @@ def check_in_model(
 
     The predicates are not split into conjuncts, because the model may replace a whole conjunction.
     """
+    # These import the model checker, which a module without a model does not need.
+    from tlaverify.induction.question.opening import open_exploration
+    from tlaverify.induction.question.pacing import PacedExploration, has_assertions
+    from tlaverify.induction.table.reachable import ranges_over_numbers
+    from tlaverify.models.modelcheck.exploration import MAX_STATES, ExplorationListener
+
     checks = tuple(Check(CheckKind.INVARIANT, name, formula) for name, formula in dict.fromkeys(given))
     subject = replace(context.subject, checks=checks)
     opened = open_exploration(

@@ -43,7 +43,6 @@ from tlaverify.induction.table.loop import CellLoop
 from tlaverify.induction.table.open_parts import describe_open_parts
 from tlaverify.induction.table.open_table import OpenTable
 from tlaverify.induction.table.options import InductiveOptions
-from tlaverify.induction.table.reachable import find_violations
 from tlaverify.induction.table.reading import list_left_out, list_properties, read_candidate, read_last_proof
 from tlaverify.induction.table.rounds import Round, load_round, save_round
 from tlaverify.induction.table.start import starts_from_candidate
@@ -324,6 +323,8 @@ class _Run:
             self._view.parts[key] = describe_open_parts(self._builder, self._trials, key)
 
     def _explore(self, names: Set[str]) -> None:
+        from tlaverify.induction.table.reachable import find_violations  # it imports the model checker
+
         conjuncts = (c for c in self._candidate.conjuncts if c.name in names - {self._candidate.added})
         seems_true = all(map(self._fixed.is_unrefuted, self._graph.list_open_cells()))
         find_violations(
