@@ -26,6 +26,7 @@ _JOINED: Final = replace(_PLAIN, factor=1.5)
 _SHARE_OF_ROW: Final = 0.05
 """What each row adds to the effort for a column.  That is about a third of what its own step would cost."""
 _TWINS: Final = Effort("", 0.6, ("typed-twins",))
+_COLUMN_TWINS: Final = replace(_TWINS, factor=0.95)
 _UNTYPED_MARKS: Final = Effort("", 0.6, ("untyped-marks",))
 _MARKS: Final = Effort("", 0.95, ("typed-marks",))
 _SORTED: Final = Effort("", 0.95, ("sorted",))
@@ -61,12 +62,13 @@ def prove_column(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
             return
     factor = _PLAIN.factor
     # If the conjuncts have misled the solver in all columns so far, they will again.
-    if not earlier or not table.graph.proved.isdisjoint(earlier):
+    efforts = [table.graph.plans[column].effort for column in earlier if column in table.graph.proved]
+    if not earlier or any(effort != _COLUMN_TWINS for effort in efforts):
         factor = min(factor + _SHARE_OF_ROW * len(rows), attempts.LONGER.factor)
     facts = table.builder.sizes.list_plain(key)
     yield (plan := CellPlan(rows, facts=facts, effort=replace(_PLAIN, factor=factor)))
     if _is_cut_short(table, key, plan):
-        plan = replace(plan, effort=replace(_TWINS, factor=_MARKS.factor))
+        plan = replace(plan, effort=_COLUMN_TWINS)
     yield add_assumptions(table.builder, key, plan)
 
 
