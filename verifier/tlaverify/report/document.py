@@ -46,7 +46,7 @@ class Document(Struct, frozen=True):
     """The result of a command for programs.
 
     schema       the name of its schema in ``report/schemas``.
-    body         the command's own keys: the dataclass that ``tools/json_schemas.py`` lists for the schema.
+    body         the command's own keys: the record that ``tools/json_schemas.py`` lists for the schema.
     next         what to do next, the most useful suggestion first.
     not_checked  each thing that was asked for and has no answer, with the reason.
     timed_out    whether a time limit has interrupted the command.  ``exit`` is then that of what is known.
@@ -148,7 +148,7 @@ def unanswered_document(
 ) -> Document:
     """The document of a command that ended without results.  It has all required keys.
 
-    known  a dataclass with the values of some keys; the others are empty.
+    known  a record with the values of some keys; the others are empty.
     """
     problems = tuple(diagnostics)
     interrupted = code is Exit.INTERRUPTED or any(d.code == "interrupted" for d in problems)

@@ -216,6 +216,23 @@ def test_a_model_with_replacements_is_explored(capsys: Capture, replacement: str
 
 
 @pytest.mark.slow
+def test_a_cell_with_assumptions_from_the_model_may_need_cvc5(capsys: Capture) -> None:
+    module = r"""---- MODULE Halves ----
+EXTENDS Integers
+CONSTANT N
+VARIABLE x
+Init == x = 0
+Next == x' = x + 1
+Inv == x \in Int /\ \E k \in Int : x + N = 2 * k \/ x + N = 2 * k + 1
+====
+"""
+    Path("Halves.tla").write_text(module, encoding="utf-8")
+    Path("Halves.cfg").write_text("INIT Init NEXT Next CONSTANT N = 3 INVARIANT Inv", encoding="utf-8")
+    found = asked(capsys, "Halves.tla")
+    assert found["exit"] == 0 and not open_cells(found)
+
+
+@pytest.mark.slow
 def test_suggestions_keep_the_steps_of_the_configuration(capsys: Capture) -> None:
     file = even("INIT Init NEXT Odd INVARIANT TypeOK")
     assert asked(capsys, file)["next"][0]["command"] == "verify inductive Even.tla --write"

@@ -5,7 +5,7 @@
             ...
         prover.proved(obligations)                     # whether each is proved
 
-A variant of an obligation (``dataclasses.replace`` with other hypotheses or another goal) is an independent
+A variant of an obligation (``replace`` with other hypotheses or another goal) is an independent
 obligation.  Its result says nothing about the original.
 """
 

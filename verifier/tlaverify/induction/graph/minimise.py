@@ -51,9 +51,13 @@ def narrow_effort(effort: Effort, proof: Result) -> Effort:
 
     One that has given up would do so with fewer assumptions, too.  Those after the proof are slow to fail.
     """
-    hopeful = (a for a in proof.attempts if a.outcome and a.outcome.cause is Cause.BUDGET)
-    names = {attempt.encoding.partition("/")[0] for attempt in (*hopeful, *proof.attempts[-1:])}
-    return replace(effort, encodings=tuple(sorted(names))) if names and names <= {*STRATEGIES} else effort
+    hopeful = [a for a in proof.attempts if a.outcome and a.outcome.cause is Cause.BUDGET]
+    hopeful += proof.attempts[-1:]
+    names = {attempt.encoding.partition("/")[0] for attempt in hopeful}
+    # An effort that names its encodings gets only Z3.
+    if {attempt.solver for attempt in hopeful} != {"z3"} or not names <= {*STRATEGIES}:
+        return effort
+    return replace(effort, encodings=tuple(sorted(names)))
 
 
 class _Assumptions(ShrinkingLeaf[Term]):
