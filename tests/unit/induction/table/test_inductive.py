@@ -215,6 +215,24 @@ def test_a_model_with_replacements_is_explored(capsys: Capture, replacement: str
     assert [one["id"] for one in found["not_checked"]] == ["the model"] * (code == 11)
 
 
+@pytest.mark.parametrize(("last_arm", "assumed"), [("", True), ("[] OTHER -> 0", False)])
+def test_a_case_without_other_fixes_the_mode(capsys: Capture, last_arm: str, assumed: bool) -> None:
+    module = rf"""---- MODULE Modes ----
+EXTENDS Naturals
+CONSTANT Mode
+VARIABLE x
+Init == x = 0
+Next == x' = CASE Mode = "slow" -> (x + 1) % 3 [] Mode = "fast" -> (x + 2) % 3 {last_arm}
+Inv == x \in 0..2
+====
+"""
+    Path("Modes.tla").write_text(module, encoding="utf-8")
+    Path("Modes.cfg").write_text('INIT Init NEXT Next CONSTANT Mode = "fast" INVARIANT Inv', encoding="utf-8")
+    found = asked(capsys, "Modes.tla")
+    assert found["exit"] == 0 and not open_cells(found)
+    assert [one["formula"] for one in found["assumptions"]] == ['Mode = "fast"'] * assumed
+
+
 @pytest.mark.slow
 def test_a_cell_with_assumptions_from_the_model_may_need_cvc5(capsys: Capture) -> None:
     module = r"""---- MODULE Halves ----
