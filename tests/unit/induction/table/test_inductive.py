@@ -233,6 +233,25 @@ Inv == x \in 0..2
     assert [one["formula"] for one in found["assumptions"]] == ['Mode = "fast"'] * assumed
 
 
+def test_small_constants_are_found_for_a_high_threshold(capsys: Capture) -> None:
+    module = r"""---- MODULE Faults ----
+EXTENDS Integers, FiniteSets
+CONSTANTS N, T, F, Correct, Faulty, Rounds
+ASSUME N > 5 * T /\ Cardinality(Correct) = N - F /\ Cardinality(Faulty) = F
+ASSUME Correct \cap Faulty = {} /\ IsFiniteSet(Correct) /\ IsFiniteSet(Faulty)
+ASSUME 0 <= F /\ F <= T /\ 0 <= T /\ N \in Nat /\ T \in Nat /\ F \in Nat
+ASSUME 1 \in Rounds /\ Rounds = (0..3) \cap (Nat \ {0})
+VARIABLE heard
+Init == heard = {}
+Next == \E p \in Correct : heard' = heard \cup {p}
+Inv == heard \subseteq Correct
+====
+"""
+    Path("Faults.tla").write_text(module, encoding="utf-8")
+    found = asked(capsys, "Faults.tla", "-p", "Inv", "--fixed-constants")
+    assert {cell["status"] for row in found["conjuncts"] for cell in row["cells"]} == {"holds"}
+
+
 @pytest.mark.slow
 def test_a_cell_with_assumptions_from_the_model_may_need_cvc5(capsys: Capture) -> None:
     module = r"""---- MODULE Halves ----

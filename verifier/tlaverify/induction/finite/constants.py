@@ -160,10 +160,14 @@ class _SmallInstance(Sequence[Instance]):
     @cached_property
     def found(self) -> tuple[Sequence[Instance], str]:
         """The instance, or else why there is none."""
-        try:
-            return small_instances(self._system, _SMALL_SIZE, explores=False)[:1], ""
+        with suppress(NotExplored):
+            return small_instances(self._system, _SMALL_SIZE, explores=False), ""
+        if solved := tuple(islice(_solve_for_small_sets(self._system), 1)):
+            return solved, ""
+        try:  # thresholds such as N > 5 * T leave the solver no range, and take many tries
+            return small_instances(self._system, _SMALL_SIZE, explores=False, is_patient=True), ""
         except NotExplored as error:
-            return tuple(islice(_solve_for_small_sets(self._system), 1)), error.reason
+            return (), error.reason
 
     def __len__(self) -> int:
         return len(self.found[0])

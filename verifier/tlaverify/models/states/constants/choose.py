@@ -54,6 +54,7 @@ def small_instances(
     sizes: Mapping[Symbol, int] | None = None,
     *,
     explores: bool = True,
+    is_patient: bool = False,
 ) -> tuple[Instance, ...]:
     """Instances with small constants under which no ASSUME is false: sets have ``size`` elements.
 
@@ -61,6 +62,7 @@ def small_instances(
     sizes  other sizes for single constants: the number of elements of a set, or the value of a number.  For a
            constant with few possible values, it says which value comes first.
     explores  whether to prefer constants whose states can be explored.  If not, there is one instance.
+    is_patient  whether the search for that one instance may take as long as one that explores.
 
     A family of sets, such as quorums, is chosen in two ways.  The first instance has the largest family that
     treats all elements alike.  In the second instance, all sets of the family share one element.
@@ -69,14 +71,14 @@ def small_instances(
     no values satisfy the ASSUMEs, or if the states cannot be explored for any of them.
     """
     known = _CHOICE_CACHE.setdefault(system, {})
-    key = size, tuple((given or {}).items()), tuple((sizes or {}).items()), explores
+    key = size, tuple((given or {}).items()), tuple((sizes or {}).items()), explores, is_patient
     if known.get(key):
         return tuple(_with(with_operators(system), constants, size) for constants in known[key])
     chooser = _Chooser(with_operators(system), size, given or {}, sizes or {})
     if explores:
         found = _instances(chooser)
     elif key not in known:  # a search that fails takes longest, so it is not repeated
-        chooser.deadline = METER.spent + MAX_EXAMPLE_WORK
+        chooser.deadline = METER.spent + (_MAX_WORK if is_patient else MAX_EXAMPLE_WORK)
         found = tuple(_with(chooser.system, first, size) for first in itertools.islice(chooser.choose(()), 1))
     else:
         found = ()
