@@ -6,7 +6,7 @@ then with a larger one.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
@@ -31,7 +31,7 @@ from tlaverify.search.proof_search.premise_selection import (
     select_helpful_steps,
 )
 from tlaverify.search.proof_search.prover import BRIEF, LONG, QUICK, SHALLOW, TYPED, WHOLE, BudgetedProver
-from tlaverify.search.proof_search.shapes import list_assumed_terms, needs_induction
+from tlaverify.search.proof_search.shapes import list_assumed_terms, needs_induction, strip_context
 
 _COMPLETE_INDEX: Final = 1
 """Index of the selection that has all assumptions. A counterexample to it refutes the goal itself."""
@@ -117,6 +117,32 @@ class SufficientPremises:
         return Premises(facts, tuple(a for a in additions if isinstance(a, Symbol)), self.pragmas)
 
 
+@dataclass(frozen=True, slots=True)
+class _Trials:
+    """Tries selections of premises for the obligation ``bare``."""
+
+    bare: Obligation
+    prover: BudgetedProver
+    pragmas: tuple[str, ...] = ()
+
+    def prove(self, selections: Iterable[Selection], effort: Effort) -> SufficientPremises | None:
+        """The first selection that suffices."""
+        for selection in selections:
+            if (taken := self.prover.prove(with_additions(self.bare, selection), effort)) is not None:
+                return SufficientPremises(self.bare, selection, taken, self.pragmas)
+        return None
+
+    def glance(self, selections: Sequence[Selection]) -> SufficientPremises | None:
+        """One tiny query for each of the smallest selections, before any gets a long one."""
+        return self.prove(sorted(selections, key=len)[:_MAX_GLANCES], SHALLOW)
+
+    def decide(self, selection: Selection) -> SufficientPremises | Refutation | None:
+        found = self.prover.decide(with_additions(self.bare, selection))
+        if isinstance(found, Effort):
+            return SufficientPremises(self.bare, selection, found, self.pragmas)
+        return found
+
+
 def cite(
     obligation: Obligation,
     facts: Sequence[Citable],
@@ -138,42 +164,39 @@ def cite(
     """
     own = (*offered, *select_helpful_steps(obligation))
     lean = own if thorough else drop_other_conjuncts(obligation, own)
-    if len(lean) < len(own) and (alone := _try_own_steps(obligation, facts, lean, prover)) is not None:
-        return alone
-    bare = replace(obligation, omitted=False, hidden=(), around=())
+    bare = strip_context(obligation)
+    if len(lean) < len(own):  # one query with all definitions and assumptions, but fewer steps
+        _, _, every, *_ = list_selections(obligation, facts, lean, [])
+        if found := _Trials(bare, prover).prove([every], BRIEF):
+            return found
     temporal = level_of(obligation.goal, obligation.definitions) is Level.TEMPORAL
     pragmas: tuple[str, ...] = ()
     if temporal:
         pragmas = ("PTL",)
     elif mentions_enabled(obligation):
         pragmas = ("ExpandENABLED",)
-    bare = replace(bare, backends=bare.backends | {p.lower() for p in pragmas})
-    if temporal:
-        found = _prove_first_order(obligation, own, prover)
-        if found is not None:
-            return found
-    first = [] if temporal else drop_repeated(list_first_selections(obligation, own))
-    if len(first) > 1 and (found := _glance(bare, first, prover, pragmas)):
+    trials = _Trials(replace(bare, backends=bare.backends | {p.lower() for p in pragmas}), prover, pragmas)
+    if temporal and (found := _prove_first_order(obligation, own, prover)):
         return found
-    for selection, effort in (*((s, TYPED) for s in first), *((s, WHOLE) for s in first[-1:])):
-        taken = prover.prove(with_additions(bare, selection), effort)
-        if taken is not None:
-            return SufficientPremises(bare, selection, taken, pragmas)
+    first = [] if temporal else drop_repeated(list_first_selections(obligation, own))
+    if len(first) > 1 and (found := trials.glance(first)):
+        return found
+    if found := trials.prove(first, TYPED) or trials.prove(first[-1:], WHOLE):
+        return found
     goal_share = min(share, _choose_share(obligation, own))
     if not temporal and not thorough and share == 1 and is_divisible(obligation):
         start = prover.spent
-        brief = _try_likeliest(obligation, facts, own, prover, SufficientPremises(bare, (), WHOLE, pragmas))
+        brief = _try_likeliest(obligation, facts, own, trials)
         if brief is not None or prover.spent - start > _STATE_GOAL_SECONDS or _is_about_a_step(obligation):
             return brief
         # the queries for this goal are small, and the goal may need other theorems
         goal_share = min(goal_share, _ONE_ACTION_SHARE)
     if any(f.rule for f in facts) and needs_induction(obligation):
         goal_share = min(goal_share, _PRE_INDUCTION_SHARE)
-    passes = (
-        [(QUICK, drop_repeated(list_temporal_selections(obligation, facts, own)))]
-        if temporal
-        else _list_passes(obligation, facts, own, share, goal_share)
-    )
+    if temporal:
+        passes = [(QUICK, drop_repeated(list_temporal_selections(obligation, facts, own)))]
+    else:
+        passes = _list_passes(obligation, facts, own, share, goal_share)
     refutable = not temporal and share == 1 and goal_share > _REFINEMENT_SHARE
     end = prover.spent + min(part, goal_share) * prover.budget
     for effort, chosen in passes:
@@ -181,29 +204,14 @@ def cite(
         for number, selection in enumerate(chosen):
             if prover.spent > end:
                 return None
-            variant = with_additions(bare, selection)
-            enough: Effort | Refutation | None
             if number == _COMPLETE_INDEX and effort is QUICK and refutable:
-                if prover.spent - began > _LOOP_SECONDS and (found := _glance(bare, chosen, prover, pragmas)):
+                if prover.spent - began > _LOOP_SECONDS and (found := trials.glance(chosen)):
                     return found
-                enough = prover.decide([variant])[0]
                 # a counterexample to this selection also holds with more theorems
-                if isinstance(enough, Refutation):
-                    return enough
-            else:
-                enough = prover.prove(variant, effort)
-            if enough is not None:
-                return SufficientPremises(bare, selection, enough, pragmas)
-    return None
-
-
-def _glance(
-    bare: Obligation, selections: Sequence[Selection], prover: BudgetedProver, pragmas: tuple[str, ...]
-) -> SufficientPremises | None:
-    """One tiny query for each of the smallest selections, before any gets a long one."""
-    for selection in sorted(selections, key=len)[:_MAX_GLANCES]:
-        if (taken := prover.prove(with_additions(bare, selection), SHALLOW)) is not None:
-            return SufficientPremises(bare, selection, taken, pragmas)
+                if (decided := trials.decide(selection)) is not None:
+                    return decided
+            elif found := trials.prove([selection], effort):
+                return found
     return None
 
 
@@ -212,41 +220,24 @@ def _is_about_a_step(obligation: Obligation) -> bool:
     return any(level_of(t, obligation.definitions) is Level.ACTION for t in stated)
 
 
-def _try_own_steps(
-    obligation: Obligation, facts: Sequence[Citable], own: Sequence[Hypothesis], prover: BudgetedProver
-) -> SufficientPremises | None:
-    """Try one query with all definitions and assumptions, but only the proof steps in ``own``."""
-    bare = replace(obligation, omitted=False, hidden=(), around=())
-    _, _, every, *_ = list_selections(obligation, facts, own, [])
-    taken = prover.prove(with_additions(bare, every), BRIEF)
-    return None if taken is None else SufficientPremises(bare, every, taken)
-
-
 def _try_likeliest(
-    obligation: Obligation,
-    facts: Sequence[Citable],
-    own: Sequence[Hypothesis],
-    prover: BudgetedProver,
-    nothing: SufficientPremises,
+    obligation: Obligation, facts: Sequence[Citable], own: Sequence[Hypothesis], trials: _Trials
 ) -> SufficientPremises | Refutation | None:
     """Try the likeliest selections for a divisible goal. Stop early if the queries are expensive."""
     likely: list[Selection] = []
     near, whole, every, *_ = list_selections(obligation, facts, own, likely)
     about_steps = [f for f in facts if f.level is Level.ACTION and not f.assumed and not f.schema]
-    lemmas = [
-        f.hypothesis for f in select_relevant(about_steps, collect_symbols([obligation.goal]), _MAX_LEMMAS)
-    ]
-    start = prover.spent
-    tries = [(every, BRIEF), *([((*near, *lemmas), QUICK)] if lemmas else [])]
-    for number, (selection, effort) in enumerate((*tries, *((s, TYPED) for s in likely[:2]), (near, QUICK))):
-        if number >= len(tries) and prover.spent - start > _DIVISIBLE_GOAL_SECONDS:
+    lemmas = select_relevant(about_steps, collect_symbols([obligation.goal]), _MAX_LEMMAS)
+    with_lemmas = [(*near, *(lemma.hypothesis for lemma in lemmas))] if lemmas else []
+    prover, start = trials.prover, trials.prover.spent
+    if found := trials.prove([every], BRIEF) or trials.prove(with_lemmas, QUICK):
+        return found
+    for selection, effort in (*((s, TYPED) for s in likely[:2]), (near, QUICK)):
+        if prover.spent - start > _DIVISIBLE_GOAL_SECONDS:
             return None
-        if (taken := prover.prove(with_additions(nothing.bare, selection), effort)) is not None:
-            return replace(nothing, selection=selection, effort=taken)
-    if prover.spent - start > _CHEAP_QUERY_SECONDS:
-        return None
-    found = prover.decide([with_additions(nothing.bare, whole)])[0]
-    return replace(nothing, selection=whole, effort=found) if isinstance(found, Effort) else found
+        if found := trials.prove([selection], effort):
+            return found
+    return None if prover.spent - start > _CHEAP_QUERY_SECONDS else trials.decide(whole)
 
 
 def _list_passes(
@@ -264,15 +255,9 @@ def _list_passes(
     alone = [every[0]] if goal_share == 1 and frozenset(every[0]) == frozenset(every[_COMPLETE_INDEX]) else []
     if share < 1:
         return [(TYPED, drop_repeated(likely)), (QUICK, tries)]
-    promising = drop_repeated(
-        (*likely, *tries[_COMPLETE_INDEX + 1 : _MAX_EXPENSIVE_SELECTIONS], max(tries, key=len))
-    )
-    first = (
-        [(TYPED, drop_repeated((*tries[_COMPLETE_INDEX : _COMPLETE_INDEX + 1], *likely)))]
-        if goal_share < 1
-        else []
-    )
-    return [*first, (LONG, alone), (QUICK, tries), (LONG, promising)]
+    promising = (*likely, *tries[_COMPLETE_INDEX + 1 : _MAX_EXPENSIVE_SELECTIONS], max(tries, key=len))
+    typed = (*tries[_COMPLETE_INDEX : _COMPLETE_INDEX + 1], *likely) if goal_share < 1 else ()
+    return [(TYPED, drop_repeated(typed)), (LONG, alone), (QUICK, tries), (LONG, drop_repeated(promising))]
 
 
 def _choose_share(obligation: Obligation, own: Sequence[Hypothesis]) -> float:
@@ -297,7 +282,7 @@ def _prove_first_order(
     terms = (obligation.goal, *(obligation.definitions[d].body for d in temporal))
     if not any(_is_quantified(t, obligation) for term in terms for t in subterms(term)):
         return None
-    bare = replace(obligation, omitted=False, hidden=(), around=())
+    bare = strip_context(obligation)
     selection: Selection = (*own, *temporal)
     enough = prover.prove_by_solver(with_additions(bare, selection))
     return None if enough is None else SufficientPremises(bare, selection, enough)

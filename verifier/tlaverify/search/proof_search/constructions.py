@@ -6,7 +6,7 @@ image, the composition of two functions, and a function that chooses a witness f
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from itertools import permutations
 from typing import Final
@@ -68,13 +68,10 @@ class BuildingBlocks:
     def construct_members(self, space: SearchSpace) -> Iterator[Term]:
         """Constructed elements of the space, the likeliest first."""
         if space.sequences:
-            yield from self._construct_sequences()
-            return
-        yield from (
-            self._construct_sets(space.over)
-            if space.to is None
-            else self._construct_functions(space.over, space.to)
-        )
+            return self._construct_sequences()
+        if space.to is None:
+            return self._construct_sets(space.over)
+        return self._construct_functions(space.over, space.to)
 
     def _construct_sequences(self) -> Iterator[Term]:
         r"""Yield the split of t at ``Len(s)`` and ``s \o t`` for each pair s, t; then short sequences."""
@@ -112,14 +109,11 @@ class BuildingBlocks:
                 assert isinstance(inner, Bind)
                 holds = instantiate(inner, (y,))
                 yield make_function(bind(Binder.CHOOSE, (Bound(_Y, inner.bounds[0].domain),), holds))
+        for f, g in permutations(self.functions, 2):
+            yield make_function(builtin("APPLY", g, builtin("APPLY", f, x)))
         for f in self.functions:
-            for g in self.functions:
-                if f != g:
-                    yield make_function(builtin("APPLY", g, builtin("APPLY", f, x)))
-        for f in self.functions:
-            yield make_function(
-                bind(Binder.CHOOSE, (Bound(_Y, to),), builtin("=", builtin("APPLY", f, y), x))
-            )
+            is_preimage = builtin("=", builtin("APPLY", f, y), x)
+            yield make_function(bind(Binder.CHOOSE, (Bound(_Y, to),), is_preimage))
         yield make_function(x)
 
 
@@ -131,13 +125,11 @@ def collect_building_blocks(obligation: Obligation) -> BuildingBlocks:
     terms = (whole.goal, *whole.hypotheses)
     parts = [t for term in terms for t in subterms(term)]
     applied = (t.args[0] for t in parts if is_builtin(t, "APPLY") and not isinstance(t.args[1], Str))
-    mapped = (
-        t.args[0]
-        for t in parts
-        if is_builtin(t, "\\in") and _has_functions(t.args[1], obligation.definitions)
-    )
-    every = dict.fromkeys((*applied, *mapped))
-    named = [f for f in every if isinstance(f, Apply) and not f.args and not f.free]
+    members = [t.args for t in parts if is_builtin(t, "\\in")]
+    mapped = (element for element, whole in members if is_function_space(whole, obligation.definitions))
+    named = [
+        f for f in dict.fromkeys((*applied, *mapped)) if isinstance(f, Apply) and not f.args and not f.free
+    ]
     sequences = (
         t.args[0]
         for t in parts
@@ -147,9 +139,7 @@ def collect_building_blocks(obligation: Obligation) -> BuildingBlocks:
     functions = [term for term in named if term.op.kind is not Kind.BUILTIN]
     images = [term for term in closed if term.binder is Binder.MAP]
     existences = [term for term in closed if _states_existence(term)]
-    closed_sequences = [
-        term for term in dict.fromkeys(sequences) if isinstance(term, Apply) and not term.free
-    ]
+    closed_sequences = [t for t in dict.fromkeys(sequences) if isinstance(t, Apply) and not t.free]
     elements = [fact.args[0] for fact in reversed(whole.hypotheses) if is_builtin(fact, "\\in")]
     return BuildingBlocks(
         functions=tuple(functions[:_MAX_PARTS]),
@@ -160,7 +150,7 @@ def collect_building_blocks(obligation: Obligation) -> BuildingBlocks:
     )
 
 
-def _has_functions(domain: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+def is_function_space(domain: Term | None, definitions: Mapping[Symbol, Definition]) -> bool:
     space = find_space(domain, definitions)
     return space is not None and space.to is not None
 
@@ -186,9 +176,5 @@ def find_space(domain: Term | None, definitions: Mapping[Symbol, Definition]) ->
     if is_builtin(shown, "[->]"):
         return SearchSpace(shown.args[0], shown.args[1])
     if is_builtin(shown, "\\cap"):
-        return _find_first_space(shown.args, definitions)
+        return next(filter(None, (find_space(part, definitions) for part in shown.args)), None)
     return None
-
-
-def _find_first_space(sets: Sequence[Term], definitions: Mapping[Symbol, Definition]) -> SearchSpace | None:
-    return next((s for s in (find_space(t, definitions) for t in sets) if s is not None), None)

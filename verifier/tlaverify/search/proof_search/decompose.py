@@ -6,7 +6,7 @@ After:  its proof has the open steps ``<2>1. TypeOK'`` and ``<2>2. Safe'``.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
 from itertools import islice
@@ -15,7 +15,7 @@ from typing import Final
 from tlaverify.check.proofs.draft import StepsProof
 from tlaverify.kernel.binders import instantiate
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
+from tlaverify.kernel.sequent import Obligation, Sequent
 from tlaverify.kernel.term import Bind, Binder, Level, Term, builtin, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.printing import show
@@ -54,13 +54,11 @@ def _split_goal(obligation: Obligation) -> Iterator[Decomposition]:
     if is_builtin(shown, "=>") or _binds(shown, Binder.FORALL):
         yield Decomposition("Assume what the goal assumes", _suffices_step)
     elif is_builtin(shown, "/\\"):
-        yield Decomposition(
-            "Prove each conjunct of the goal by itself", partial(_write_step_per_goal, shown.args)
-        )
+        yield _offer_steps("Prove each conjunct of the goal by itself", shown.args)
     elif is_builtin(shown, "<=>"):
         a, b = shown.args
         both = builtin("=>", a, b), builtin("=>", b, a)
-        yield Decomposition("Prove both directions of the goal", partial(_write_step_per_goal, both))
+        yield _offer_steps("Prove both directions of the goal", both)
     elif is_builtin(shown, "\\/"):
         for part in shown.args:
             title = f"Prove {_abbreviate(part, obligation)}, assuming the rest of the goal is false"
@@ -69,8 +67,7 @@ def _split_goal(obligation: Obligation) -> Iterator[Decomposition]:
         (bound,) = shown.bounds
         for value in _list_members(obligation, bound.domain):
             title = f"Prove that {_abbreviate(value, obligation)} is a witness"
-            formula = instantiate(shown, (value,))
-            yield Decomposition(title, partial(_write_step_per_goal, (formula,)))
+            yield _offer_steps(title, [instantiate(shown, (value,))])
 
 
 def _split_facts(obligation: Obligation) -> Iterator[Decomposition]:
@@ -80,22 +77,14 @@ def _split_facts(obligation: Obligation) -> Iterator[Decomposition]:
         if not isinstance(fact.statement, Term):
             continue
         for part in conjuncts(fact.statement):
-            name = _name_fact(fact, part, obligation)
+            name = fact.name or _abbreviate(part, obligation)
             shown = expose_head(part, obligation.definitions)
             if is_builtin(shown, "\\/"):
-                yield Decomposition(
-                    f"Use {name}: a case for each disjunct", partial(_write_cases, shown.args)
-                )
+                yield _offer_steps(f"Use {name}: a case for each disjunct", shown.args, "CASE")
             elif is_builtin(shown, "=>"):
-                yield Decomposition(
-                    f"Use {name}: prove what it assumes", partial(_write_step_per_goal, shown.args)
-                )
+                yield _offer_steps(f"Use {name}: prove what it assumes", shown.args)
             elif _binds(shown, Binder.EXISTS):
                 yield Decomposition(f"Use {name}: pick what exists", partial(_pick_step, shown))
-
-
-def _name_fact(fact: Hypothesis, part: Term, obligation: Obligation) -> str:
-    return fact.name or _abbreviate(part, obligation)
 
 
 def _abbreviate(term: Term, obligation: Obligation) -> str:
@@ -116,16 +105,12 @@ def _list_members(obligation: Obligation, domain: Term | None) -> Iterator[Term]
 
 
 def _suffices_step(problem: Subgoal) -> StepsProof:
-    sequent = open_goal(problem.obligation.goal, problem.obligation.definitions, problem.is_taken)
+    sequent = open_goal(problem.goal, problem.definitions, problem.is_taken)
     return add_qed(problem.write_step("", sequent, keyword="SUFFICES"))
 
 
-def _write_step_per_goal(goals: tuple[Term, ...], problem: Subgoal) -> StepsProof:
-    return add_qed(*(problem.write_step(n, goal) for n, goal in enumerate(goals, 1)))
-
-
-def _write_cases(disjuncts: tuple[Term, ...], problem: Subgoal) -> StepsProof:
-    return add_qed(*(problem.write_step(n, part, keyword="CASE") for n, part in enumerate(disjuncts, 1)))
+def _offer_steps(title: str, goals: Sequence[Term], keyword: str = "") -> Decomposition:
+    return Decomposition(title, lambda problem: add_qed(*problem.write_steps(goals, keyword)))
 
 
 def _prove_disjunct(disjuncts: tuple[Term, ...], part: Term, problem: Subgoal) -> StepsProof:
@@ -135,6 +120,4 @@ def _prove_disjunct(disjuncts: tuple[Term, ...], part: Term, problem: Subgoal) -
 
 def _pick_step(formula: Term, problem: Subgoal) -> StepsProof:
     assert isinstance(formula, Bind)
-    return add_qed(
-        problem.pick(formula, [problem.pick_name(b.symbol.name.split("$")[0]) for b in formula.bounds])
-    )
+    return add_qed(problem.pick(formula, [problem.pick_name(b.symbol.name) for b in formula.bounds]))

@@ -17,6 +17,7 @@ from tlaverify.search.proof_search.shapes import (
     expose_head,
     list_assumed_terms,
     list_enclosing_assumptions,
+    list_given,
     open_goal,
 )
 
@@ -29,9 +30,7 @@ def is_divisible(obligation: Obligation) -> bool:
     stated = (sequent.goal, *premises, *list_assumed_terms(obligation))
     if all(level_of(t, definitions) is Level.CONSTANT for t in stated):
         return False
-    if is_builtin(expose_head(sequent.goal, definitions), "/\\") or next(
-        list_action_disjuncts(obligation), None
-    ):
+    if is_builtin(expose_head(sequent.goal, definitions), "/\\") or any(list_action_disjuncts(obligation)):
         return True
     cases = (h.statement for h in list_enclosing_assumptions(obligation))
     in_case = any(isinstance(t, Term) and level_of(t, definitions) is Level.ACTION for t in cases)
@@ -40,11 +39,9 @@ def is_divisible(obligation: Obligation) -> bool:
 
 def list_action_disjuncts(obligation: Obligation) -> Iterator[tuple[Term, ...]]:
     """List the disjuncts of each undecided disjunction in an assumed action."""
-    definitions = obligation.definitions
-    steps = (h.statement for h in obligation.hidden if h.name.startswith("<"))
-    given = dict.fromkeys((*list_assumed_terms(obligation), *steps))
+    definitions, given = obligation.definitions, dict.fromkeys(list_given(obligation))
     for t in given:
-        if isinstance(t, Term) and not is_builtin(t, "[]_") and level_of(t, definitions) is Level.ACTION:
+        if not is_builtin(t, "[]_") and level_of(t, definitions) is Level.ACTION:
             for part in conjuncts(unfold_head(t, definitions)):
                 way = unfold_head(part, definitions)
                 if is_builtin(way, "\\/") and not any(a in given for a in way.args):

@@ -8,8 +8,10 @@ machine-generated resolution problems", 2009.
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence, Set
 from dataclasses import dataclass, replace
+from itertools import filterfalse
 from math import log
 from typing import Final
 
@@ -86,49 +88,39 @@ def list_citable_facts(context: Context, assumes: Sequence[FactEntry] = ()) -> t
             text = assumption_text(fact.statement, assumes, context.scope)
             quoted = _make_citable(text or show(fact.statement, ONE_LINE, names=names), fact, True, context)
             # A word without a meaning here is bound, or else harmless, like a keyword or a field.
-            bound = frozenset(
-                word for word in re.findall(r"(?<![\\\w])\w+", quoted.name) if not names.means(word)
-            )
-            found[fact.statement] = replace(quoted, bound_names=bound)
+            words = re.findall(r"(?<![\\\w])\w+", quoted.name)
+            found[fact.statement] = replace(quoted, bound_names=frozenset(filterfalse(names.means, words)))
     return tuple(found.values())
 
 
 def _make_citable(name: str, fact: Hypothesis, assumed: bool, context: Context) -> Citable:
-    schema = isinstance(fact.statement, Sequent) and any(
-        isinstance(e, New) and e.symbol.arity for e in fact.statement.context
-    )
-    level = max(level_of(t, context.definitions) for t in terms_of((fact.statement,)))
-    rule = isinstance(fact.statement, Sequent) and _proves_operator(fact.statement)
-    heads = find_heads(fact.statement if isinstance(fact.statement, Term) else fact.statement.goal)
+    sequent = fact.statement if isinstance(fact.statement, Sequent) else Sequent((), fact.statement)
+    operators = {e.symbol for e in sequent.context if isinstance(e, New) and e.symbol.arity}
+    conclusion = _find_conclusion(sequent.goal)
     return Citable(
         name,
         hypothesis=fact,
         symbols=collect_symbols((fact.statement,)),
-        level=level,
-        schema=schema,
+        level=max(level_of(t, context.definitions) for t in terms_of((fact.statement,))),
+        schema=bool(operators),
         assumed=assumed,
-        rule=rule,
-        heads=heads,
+        rule=isinstance(conclusion, Apply) and conclusion.op in operators,
+        heads=find_heads(conclusion),
     )
 
 
 def find_heads(goal: Term) -> frozenset[str]:
     r"""Return the built-in relations, such as ``<`` or ``\in``, in the conclusion of a formula."""
-    while (isinstance(goal, Bind) and goal.binder is Binder.FORALL) or is_builtin(goal, "=>"):
-        goal = goal.body if isinstance(goal, Bind) else goal.args[-1]
-    if is_builtin(goal, "/\\"):
+    if is_builtin(goal := _find_conclusion(goal), "/\\"):
         return frozenset(h for part in goal.args for h in find_heads(part))
-    is_relation = is_builtin_of(goal, RELATIONS)
-    return frozenset((goal.op.name,)) if is_relation else frozenset()  # type: ignore[attr-defined]
+    return frozenset([goal.op.name] if is_builtin_of(goal, RELATIONS) else [])
 
 
-def _proves_operator(statement: Sequent) -> bool:
-    """Whether the conclusion, below quantifiers and premises, applies an operator declared by the schema."""
-    goal = statement.goal
+def _find_conclusion(goal: Term) -> Term:
+    """The formula below the universal quantifiers and the premises."""
     while (isinstance(goal, Bind) and goal.binder is Binder.FORALL) or is_builtin(goal, "=>"):
         goal = goal.body if isinstance(goal, Bind) else goal.args[-1]
-    declared = {e.symbol for e in statement.context if isinstance(e, New) and e.symbol.arity}
-    return isinstance(goal, Apply) and goal.op in declared
+    return goal
 
 
 def _list_entries(entries: Iterable[Entry]) -> Iterator[FactEntry]:
@@ -158,10 +150,7 @@ def select_relevant(
     """
     near = set(symbols)
     left = [f for f in facts if f.symbols]
-    count: dict[Symbol, int] = {}
-    for fact in left:
-        for symbol in fact.symbols:
-            count[symbol] = count.get(symbol, 0) + 1
+    count = Counter(symbol for fact in left for symbol in fact.symbols)
     weight = {s: 1.0 + 2.0 / log(n + 1.0) for s, n in count.items()}
 
     def score(fact: Citable) -> float:
@@ -174,11 +163,9 @@ def select_relevant(
     threshold = _FIRST_THRESHOLD
     while left and len(out) < most:
         scored = sorted(((score(f), -n, f) for n, f in enumerate(left)), key=lambda s: (-s[0], s[1]))
-        taken = [f for s, _, f in scored if s >= threshold and s > 0][: most - len(out)]
-        if not taken:
-            taken = [f for s, _, f in scored[:1] if s > 0]
-            if not taken:
-                break
+        taken = [f for s, _, f in scored if s >= threshold][: most - len(out)]
+        if not (taken := taken or [f for s, _, f in scored[:1] if s > 0]):
+            break
         out.extend(taken)
         gone = set(map(id, taken))
         left = [f for f in left if id(f) not in gone]

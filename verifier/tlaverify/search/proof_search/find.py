@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence, Set
 from contextlib import AbstractContextManager, nullcontext, suppress
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
+from functools import cached_property
 from typing import Final
 
 from tlaverify.check.proofs.draft import (
@@ -32,9 +33,9 @@ from tlaverify.search.proof_search.citations import PRAGMAS, Premises, Sufficien
 from tlaverify.search.proof_search.facts import Citable, list_citable_facts
 from tlaverify.search.proof_search.inferred import InferredInvariants
 from tlaverify.search.proof_search.minimisation import CitationHistory
-from tlaverify.search.proof_search.problem import Strategy, Subgoal
+from tlaverify.search.proof_search.problem import OPEN, Strategy, Subgoal
 from tlaverify.search.proof_search.prover import LONG, BudgetedProver, OutOfBudget
-from tlaverify.search.proof_search.shapes import is_recursive, list_assumed_terms
+from tlaverify.search.proof_search.shapes import is_recursive, list_assumed_terms, strip_context
 from tlaverify.search.proof_search.strategies.bridges import propose_bridges
 from tlaverify.search.proof_search.strategies.cases import split_into_actions, split_into_disjuncts
 from tlaverify.search.proof_search.strategies.constructions import (
@@ -158,22 +159,9 @@ def find_proof(
     step     the id of a step in the theorem's present proof: search for a proof of that step instead.
     watch    called with the id of each step before the search for its citations starts.
     """
-    facts = [
-        f
-        for f in list_citable_facts(theorem.context, theorem.module.assumes)
-        if f.hypothesis.place not in without
-    ]
-    at = step or theorem.id
-    inferred = InferredInvariants(theorem)
-    search = _ProofSearch(
-        theorem,
-        prover,
-        depth=depth + level_below(at) - 1,
-        facts=facts,
-        root=at,
-        watch=watch,
-        inferred=inferred,
-    )
+    citable = list_citable_facts(theorem.context, theorem.module.assumes)
+    facts, at = [f for f in citable if f.hypothesis.place not in without], step or theorem.id
+    search = _ProofSearch(theorem, prover, depth + level_below(at) - 1, facts, root=at, watch=watch)
     obligation = next(o for o in obligations_of_draft(theorem, OpenLeaf(), at) if o.omitted)
     prover.kept = _MINIMISATION_SHARE * prover.budget
     try:
@@ -191,18 +179,16 @@ def _choose_citation_share(obligation: Obligation) -> float:
     level = level_of(goal, definitions)
     if level is Level.CONSTANT:
         return _CONSTANT_GOAL_SHARE
-    whole = builtin("/\\", goal, *list_assumed_terms(obligation))
-    used = worth_expanding(s for s in symbols_in(whole, definitions) if s in definitions)
     if level is Level.TEMPORAL:
         return 1.0
-    recursive = any(is_recursive(definitions[s]) for s in used)
-    # if the strategies fail, the theorem itself gets the rest of the budget
-    return (
-        _RETRY_SHARE if recursive and "<" not in obligation.step.removesuffix("!<1>QED") else _PRE_SPLIT_SHARE
-    )
+    whole = builtin("/\\", goal, *list_assumed_terms(obligation))
+    used = worth_expanding(s for s in symbols_in(whole, definitions) if s in definitions)
+    if "<" not in obligation.step.removesuffix("!<1>QED") and any(is_recursive(definitions[s]) for s in used):
+        return _RETRY_SHARE  # if the strategies fail, the theorem itself gets the rest of the budget
+    return _PRE_SPLIT_SHARE
 
 
-@dataclass(slots=True)
+@dataclass
 class _ProofSearch:
     """``root`` is the id of the proved theorem or step; ``best`` is the draft with the most proved leaves."""
 
@@ -212,9 +198,12 @@ class _ProofSearch:
     facts: Sequence[Citable]
     root: str
     watch: Callable[[str], None]
-    inferred: InferredInvariants
-    draft: Draft = field(default_factory=OpenLeaf)
-    best: Draft = field(default_factory=OpenLeaf)
+    draft: Draft = OPEN
+    best: Draft = OPEN
+
+    @cached_property
+    def _inferred(self) -> InferredInvariants:
+        return InferredInvariants(self.theorem)
 
     def minimise(self) -> None:
         """Remove unused citations from each leaf while the budget lasts.
@@ -222,19 +211,18 @@ class _ProofSearch:
         A citation that one leaf does not need is usually unused in the next leaf too, so the first leaves get
         more of the budget.
         """
-        todo = [(name, leaf) for name, leaf in leaves(self.draft, self.root) if isinstance(leaf, ByProof)]
-        todo = [(name, leaf) for name, leaf in todo if not leaf.minimal]
+        todo = [
+            (n, by) for n, by in leaves(self.draft, self.root) if isinstance(by, ByProof) and not by.minimal
+        ]
         history = CitationHistory(self.prover)
         schemas = {f.name for f in self.facts if f.schema}
         for done, (name, leaf) in enumerate(todo):
             self.best = self.draft
             if not schemas.isdisjoint(leaf.facts):
                 continue  # this leaf cites the steps that prove the premises of an induction rule
-            share = (1 - self.prover.spent / self.prover.budget) / min(
-                _MINIMISATION_DIVISOR, len(todo) - done
-            )
-            enough = self._read_premises(name, leaf) if share > 0 else None
-            if enough is not None:
+            left = 1 - self.prover.spent / self.prover.budget
+            share = left / min(_MINIMISATION_DIVISOR, len(todo) - done)
+            if share > 0 and (enough := self._read_premises(name, leaf)):
                 self._put(name, self._write_by(enough.bare, history.shorten(enough, share)))
 
     def _read_premises(self, name: str, leaf: ByProof) -> SufficientPremises | None:
@@ -254,14 +242,11 @@ class _ProofSearch:
         selection = [a for a in (*named, *map(seen.get, leaf.definitions)) if a is not None]
         if len(selection) + len(pragmas) < len(leaf.facts) + len(leaf.definitions):
             return None
-        try:
-            effort = self.prover.prove(cited, LONG)
-        except OutOfBudget:
-            return None
-        if effort is None:
-            return None
-        bare = replace(bare, omitted=False, hidden=(), around=(), backends=cited.backends)
-        return SufficientPremises(bare, tuple(selection), effort, pragmas)
+        with suppress(OutOfBudget):
+            if (effort := self.prover.prove(cited, LONG)) is not None:
+                bare = replace(strip_context(bare), backends=cited.backends)
+                return SufficientPremises(bare, tuple(selection), effort, pragmas)
+        return None
 
     def _write_by(self, obligation: Obligation, found: Premises) -> ByProof:
         return Subgoal(self.theorem, obligation, self.facts, self.prover).write_by(found)
@@ -307,9 +292,7 @@ class _ProofSearch:
         if isinstance(leaf, OpenLeaf) and leaf.tried:
             return None
         try:
-            found = cite(
-                obligation, self.facts, self.prover, offered=(), share=share, part=part, thorough=thorough
-            )
+            found = cite(obligation, self.facts, self.prover, share=share, part=part, thorough=thorough)
         except OutOfBudget:
             return self._mark_open(obligation, "the budget was used up")
         if isinstance(found, Refutation):
@@ -336,7 +319,7 @@ class _ProofSearch:
         start, best = self.draft, self.draft
         fewest: int | None = None
         tried: list[StepsProof] = []
-        problem = Subgoal(self.theorem, obligation, self.facts, self.prover, level, inferred=self.inferred)
+        problem = Subgoal(self.theorem, obligation, self.facts, self.prover, level, inferred=self._inferred)
         for strategy in strategies:
             try:
                 for steps in strategy(problem):
@@ -344,10 +327,9 @@ class _ProofSearch:
                         continue
                     tried.append(steps)
                     self.draft = start
+                    whole = StepsProof((*before, *steps.steps))
                     with self._limit_budget(strategy):
-                        left = self._try(
-                            at, StepsProof((*before, *steps.steps)), level, len(before), strategies
-                        )
+                        left = self._try(at, whole, level, len(before), strategies)
                     if left == 0:
                         return 0
                     if left is not None and (fewest is None or left < fewest):
@@ -394,20 +376,16 @@ class _ProofSearch:
             if len(done) > _MAX_LEADING_STEPS:
                 return None
             picked = all(s.keyword == "PICK" for s in done[since:])  # solvers skolemise, too
-            # a constant goal has just been tried in its form before SUFFICES
-            again = level_of(goal.goal, goal.definitions) is Level.CONSTANT
-            proved = (
-                None
-                if picked or strategies is _CONSTRUCTIVE
-                else self._cite(goal, _RETRY_SHARE if again else 1.0, _choose_citation_share(goal))
-            )
-            if proved is None:
-                return self._reduce(at, goal, level, done, strategies)
-            return 0 if proved else 1
+            if not picked and strategies is not _CONSTRUCTIVE:
+                # a constant goal has just been tried in its form before SUFFICES
+                share = _RETRY_SHARE if level_of(goal.goal, goal.definitions) is Level.CONSTANT else 1.0
+                if (proved := self._cite(goal, share, _choose_citation_share(goal))) is not None:
+                    return 0 if proved else 1
+            return self._reduce(at, goal, level, done, strategies)
         left = 0
         for obligation in inside:
             if obligation not in essential:
-                self._remember_best()
+                self.best = max(self.best, self.draft, key=self._score_leaves)
                 left += not self.solve(obligation, level_below(obligation.step))
         return left
 
@@ -419,10 +397,6 @@ class _ProofSearch:
 
     def _put(self, step: str, proof: Draft) -> None:
         self.draft = replaced(self.draft, {step: proof}, self.root)
-
-    def _remember_best(self) -> None:
-        """Remember the draft if more of its leaves are proved than in the best one so far."""
-        self.best = max(self.best, self.draft, key=lambda d: self._score_leaves(d))
 
     def _score_leaves(self, draft: Draft) -> int:
         return sum(-1 if isinstance(leaf, OpenLeaf) else 1 for _, leaf in leaves(draft, self.root))

@@ -27,7 +27,7 @@ from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.obligations.replace import terms_of
 from tlaverify.search.proof_search.facts import Citable, collect_symbols, find_heads, select_relevant
-from tlaverify.search.proof_search.shapes import list_enclosing_assumptions
+from tlaverify.search.proof_search.shapes import list_assumed_terms, list_enclosing_assumptions
 
 Selection: TypeAlias = tuple[Addition, ...]
 
@@ -87,9 +87,8 @@ def list_first_selections(obligation: Obligation, own: Sequence[Hypothesis]) -> 
     mentioned = collect_symbols([h.statement for h in steps])
     case = [h for h in list_enclosing_assumptions(obligation) if h in own]
     assumed = terms_of(h.statement for h in (*select_facts_without_next(obligation, own), *case))
-    met = collect_symbols(
-        [obligation.goal, *(t for t in assumed if level_of(t, definitions) is Level.ACTION)]
-    )
+    actions = (t for t in assumed if level_of(t, definitions) is Level.ACTION)
+    met = collect_symbols([obligation.goal, *actions])
     opened: dict[Symbol, frozenset[Symbol]] = {}
     while new := [d for d in definitions if d in met and d not in mentioned and d not in opened]:
         opened |= {d: collect_symbols([definitions[d].body]) for d in new}
@@ -138,9 +137,7 @@ def list_selections(
     """Yield selections of premises in the order to try them. The best also go to the front of ``likely``."""
     given = select_facts_without_next(obligation, own)
     statements = [obligation.goal, *(h.statement for h in (*given, *own))]
-    local = (
-        collect_symbols([obligation.goal]) & obligation.visible
-    )  # for example, the predicate of an induction
+    local = collect_symbols([obligation.goal]) & obligation.visible  # such as the predicate of an induction
     statements += [obligation.definitions[d].body for d in local if d in obligation.definitions]
     near, far, _ = definitions_around(replace(obligation, hypotheses=(*own, *given)))
     whole_text = (*near, *far)
@@ -152,7 +149,7 @@ def list_selections(
     yield (*own, *whole_text, *assumed)
     yield (*own, *every, *assumed)
     in_assumptions = _find_constant_definitions(obligation, assumed)
-    if not in_assumptions.keys() <= {*every}:
+    if not {*in_assumptions} <= {*every}:
         yield (*own, *dict.fromkeys((*every, *in_assumptions)), *assumed)
     chosen_by = {d for d in every if _contains_choose(obligation.definitions[d].body)}
     plain = [d for d in every if d not in chosen_by]  # do not expand a CHOOSE: lemmas describe it
@@ -190,31 +187,19 @@ def list_selections(
     yield tuple(own)
 
 
-def _find_constant_definitions(obligation: Obligation, assumed: Sequence[Hypothesis]) -> dict[Symbol, None]:
+def _find_constant_definitions(obligation: Obligation, assumed: Sequence[Hypothesis]) -> list[Symbol]:
     """The definitions without parameters that the assumptions use, like ``Node == Client \\cup Server``."""
     definitions = obligation.definitions
     used = mentions.symbols_in(conjunction(list(terms_of(h.statement for h in assumed))), definitions)
-    return {
-        d: None
-        for d in used
-        if d in definitions and not d.arity and not _contains_choose(definitions[d].body)
-    }
+    return [d for d in used if d in definitions and not d.arity and not _contains_choose(definitions[d].body)]
 
 
 def select_facts_without_next(obligation: Obligation, own: Sequence[Hypothesis]) -> tuple[Hypothesis, ...]:
     """The usable facts; without ``[Next]_vars`` if an action is assumed, because the action says more."""
-    terms = (
-        h.statement
-        for h in list_enclosing_assumptions(obligation)
-        if h in own and isinstance(h.statement, Term)
-    )
-    if not any(level_of(t, obligation.definitions) is Level.ACTION for t in terms):
+    cases = (h.statement for h in list_enclosing_assumptions(obligation) if h in own)
+    if not any(isinstance(t, Term) and level_of(t, obligation.definitions) is Level.ACTION for t in cases):
         return obligation.hypotheses
-    return tuple(
-        h
-        for h in obligation.hypotheses
-        if isinstance(h.statement, Sequent) or not is_builtin(h.statement, "[]_")
-    )
+    return tuple(h for h in obligation.hypotheses if not is_builtin(h.statement, "[]_"))
 
 
 def _is_about_another_case(fact: Hypothesis, obligation: Obligation) -> bool:
@@ -250,16 +235,10 @@ def _find_domains(obligation: Obligation) -> frozenset[Symbol]:
 
     Example: ``Procs``, after ``NEW i \in Procs``.
     """
-    stated = [h.statement for h in obligation.hypotheses]
-    members = (t.args for t in stated if is_builtin(t, "\\in"))
+    members = (t.args for t in list_assumed_terms(obligation) if is_builtin(t, "\\in"))
+    domains = (whole for x, whole in members if isinstance(x, Apply) and x.op.kind is Kind.CONSTANT)
     return frozenset(
-        s.op
-        for x, s in members
-        if isinstance(x, Apply)
-        and x.op.kind is Kind.CONSTANT
-        and isinstance(s, Apply)
-        and s.op.kind is Kind.DEFINED
-        and not s.args
+        s.op for s in domains if isinstance(s, Apply) and s.op.kind is Kind.DEFINED and not s.args
     )
 
 

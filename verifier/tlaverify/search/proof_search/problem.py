@@ -16,7 +16,19 @@ from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
-from tlaverify.kernel.term import Bind, Binder, Level, Term, conjunction, free_name, is_builtin, is_builtin_of
+from tlaverify.kernel.term import (
+    Bind,
+    Binder,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    conjunction,
+    free_name,
+    is_builtin,
+    is_builtin_of,
+)
+from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.printing import ONE_LINE, Writer, called, show
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.obligations.generate import ProofContext
@@ -26,7 +38,15 @@ from tlaverify.search.proof_search.inferred import InferredInvariants
 from tlaverify.search.proof_search.minimisation import LEAF_SHARE, CitationHistory
 from tlaverify.search.proof_search.premise_selection import select_helpful_steps
 from tlaverify.search.proof_search.prover import QUICK, BudgetedProver
-from tlaverify.search.proof_search.shapes import build_implication
+from tlaverify.search.proof_search.shapes import (
+    Definitions,
+    TemporalGoal,
+    build_implication,
+    claim_of,
+    list_assumed_terms,
+    list_given,
+    strip_context,
+)
 
 OPEN: Final = OpenLeaf()
 
@@ -47,6 +67,28 @@ class Subgoal:
     level: int = 1
     inferred: InferredInvariants = field(default_factory=InferredInvariants)
 
+    @property
+    def goal(self) -> Term:
+        return self.obligation.goal
+
+    @property
+    def definitions(self) -> Definitions:
+        return self.obligation.definitions
+
+    @property
+    def goal_level(self) -> Level:
+        return level_of(self.goal, self.definitions)
+
+    def read_claim(self) -> TemporalGoal | None:
+        """The goal taken apart, if it is temporal."""
+        if self.goal_level is not Level.TEMPORAL:
+            return None
+        return claim_of(self.goal, list_assumed_terms(self.obligation), self.definitions)
+
+    def select_states(self, formulas: Iterable[Term]) -> list[Term]:
+        """Those that are state predicates or constant."""
+        return [formula for formula in formulas if level_of(formula, self.definitions) <= Level.STATE]
+
     def suffices(
         self, obligation: Obligation, offered: Sequence[Hypothesis] = (), share: float = 1.0
     ) -> Premises | None:
@@ -66,7 +108,7 @@ class Subgoal:
     ) -> tuple[tuple[Term, ...], ByProof] | None:
         """Return the formulas of ``offered`` that ``goal`` needs besides ``given``, and the citations."""
         offered = self._narrow(given, offered, goal)
-        names = {assume(t, self.obligation.definitions, f"<0>{n}"): t for n, t in enumerate(offered)}
+        names = {assume(t, self.definitions, f"<0>{n}"): t for n, t in enumerate(offered)}
         # formulas at the front are dropped first
         order = sorted(names, key=lambda h: not is_builtin(h.statement, "'"))
         found = self.suffices(self._build_query(given, goal), tuple(order))
@@ -83,10 +125,9 @@ class Subgoal:
         guessed = self.inferred.offered
         if not any(t in guessed for t in offered):
             return offered
-        definitions = self.obligation.definitions
         states = [t for t in (*given, goal) if not is_builtin_of(t, ("[]_", "<<>>_", "ENABLED"))]
-        read = set(variables_in(conjunction(states), definitions))
-        own = [t for t in offered if not is_builtin(t, "'") and read.issuperset(variables_in(t, definitions))]
+        read = set(variables_in(conjunction(states), self.definitions))
+        own = [t for t in offered if not is_builtin(t, "'") and read >= {*variables_in(t, self.definitions)}]
         for fewer in ([t for t in own if t not in self.inferred.types], own):
             if all(self.hold((*fewer, *given), [goal], quickly=True)):
                 return fewer
@@ -102,23 +143,18 @@ class Subgoal:
     @property
     def known(self) -> tuple[Term, ...]:
         """The formulas assumed at this leaf: usable facts, earlier steps, and the module's assumptions."""
-        hidden = (h.statement for h in self.obligation.hidden if h.name.startswith("<"))
-        assumed = (f.hypothesis.statement for f in self.facts if f.assumed)
-        every = (*(h.statement for h in self.obligation.hypotheses), *hidden, *assumed)
+        every = (*list_given(self.obligation), *(fact.statement for fact in self._assumed))
         return tuple(p for t in every if isinstance(t, Term) for p in conjuncts(t))
+
+    @property
+    def _assumed(self) -> tuple[Hypothesis, ...]:
+        return tuple(fact.hypothesis for fact in self.facts if fact.assumed)
 
     def follow(self, goals: Iterable[Term], effort: Effort = QUICK) -> Iterator[bool]:
         """Return for each goal whether one query proves it from the assumptions of this leaf."""
-        obligation = self.obligation
-        known = (*(f.hypothesis for f in self.facts if f.assumed), *obligation.hypotheses)
-        query = replace(
-            obligation,
-            omitted=False,
-            hypotheses=(*select_helpful_steps(obligation), *known),
-            visible=frozenset(worth_expanding(obligation.definitions)),
-            hidden=(),
-            around=(),
-        )
+        known = (*select_helpful_steps(self.obligation), *self._assumed, *self.obligation.hypotheses)
+        visible = frozenset(worth_expanding(self.definitions))
+        query = replace(strip_context(self.obligation), hypotheses=known, visible=visible)
         return (self.prover([replace(query, goal=goal)], effort)[0] for goal in goals)
 
     def hold(self, given: Sequence[Term], goals: Sequence[Term], quickly: bool = False) -> list[bool]:
@@ -126,12 +162,11 @@ class Subgoal:
 
         quickly  do not ask again with a larger budget.
         """
-        assumed = tuple(f.hypothesis for f in self.facts if f.assumed)
         queries = [
             replace(
                 o,
                 omitted=False,
-                hypotheses=(*assumed, *o.hypotheses),
+                hypotheses=(*self._assumed, *o.hypotheses),
                 visible=frozenset(worth_expanding(o.definitions)),
                 backends=o.backends | {"expandenabled"} if mentions_enabled(o) else o.backends,
             )
@@ -141,22 +176,18 @@ class Subgoal:
         if quickly:
             return proved
         pairs = zip(queries, proved, strict=True)  # one at a time, because the budget may end
-        return [ok or isinstance(self.prover.decide([query])[0], Effort) for query, ok in pairs]
+        return [ok or isinstance(self.prover.decide(query), Effort) for query, ok in pairs]
 
     def follows(self, given: Sequence[Term], goal: Term, share: float) -> bool:
         """Whether citations are found that prove ``given => goal`` within a share of the budget."""
-        return isinstance(
-            cite(self._build_query(given, goal), self.facts, self.prover, (), share), SufficientPremises
-        )
+        found = cite(self._build_query(given, goal), self.facts, self.prover, share=share)
+        return isinstance(found, SufficientPremises)
 
     def _build_query(self, given: Sequence[Term], goal: Term) -> Obligation:
         """The obligation ``given |- goal`` for an arbitrary state or step of any behaviour."""
-        obligation = self.obligation
-        rigid = tuple(h for h in obligation.hypotheses if h.necessitable)
-        facts = tuple(assume(t, obligation.definitions) for t in given)
-        return replace(
-            obligation, goal=goal, hypotheses=(*rigid, *facts), level=Level.ACTION, hidden=(), around=()
-        )
+        rigid = (h for h in self.obligation.hypotheses if h.necessitable)
+        facts = (*rigid, *(assume(t, self.definitions) for t in given))
+        return replace(self.obligation, goal=goal, hypotheses=facts, level=Level.ACTION, hidden=(), around=())
 
     def write_by(self, found: Premises) -> ByProof:
         """Build the BY clause for these premises: steps first, then theorems in module order."""
@@ -177,6 +208,10 @@ class Subgoal:
             text = self._respell(statement) or text
         return DraftStep(str(label), head + text, proof, keyword=keyword)
 
+    def write_steps(self, goals: Iterable[Term | Sequent], keyword: str = "") -> list[DraftStep]:
+        """A numbered open step for each goal."""
+        return [self.write_step(number, goal, keyword=keyword) for number, goal in enumerate(goals, 1)]
+
     def _respell(self, formula: Term) -> str:
         """The formula with the user's text for its atoms, as tlapm needs it; empty if nothing differs."""
         unit, write = self.theorem.unit, Writer(self.obligation.names, ONE_LINE).formula
@@ -188,9 +223,8 @@ class Subgoal:
 
     def define(self, head: str, value: Term) -> DraftStep:
         """``DEFINE head == value``."""
-        return DraftStep(
-            "", f"DEFINE {head} == {show(value, 80, len(head) + 12, names=self.obligation.names)}"
-        )
+        body = show(value, 80, len(head) + 12, names=self.obligation.names)
+        return DraftStep("", f"DEFINE {head} == {body}")
 
     def pick(self, formula: Bind, names: Sequence[str]) -> DraftStep:
         """Build a PICK step that gives ``names`` to the witnesses of the existential ``formula``."""
@@ -200,7 +234,11 @@ class Subgoal:
 
     def pick_name(self, name: str) -> str:
         """Return ``name`` if it is unused here, otherwise ``name`` with a number appended."""
-        return free_name(name, self.is_taken)
+        return free_name(name.partition("$")[0], self.is_taken)
+
+    def declare(self, name: str, arity: int = 0) -> Symbol:
+        """A symbol for a step to declare or define."""
+        return Symbol(self.pick_name(name), Kind.CONSTANT, arity, scope="draft")
 
     def is_taken(self, name: str) -> bool:
         """Whether no new constant may use the name.  It would clash here, or in a quoted assumption."""
@@ -216,10 +254,10 @@ Strategy: TypeAlias = Callable[[Subgoal], Iterator[StepsProof]]
 """Yields proofs that reduce the goal to open leaves, the most promising first."""
 
 
-def number_steps(steps: Sequence[DraftStep]) -> list[DraftStep]:
-    """Label the steps 1, 2, 3, ...; definitions get no label."""
+def number_steps(steps: Iterable[DraftStep]) -> StepsProof:
+    """Like ``add_qed``, with the labels 1, 2, 3, ...; definitions get no label."""
     numbers = count(1)
-    return [s if s.proof is None else replace(s, label=str(next(numbers))) for s in steps]
+    return add_qed(*(s if s.proof is None else replace(s, label=str(next(numbers))) for s in steps))
 
 
 def add_qed(*steps: DraftStep) -> StepsProof:

@@ -92,18 +92,14 @@ class BudgetedProver:
 
     def check(self, obligations: Sequence[Obligation], effort: Effort) -> list[Result]:
         """Like a call, but returns the results.  Their work includes the fixed cost of a query."""
-        return [
-            replace(r, work=r.work + _QUERY_OVERHEAD_SECONDS)
-            for r in self._compute_results(obligations, effort)
-        ]
+        results = self._compute_results(obligations, effort)
+        return [replace(result, work=result.work + _QUERY_OVERHEAD_SECONDS) for result in results]
 
-    def decide(self, obligations: Sequence[Obligation]) -> list[Effort | Refutation | None]:
-        """For each obligation, return the effort that proved it, a small counterexample, or None."""
-        out: list[Effort | Refutation | None] = []
-        for result in self._compute_results(obligations, LONG, REFUTER):
-            found = result.verdict.counterexample if isinstance(result.verdict, Refuted) else None
-            out.append(found if isinstance(found, Refutation) else _choose_effort_for_similar(result, LONG))
-        return out
+    def decide(self, obligation: Obligation) -> Effort | Refutation | None:
+        """Return the effort that proved the obligation, a small counterexample, or None."""
+        (result,) = self._compute_results([obligation], LONG, REFUTER)
+        found = result.verdict.counterexample if isinstance(result.verdict, Refuted) else None
+        return found if isinstance(found, Refutation) else _choose_effort_for_similar(result, LONG)
 
     def prove(self, obligation: Obligation, effort: Effort) -> Effort | None:
         """Return the effort that proved the obligation (usually less than ``effort``), or None."""

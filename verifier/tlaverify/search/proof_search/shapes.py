@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 
 from tlaverify.kernel.binders import map_body, open_bind
@@ -24,10 +24,10 @@ from tlaverify.kernel.term import (
     free_name,
     is_builtin,
     is_builtin_of,
-    ref,
 )
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.obligations.recursion.facts import is_recursive_function
 
 Definitions = Mapping[Symbol, Definition]
 
@@ -111,7 +111,7 @@ def expose_head(term: Term, definitions: Definitions) -> Term:
     if not is_builtin(term, "'"):
         return unfold_head(term, definitions)
     inner = unfold_head(term.args[0], definitions)
-    if is_builtin_of(inner, _LOGIC):
+    if is_builtin_of(inner, CONNECTIVES | {"IF"}):
         return builtin(inner.op.name, *(builtin("'", a) for a in inner.args))
     if isinstance(inner, Bind) and inner.binder in (Binder.FORALL, Binder.EXISTS):
         # the prime would also apply to a non-constant domain, so leave this goal unchanged
@@ -132,9 +132,6 @@ def match_existential(formula: Term, definitions: Definitions) -> Bind | None:
     return None
 
 
-_LOGIC = CONNECTIVES | {"IF"}
-
-
 def open_goal(
     goal: Term, definitions: Definitions, taken: Callable[[str], bool], primed: bool = True
 ) -> Sequent:
@@ -150,7 +147,7 @@ def open_goal(
     while True:
         shown = expose_head(goal, definitions) if primed or not is_builtin(goal, "'") else goal
         if isinstance(shown, Bind) and shown.binder is Binder.FORALL:
-            new, goal = open_bind(shown, lambda s: _declare_constant(s, taken, used))
+            new, goal = open_bind(shown, lambda s: declare_constant(s, taken, used))
             context.extend(New(b.symbol, b.domain) for b in new)
         elif is_builtin(shown, "=>"):
             context.extend(conjuncts(shown.args[0]))
@@ -165,7 +162,7 @@ def open_goal(
             return Sequent(tuple(context), goal)
 
 
-def _declare_constant(symbol: Symbol, taken: Callable[[str], bool], used: set[str]) -> Symbol:
+def declare_constant(symbol: Symbol, taken: Callable[[str], bool], used: set[str]) -> Symbol:
     """A new constant named after a bound variable; its name is added to ``used``."""
     name = free_name(symbol.name.split("$")[0], lambda n: n in used or taken(n))
     used.add(name)
@@ -182,6 +179,17 @@ def list_assumed_terms(obligation: Obligation) -> tuple[Term, ...]:
     return tuple(h.statement for h in obligation.hypotheses if isinstance(h.statement, Term))
 
 
+def list_given(obligation: Obligation) -> list[Term]:
+    """The formulas among the usable facts and the earlier steps."""
+    steps = (h.statement for h in obligation.hidden if h.name.startswith("<"))
+    return [*list_assumed_terms(obligation), *(step for step in steps if isinstance(step, Term))]
+
+
+def strip_context(obligation: Obligation) -> Obligation:
+    """An open leaf as a query: without the facts that its proof could cite."""
+    return replace(obligation, omitted=False, hidden=(), around=())
+
+
 def list_enclosing_assumptions(obligation: Obligation) -> list[Hypothesis]:
     """The assumptions of the enclosing steps: ``Send(p)`` inside the proof of ``CASE Send(p)``."""
     return [h for h in obligation.hidden if h.name in obligation.step.split("!")]
@@ -189,11 +197,11 @@ def list_enclosing_assumptions(obligation: Obligation) -> list[Hypothesis]:
 
 def find_assumed_action(obligation: Obligation) -> Apply | None:
     """The action that the innermost enclosing case assumes."""
-    found = None
-    for t in (h.statement for h in list_enclosing_assumptions(obligation)):
-        if isinstance(t, Apply) and t.op.kind is Kind.DEFINED:
-            found = t if level_of(t, obligation.definitions) is Level.ACTION else found
-    return found
+    for t in (h.statement for h in reversed(list_enclosing_assumptions(obligation))):
+        is_call = isinstance(t, Apply) and t.op.kind is Kind.DEFINED
+        if is_call and isinstance(t, Apply) and level_of(t, obligation.definitions) is Level.ACTION:
+            return t
+    return None
 
 
 def needs_induction(obligation: Obligation) -> bool:
@@ -216,10 +224,4 @@ def needs_induction(obligation: Obligation) -> bool:
 
 def is_recursive(definition: Definition) -> bool:
     """Whether it is a recursive operator, or a function such as ``f[n \\in Nat] == ... f[n - 1] ...``."""
-    body = definition.body
-    function = isinstance(body, Bind) and body.binder is Binder.CHOOSE and is_builtin(body.body, "=")
-    if not function:
-        return definition.recursive
-    assert isinstance(body, Bind) and isinstance(body.body, Apply)
-    own, value = body.body.args
-    return own == ref(body.bounds[0].symbol) and body.bounds[0].symbol in value.free
+    return definition.recursive or is_recursive_function(definition.body)

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, OpenLeaf, StepsProof, leaves
+from tlaverify.check.proofs.draft import OBVIOUS, ByProof, Draft, DraftStep, OpenLeaf, StepsProof, leaves
 from tlaverify.check.proofs.rename import numbered
 
 
@@ -23,12 +23,8 @@ def drop_unused_steps(draft: Draft, level: int) -> Draft:
     for step in reversed(steps):
         if not step.label or f"<{level}>{step.label}" in cited or step.keyword in ("SUFFICES", "PICK"):
             kept.insert(0, step)
-            cited.update(_collect_citations(step.proof))
+            proofs = (leaf for _, leaf in leaves(step.proof or OBVIOUS, "") if isinstance(leaf, ByProof))
+            cited.update(name for proof in proofs for name in proof.facts)
     if len(kept) == 1 and isinstance(kept[0].proof, ByProof):
         return kept[0].proof
     return numbered(StepsProof(tuple(kept)), level)
-
-
-def _collect_citations(proof: Draft | None) -> set[str]:
-    found = () if proof is None else leaves(proof, "")
-    return {name for _, leaf in found if isinstance(leaf, ByProof) for name in leaf.facts}

@@ -13,12 +13,13 @@ from typing import Final
 
 from tlaverify.check.proofs.draft import StepsProof
 from tlaverify.kernel.hypotheses import theorem
-from tlaverify.kernel.term import Level, Term, builtin, is_builtin, is_builtin_of, negation
-from tlaverify.language.semantics.levels import level_of
+from tlaverify.kernel.term import Term, builtin, is_builtin, is_builtin_of, negation
 from tlaverify.search.proof_search.inferred import InferredInvariants
-from tlaverify.search.proof_search.problem import Subgoal, add_qed, number_steps
-from tlaverify.search.proof_search.shapes import TemporalGoal, build_implication, claim_of, state_fair_step
+from tlaverify.search.proof_search.problem import Subgoal, number_steps
+from tlaverify.search.proof_search.shapes import TemporalGoal, build_implication, state_fair_step
+from tlaverify.search.proof_search.strategies.invariance import list_proved_claims
 from tlaverify.search.proof_search.strategies.liveness import (
+    are_states,
     leads_to_operands,
     list_invariants,
     read_liveness_claim,
@@ -57,10 +58,8 @@ def prove_by_implications(
         if holds[n]
     }
     if true and (found := problem.suffices(problem.obligation, tuple(true))) is not None:
-        steps = (
-            problem.prove_implication((a,), known, b) for fact, (a, b) in true.items() if fact in found.facts
-        )
-        yield add_qed(*number_steps([*steps]))
+        used = (pair for fact, pair in true.items() if fact in found.facts)
+        yield number_steps(problem.prove_implication((a,), known, b) for a, b in used)
 
 
 def _find_enabling_condition(goal: Term) -> Term | None:
@@ -73,8 +72,6 @@ def _find_enabling_condition(goal: Term) -> Term | None:
 
 def _list_proved_leads_to(problem: Subgoal) -> Iterator[tuple[Term, Term]]:
     """P and Q of each ``P ~> Q`` that a theorem concludes, the last theorem first."""
-    definitions = problem.obligation.definitions
-    for fact in reversed(problem.facts):
-        if fact.level is Level.TEMPORAL and isinstance(statement := fact.hypothesis.statement, Term):
-            found = (leads_to_operands(part, "<>") for part in claim_of(statement, (), definitions).other)
-            yield from (e for e in found if e and all(level_of(t, definitions) <= Level.STATE for t in e))
+    for claim in reversed(list_proved_claims(problem)):
+        found = (leads_to_operands(part, "<>") for part in claim.other)
+        yield from (ends for ends in found if ends and are_states(problem, ends))

@@ -9,30 +9,22 @@ from tlaverify.check.proofs.draft import DraftStep, StepsProof
 from tlaverify.encodings.matching import match
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.sequent import New, Sequent
-from tlaverify.kernel.term import Kind, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.systems.actions import actions_of
 from tlaverify.models.systems.system import Action
 from tlaverify.search.proof_search.divide import list_action_disjuncts
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
-from tlaverify.search.proof_search.shapes import list_assumed_terms, open_goal
+from tlaverify.search.proof_search.shapes import declare_constant, list_given, open_goal
 
 
 def split_into_actions(problem: Subgoal) -> Iterator[StepsProof]:
     """Split a goal about a step of ``[Next]_vars``: a case for each action and one for ``UNCHANGED vars``."""
-    obligation = problem.obligation
-    definitions = obligation.definitions
-    sequent = open_goal(obligation.goal, definitions, problem.is_taken, primed=False)
-    given = (
-        *list_assumed_terms(obligation),
-        *(h.statement for h in obligation.hidden if h.name.startswith("<")),
-        *sequent.context,
-    )
-    change = next((t for t in given if isinstance(t, Term) and is_builtin(t, "[]_")), None)
-    if change is None:
+    sequent = open_goal(problem.goal, problem.definitions, problem.is_taken, primed=False)
+    given = [*list_given(problem.obligation), *(t for t in sequent.context if isinstance(t, Term))]
+    if (change := next((t for t in given if is_builtin(t, "[]_")), None)) is None:
         return
     relation, subscript = change.args
-    module = problem.theorem.module
-    actions = actions_of(module, relation, obligation.place)
+    actions = actions_of(problem.theorem.module, relation, problem.obligation.place)
     if any(a.closed in given or _is_case(a, given) for a in actions):
         return  # the goal is already about one action
     first = [problem.write_step("", sequent, keyword="SUFFICES")] if sequent.context else []
@@ -48,13 +40,13 @@ def split_into_disjuncts(problem: Subgoal) -> Iterator[StepsProof]:
     Receive(p) == inbox[p] # << >> /\\ (Ack(p) \\/ Data(p))    gives    CASE Ack(p) and CASE Data(p)
     """
     for disjuncts in islice(list_action_disjuncts(problem.obligation), 1):
-        yield add_qed(*(problem.write_step(n, a, keyword="CASE") for n, a in enumerate(disjuncts, 1)))
+        yield add_qed(*problem.write_steps(disjuncts, "CASE"))
 
 
-def _is_case(action: Action, given: Sequence[object]) -> bool:
+def _is_case(action: Action, given: Sequence[Term]) -> bool:
     """Whether the action is already assumed, for some values of its parameters."""
     variables = frozenset(b.symbol for b in action.parameters)
-    return any(isinstance(t, Term) and match(action.formula, t, variables, {}) is not None for t in given)
+    return any(match(action.formula, t, variables, {}) is not None for t in given)
 
 
 def _write_case(number: int, action: Action, goal: Term, problem: Subgoal) -> DraftStep:
@@ -63,12 +55,9 @@ def _write_case(number: int, action: Action, goal: Term, problem: Subgoal) -> Dr
         return problem.write_step(number, action.formula, keyword="CASE")
     context: list[New | Term | Sequent] = []
     values: dict[Symbol, Term] = {}
+    used: set[str] = set()
     for bound in action.parameters:
-        name = base = bound.symbol.name.split("$")[0]
-        n = 1
-        while problem.is_taken(name) or any(isinstance(e, New) and e.symbol.name == name for e in context):
-            name, n = f"{base}{n}", n + 1
-        constant = Symbol(name, Kind.CONSTANT, scope="draft")
+        constant = declare_constant(bound.symbol, problem.is_taken, used)
         context.append(New(constant, None if bound.domain is None else substitute(bound.domain, values)))
         values[bound.symbol] = ref(constant)
     context.append(substitute(action.formula, values))

@@ -23,7 +23,6 @@ from tlaverify.kernel.term import (
     Bind,
     Binder,
     Bound,
-    Kind,
     Level,
     Symbol,
     Term,
@@ -32,13 +31,13 @@ from tlaverify.kernel.term import (
     is_builtin,
     ref,
 )
-from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.search.proof_search.constructions import (
     BuildingBlocks,
     SearchSpace,
     collect_building_blocks,
     find_space,
+    is_function_space,
 )
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
 from tlaverify.search.proof_search.prover import LONG
@@ -52,7 +51,7 @@ Each costs an attempt at the goal.
 
 
 @dataclass(frozen=True, slots=True)
-class _Target:
+class WitnessPlace:
     """A variable that can be instantiated with a set or function from ``space``.
 
     formula  the formula about the variable, either in the goal or in a fact.
@@ -67,32 +66,27 @@ class _Target:
 
 def try_constructions(problem: Subgoal) -> Iterator[StepsProof]:
     """Construct a witness for an existential goal, or an instance of a universal fact."""
-    definitions = problem.obligation.definitions
-    if level_of(problem.obligation.goal, definitions) is Level.TEMPORAL:
+    if problem.goal_level is Level.TEMPORAL:
         return
-    places = [*_find_in_goal(problem, problem.obligation.goal), *_find_in_facts(problem)]
-    if not places:
+    if not (places := [*_find_in_goal(problem, problem.goal), *_find_in_facts(problem)]):
         return
     material = collect_building_blocks(problem.obligation)
     for place in places:
         peers = _list_known_members(problem, place)
-        yield from _define_witness(
-            problem, place, replace(material, functions=peers) if len(peers) > 1 else material
-        )
+        blocks = replace(material, functions=peers) if len(peers) > 1 else material
+        yield from define_witness(problem, place, blocks)
 
 
 def combines_witnesses(problem: Subgoal) -> bool:
     """Whether the goal claims that a function exists, and so do several premises.  Solvers invent none."""
-    definitions = problem.obligation.definitions
 
     def claims_function(formula: Term) -> bool:
-        shown = match_existential(formula, definitions)
-        space = None if shown is None else find_space(shown.bounds[0].domain, definitions)
-        return space is not None and space.to is not None
+        shown = match_existential(formula, problem.definitions)
+        return shown is not None and is_function_space(shown.bounds[0].domain, problem.definitions)
 
-    if level_of(problem.obligation.goal, definitions) is Level.TEMPORAL:
+    if problem.goal_level is Level.TEMPORAL:
         return False
-    sequent = open_goal(problem.obligation.goal, definitions, problem.is_taken)
+    sequent = open_goal(problem.goal, problem.definitions, problem.is_taken)
     premises = (*problem.known, *(p for t in sequent.context if isinstance(t, Term) for p in conjuncts(t)))
     return claims_function(sequent.goal) and sum(map(claims_function, premises)) > 1
 
@@ -102,17 +96,16 @@ def try_compositions(problem: Subgoal) -> Iterator[StepsProof]:
 
     The body alone selects the witness.  That it is a member, too, is often harder, and gets its own step.
     """
-    for place in _find_in_goal(problem, problem.obligation.goal):
+    for place in _find_in_goal(problem, problem.goal):
         _, *body = conjuncts(place.formula)
         if body and len(peers := _list_known_members(problem, place)) > 1:
-            for value in islice(
-                BuildingBlocks(peers, (), ()).construct_members(place.space), _MAX_CANDIDATES
-            ):
+            compositions = BuildingBlocks(peers, (), ()).construct_members(place.space)
+            for value in islice(compositions, _MAX_CANDIDATES):
                 if all(problem.follow([substitute(conjunction(body), {place.variable: value})])):
                     yield _write_witness(problem, place, value)
 
 
-def _list_known_members(problem: Subgoal, place: _Target) -> tuple[Term, ...]:
+def _list_known_members(problem: Subgoal, place: WitnessPlace) -> tuple[Term, ...]:
     """Return the functions that are known to be in the domain of the existential goal."""
     wanted, *_ = conjuncts(place.formula)
     if not place.goal or place.space.to is None or not is_builtin(wanted, "\\in"):
@@ -121,11 +114,10 @@ def _list_known_members(problem: Subgoal, place: _Target) -> tuple[Term, ...]:
     return tuple(dict.fromkeys(members))
 
 
-def _define_witness(problem: Subgoal, place: _Target, material: BuildingBlocks) -> Iterator[StepsProof]:
+def define_witness(problem: Subgoal, place: WitnessPlace, material: BuildingBlocks) -> Iterator[StepsProof]:
     values = list(islice(dict.fromkeys(material.construct_members(place.space)), _MAX_CANDIDATES))
     formulas = [substitute(place.formula, {place.variable: value}) for value in values]
-    goal = problem.obligation.goal
-    queries = formulas if place.goal else [builtin("=>", s, goal) for s in formulas]
+    queries = formulas if place.goal else [builtin("=>", s, problem.goal) for s in formulas]
     found = next((v for v, ok in zip(values, problem.follow(queries), strict=True) if ok), None)
     is_set = place.space.to is None and not place.space.sequences
     if found is None and is_set and place.goal and all(problem.follow(queries[:1], LONG)):
@@ -134,22 +126,21 @@ def _define_witness(problem: Subgoal, place: _Target, material: BuildingBlocks) 
         yield _write_witness(problem, place, found)
 
 
-def _write_witness(problem: Subgoal, place: _Target, found: Term) -> StepsProof:
+def _write_witness(problem: Subgoal, place: WitnessPlace, found: Term) -> StepsProof:
     if place.space.to is not None:
-        name = problem.pick_name("h")
+        name = problem.declare("h")
     else:
-        name = problem.pick_name("s" if place.space.sequences else "D")
-    named = substitute(place.formula, {place.variable: ref(Symbol(name, Kind.CONSTANT, scope="draft"))})
-    steps = (problem.write_step(n, part) for n, part in enumerate(conjuncts(named), 1))
-    return add_qed(problem.define(name, found), *steps)
+        name = problem.declare("s" if place.space.sequences else "D")
+    named = substitute(place.formula, {place.variable: ref(name)})
+    return add_qed(problem.define(name.name, found), *problem.write_steps(conjuncts(named)))
 
 
-def _find_in_goal(problem: Subgoal, goal: Term) -> Iterator[_Target]:
+def _find_in_goal(problem: Subgoal, goal: Term) -> Iterator[WitnessPlace]:
     r"""Find the variable of an existential goal.
 
     The quantifier may be inside a set filter, or under another ``\E`` that has a known witness.
     """
-    definitions = problem.obligation.definitions
+    definitions = problem.definitions
     if (shown := match_existential(goal, definitions)) is None:
         whole = unfold_head(goal.args[1], definitions) if is_builtin(goal, "\\in") else None
         if is_builtin(goal, "\\in") and isinstance(whole, Bind) and whole.binder is Binder.FILTER:
@@ -159,28 +150,26 @@ def _find_in_goal(problem: Subgoal, goal: Term) -> Iterator[_Target]:
     if (space := _find_space(bound, body, definitions)) is not None:
         inside = () if bound.domain is None else (builtin("\\in", ref(bound.symbol), bound.domain),)
         holds = () if is_builtin(body, "TRUE") else (body,)
-        yield _Target(bound.symbol, space, conjunction((*inside, *holds)), True)
+        yield WitnessPlace(bound.symbol, space, conjunction((*inside, *holds)), True)
         return
     known = (t.args[0] for t in problem.known if is_builtin(t, "\\in") and t.args[1] == bound.domain)
     for element in islice(known, 1):
         yield from _find_in_goal(problem, instantiate(shown, (element,)))
 
 
-def _find_in_facts(problem: Subgoal) -> Iterator[_Target]:
+def _find_in_facts(problem: Subgoal) -> Iterator[WitnessPlace]:
     """Find the variables of facts that quantify universally over sets or functions."""
-    definitions = problem.obligation.definitions
+    definitions = problem.definitions
     for fact in (part for known in problem.known for part in all_conjuncts(known, definitions)):
         shown = expose_head(fact, definitions)
         if is_builtin(shown, "\\subseteq"):
-            space = find_space(shown.args[0], definitions)
-            if space is not None:
+            if (space := find_space(shown.args[0], definitions)) is not None:
                 variable = fresh("A")
-                yield _Target(variable, space, builtin("\\in", ref(variable), shown.args[1]), False)
+                yield WitnessPlace(variable, space, builtin("\\in", ref(variable), shown.args[1]), False)
         elif isinstance(shown, Bind) and shown.binder is Binder.FORALL and len(shown.bounds) == 1:
             (bound,), body = open_bind(shown)
-            space = _find_space(bound, body, definitions)
-            if space is not None:
-                yield _Target(bound.symbol, space, body, False)
+            if (space := _find_space(bound, body, definitions)) is not None:
+                yield WitnessPlace(bound.symbol, space, body, False)
 
 
 def _find_space(bound: Bound, body: Term, definitions: Mapping[Symbol, Definition]) -> SearchSpace | None:
@@ -191,38 +180,30 @@ def _find_space(bound: Bound, body: Term, definitions: Mapping[Symbol, Definitio
     for part in all_conjuncts(body, definitions):
         if is_builtin(part, "\\in") and part.args[0] == own:
             return find_space(part.args[1], definitions)
-    inside = (
-        t.args[1] for t in subterms(body) if is_builtin(t, "\\in") and t.args[0] == own and not t.args[1].free
-    )
-    return next((SearchSpace(s) for s in inside), None)
+    inside = (t.args[1] for t in subterms(body) if is_builtin(t, "\\in") and t.args[0] == own)
+    return next((SearchSpace(whole) for whole in inside if not whole.free), None)
 
 
 def try_picks(problem: Subgoal) -> Iterator[StepsProof]:
     """PICK the sets and functions that the facts say exist, as material for further constructions."""
-    definitions = problem.obligation.definitions
-    if level_of(problem.obligation.goal, definitions) is Level.TEMPORAL:
+    if problem.goal_level is Level.TEMPORAL:
         return
     steps: list[DraftStep] = []
     names: list[str] = []
     for fact in problem.known:
         finite = isinstance(fact, Apply) and fact.op.name == "IsFiniteSet"  # its enumeration is of no use
-        if finite or (shown := match_existential(fact, definitions)) is None:
+        if finite or (shown := match_existential(fact, problem.definitions)) is None:
             continue
         (bound,) = shown.bounds
-        if bound.domain is None or find_space(bound.domain, definitions) is None:
+        if bound.domain is None or find_space(bound.domain, problem.definitions) is None:
             continue
         inside = builtin("\\in", ref(bound.symbol), bound.domain)
-        if not any(_matches(inside, bound.symbol, other) for other in problem.known):
-            names.append(
-                _pick_fresh_name(bound.symbol.name.split("$")[0], lambda n: n in names or problem.is_taken(n))
-            )
+        if all(match(inside, other, frozenset([bound.symbol]), {}) is None for other in problem.known):
+            name = bound.symbol.name.split("$")[0]
+            names.append(_pick_fresh_name(name, lambda n: n in names or problem.is_taken(n)))
             steps.append(problem.pick(shown, names[-1:]))
     if steps:
         yield add_qed(*steps)
-
-
-def _matches(inside: Term, variable: Symbol, fact: Term) -> bool:
-    return match(inside, fact, frozenset((variable,)), {}) is not None
 
 
 def _pick_fresh_name(name: str, taken: Callable[[str], bool]) -> str:

@@ -15,7 +15,7 @@ from tlaverify.kernel.term import Apply, Level, Term, builtin, is_builtin_of, ne
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.proof_search.problem import Subgoal
-from tlaverify.search.proof_search.shapes import Definitions, claim_of, list_assumed_terms, state_fair_step
+from tlaverify.search.proof_search.shapes import Definitions, list_assumed_terms, state_fair_step
 from tlaverify.search.proof_search.strategies.bridges import prove_by_implications
 
 _MAX_PAIRS: Final = 16
@@ -24,17 +24,14 @@ _MAX_PAIRS: Final = 16
 
 def spell_out_fairness(problem: Subgoal) -> Iterator[StepsProof]:
     """Compare the goal's predicates with ENABLED of each fair action that also occurs as ``<<A>>_v``."""
-    goal, definitions = problem.obligation.goal, problem.obligation.definitions
-    if level_of(goal, definitions) is not Level.TEMPORAL:
+    if (claim := problem.read_claim()) is None:
         return
-    assumed = tuple(list_assumed_terms(problem.obligation))
-    atoms = dict.fromkeys(atom for t in (goal, *assumed) for atom in _list_atoms(t, definitions))
+    stated, definitions = (problem.goal, *list_assumed_terms(problem.obligation)), problem.definitions
+    atoms = dict.fromkeys(atom for t in stated for atom in _list_atoms(t, definitions))
     steps = (state_fair_step(atom) for atom in atoms if is_builtin_of(atom, ("WF_", "SF_")))
     enabled = [builtin("ENABLED", step) for step in steps if step in atoms]
     guards = [atom for atom in atoms if level_of(atom, definitions) is Level.STATE]
-    pairs = list(islice(product([*guards, *map(negation, guards)], enabled), _MAX_PAIRS))
-    if pairs:
-        claim = claim_of(goal, assumed, definitions)
+    if pairs := list(islice(product([*guards, *map(negation, guards)], enabled), _MAX_PAIRS)):
         yield from prove_by_implications(problem, claim, [*pairs, *((b, a) for a, b in pairs)])
 
 

@@ -10,6 +10,7 @@ After:  both sides of the union are finite. For the first, ``S \\X T`` is finite
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import partial
 from itertools import combinations, islice
 from typing import Final
 
@@ -17,7 +18,6 @@ from tlaverify.check.proofs.draft import StepsProof
 from tlaverify.induction.problem.finiteness import list_finiteness_premises
 from tlaverify.kernel.rewrite import expand_call
 from tlaverify.kernel.term import Apply, Kind, Level, Term, builtin, is_builtin, ref
-from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
 from tlaverify.search.proof_search.shapes import Definitions
@@ -31,16 +31,15 @@ Each pair costs a query.
 
 def prove_finiteness(problem: Subgoal) -> Iterator[StepsProof]:
     """Try as a superset: a set known to be finite, the union of two, or one with an additional element."""
-    obligation = problem.obligation
-    definitions = obligation.definitions
-    if level_of(obligation.goal, definitions) is Level.TEMPORAL:
-        return
-    wanted = match_finite_set(obligation.goal, definitions)
-    if wanted is None:
+    definitions = problem.definitions
+    if (
+        problem.goal_level is Level.TEMPORAL
+        or (wanted := match_finite_set(problem.goal, definitions)) is None
+    ):
         return
     known = (match_finite_set(fact, definitions) for fact in problem.known)
     finite = list(islice(dict.fromkeys(s for s in known if s is not None), _MAX_PARTS))
-    constants = [s for s in reversed(obligation.declared) if s.kind is Kind.CONSTANT and not s.arity]
+    constants = [s for s in reversed(problem.obligation.declared) if s.kind is Kind.CONSTANT and not s.arity]
     elements = [ref(s) for s in constants[:_MAX_PARTS]]
     larger = [
         *finite,
@@ -52,13 +51,15 @@ def prove_finiteness(problem: Subgoal) -> Iterator[StepsProof]:
         if holds:
             yield add_qed(problem.write_step(1, part))
             break
-    operator = next((s for s in definitions if s.name == "IsFiniteSet"), None)
-    if operator is not None:
-        steps = list_finiteness_premises(
-            unfold_head(wanted, definitions), wanted, lambda s: Apply(operator, (s,))
-        )
-        if steps:
-            yield add_qed(*(problem.write_step(n, t) for n, t in enumerate(steps, 1)))
+    if any(symbol.name == "IsFiniteSet" for symbol in definitions):
+        shown = unfold_head(wanted, definitions)
+        if steps := list_finiteness_premises(shown, wanted, partial(state_finite, problem)):
+            yield add_qed(*problem.write_steps(steps))
+
+
+def state_finite(problem: Subgoal, value: Term) -> Term:
+    operator = next(s for s in problem.definitions if s.name == "IsFiniteSet")
+    return Apply(operator, (value,))
 
 
 def match_finite_set(term: Term, definitions: Definitions) -> Term | None:

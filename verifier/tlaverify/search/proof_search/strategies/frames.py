@@ -22,15 +22,12 @@ from tlaverify.search.proof_search.shapes import find_assumed_action
 
 def add_frames(problem: Subgoal) -> Iterator[StepsProof]:
     """Add an unnamed step ``Op' = Op`` for each unchanged, non-Boolean operator in the goal."""
-    goal, definitions = problem.obligation.goal, problem.obligation.definitions
+    goal, definitions = problem.goal, problem.definitions
     action = find_assumed_action(problem.obligation)
     if action is None or not is_builtin(goal, "'"):
         return
-    kept = {
-        v
-        for part in all_conjuncts(action, definitions)
-        for v in variables_in(_match_unchanged_expression(part), definitions)
-    }
+    unchanged = map(_match_unchanged_expression, all_conjuncts(action, definitions))
+    kept = {v for expression in unchanged for v in variables_in(expression, definitions)}
     described = {s for f in problem.facts if f.level is Level.STATE for s in f.symbols}
     bodies = {
         op: definitions[op].body
@@ -39,19 +36,10 @@ def add_frames(problem: Subgoal) -> Iterator[StepsProof]:
     }
     same = [op for op, e in bodies.items() if not is_formula(e) and {*variables_in(e, definitions)} <= kept]
     inner = {s for op in same for s in symbols_in(bodies[op], definitions) if s != op}
-    stated = {
-        s
-        for t in problem.known
-        if isinstance(t, Bind)
-        for s in symbols_in(_match_unchanged_expression(t.body))
-    }
-    steps = [
-        problem.write_step("", _state_frame(problem, op))
-        for op in same
-        if op not in inner and op not in stated
-    ]
-    if steps:
-        yield add_qed(*steps)
+    frames = (_match_unchanged_expression(t.body) for t in problem.known if isinstance(t, Bind))
+    stated = {s for frame in frames for s in symbols_in(frame)}
+    if new := [op for op in same if op not in inner and op not in stated]:
+        yield add_qed(*(problem.write_step("", _state_frame(problem, op)) for op in new))
 
 
 def _match_unchanged_expression(formula: Term) -> Term:
@@ -64,6 +52,6 @@ def _match_unchanged_expression(formula: Term) -> Term:
 
 
 def _state_frame(problem: Subgoal, op: Symbol) -> Term:
-    names = [fresh(problem.pick_name(p.name)) for p in problem.obligation.definitions[op].params]
+    names = [fresh(problem.pick_name(p.name)) for p in problem.definitions[op].params]
     call = Apply(op, tuple(map(ref, names)))
     return bind(Binder.FORALL, tuple(Bound(s, None) for s in names), builtin("=", builtin("'", call), call))

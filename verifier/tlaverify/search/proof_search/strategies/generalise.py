@@ -12,9 +12,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice
 from typing import Final
 
-from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.rewrite import children, expand_call, replace_terms, subterms
-from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Apply, Kind, Num, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.search.proof_search.shapes import Definitions
 
@@ -31,9 +31,7 @@ def generalise_goals(
     """
     results = [unfold_head(part, definitions) for goal in goals for part in all_conjuncts(goal, definitions)]
     implied = [t for t in results if is_builtin(t, "=>")]
-    pairs = list(
-        dict.fromkeys(_find_compared_variables((*(t.args[0] for t in implied), *steps), definitions))
-    )
+    pairs = dict.fromkeys(_find_compared_variables((*(t.args[0] for t in implied), *steps), definitions))
     one = Num(1)
     for before in (False, True):
         found: dict[Term, None] = {}
@@ -94,21 +92,8 @@ def _find_compared_variables(
     formulas: Iterable[Term], definitions: Definitions
 ) -> Iterator[tuple[Term, Term]]:
     """The variables that are compared with constant terms, each with this term; definitions are expanded."""
-    todo, seen = list(formulas), set[Symbol]()
-    for formula in todo:  # the loop appends to the list
-        for t in subterms(formula):
-            if not isinstance(t, Apply):
-                continue
-            if is_builtin_of(t, ("=", "<", "<=")):
-                yield from (
-                    (own, end)
-                    for own, end in (t.args, t.args[::-1])
-                    if isinstance(own, Apply)
-                    and own.op.kind is Kind.VARIABLE
-                    and isinstance(end, Apply)
-                    and not end.free
-                    and not variables_in(end, definitions)
-                )
-            elif t.op.kind is Kind.DEFINED and t.op not in seen and t.op in definitions:
-                seen.add(t.op)
-                todo.append(definitions[t.op].body)
+    for term in reached_subterms(formulas, definitions):
+        for own, end in (term.args, term.args[::-1]) if is_builtin_of(term, ("=", "<", "<=")) else ():
+            is_variable = isinstance(own, Apply) and own.op.kind is Kind.VARIABLE
+            if is_variable and isinstance(end, Apply) and not end.free and not variables_in(end, definitions):
+                yield own, end

@@ -6,7 +6,7 @@ After:  ``P(n) == A(n) => G(n)``; ``P(0)``; ``P(n) => P(n + 1)``; hence P holds 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from itertools import islice
 from typing import Final
@@ -34,7 +34,7 @@ from tlaverify.kernel.term import (
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.replace import symbols_of
-from tlaverify.search.proof_search.problem import Subgoal, add_qed
+from tlaverify.search.proof_search.problem import Subgoal, number_steps
 from tlaverify.search.proof_search.shapes import (
     Definitions,
     build_implication,
@@ -42,6 +42,7 @@ from tlaverify.search.proof_search.shapes import (
     is_recursive,
     list_assumed_terms,
 )
+from tlaverify.search.proof_search.strategies.finiteness import state_finite
 
 _STRONG: Final = "GeneralNatInduction"
 _FINITE_SETS: Final = "FS_Induction"
@@ -87,16 +88,12 @@ def induct_over_sequences(problem: Subgoal) -> Iterator[StepsProof]:
 
 def _list_inductions(problem: Subgoal, late: bool) -> Iterator[StepsProof]:
     names = {f.name for f in problem.facts}
-    definitions = problem.obligation.definitions
-    level = level_of(problem.obligation.goal, definitions)
+    definitions, level = problem.definitions, problem.goal_level
     if level is Level.STATE and not late and _STRONG in names and problem.level == 1:
         # a property of a ballot may depend on any smaller ballot, so use strong induction
-        numbers = (
-            c
-            for c in _list_claims(problem)
-            if is_builtin(c.whole, "Nat") and _refers_to_smaller(c, definitions)
-        )
-        yield from (_Induction(problem, claim).write_steps(_STRONG) for claim in islice(numbers, 2))
+        numbers = (c for c in _list_claims(problem) if is_builtin(c.whole, "Nat"))
+        for claim in islice((c for c in numbers if _refers_to_smaller(c, definitions)), 2):
+            yield _Induction(problem, claim).write_steps(_STRONG)
     if level is not Level.CONSTANT:
         return
     every = [(c, _descends(c, definitions)) for c in _list_claims(problem)]
@@ -111,7 +108,7 @@ def _list_inductions(problem: Subgoal, late: bool) -> Iterator[StepsProof]:
 
 def _list_claims(problem: Subgoal) -> Iterator[_Claim]:
     """The claims that induction could prove: over a variable of the goal, or over an assumed constant."""
-    goal, definitions = problem.obligation.goal, problem.obligation.definitions
+    goal, definitions = problem.goal, problem.definitions
     shown, premises = expose_head(goal, definitions), list[Term]()
     if is_builtin(shown, "=>") and level_of(shown.args[0], definitions) is Level.STATE:
         premises, shown = [shown.args[0]], expose_head(shown.args[1], definitions)
@@ -120,9 +117,8 @@ def _list_claims(problem: Subgoal) -> Iterator[_Claim]:
         for bound in bounds:
             body = forall((b for b in bounds if b is not bound), inside)
             if bound.domain is not None:
-                yield from _claim_over(
-                    bound.symbol, unfold_head(bound.domain, definitions), build_implication(premises, body)
-                )
+                domain = unfold_head(bound.domain, definitions)
+                yield from _claim_over(bound.symbol, domain, build_implication(premises, body))
     given = list_assumed_terms(problem.obligation)
     if isinstance(goal, Apply) and goal.args and goal.op.kind is Kind.DEFINED:
         is_local = goal.op not in problem.theorem.context.definitions
@@ -165,11 +161,11 @@ def _is_subset(fact: Apply) -> bool:
 
 def _is_folded_over(problem: Subgoal, subject: Term) -> bool:
     """Whether the set is finite and the goal passes it to an operator, as in ``Sum(f, S)``."""
-    calls = (t for t in subterms(problem.obligation.goal) if isinstance(t, Apply) and subject in t.args)
+    calls = (t for t in subterms(problem.goal) if isinstance(t, Apply) and subject in t.args)
     if not any(t.op.kind is not Kind.BUILTIN and t.op.scope != "FiniteSets" for t in calls):
         return False
     has_rule = any(f.name == _FINITE_SETS for f in problem.facts)
-    return has_rule and problem.follows((), _state_finite(problem, subject), _FINITENESS_SHARE)
+    return has_rule and problem.follows((), state_finite(problem, subject), _FINITENESS_SHARE)
 
 
 def _generalise_claim(claim: _Claim, problem: Subgoal) -> _Claim:
@@ -178,7 +174,7 @@ def _generalise_claim(claim: _Claim, problem: Subgoal) -> _Claim:
     This applies to an argument that recursive calls change: ``\A a \in Nat : Add(n, a) = a + n``. Likewise, a
     fact about a smaller ballot is usually needed for another value or process.
     """
-    definitions, given = problem.obligation.definitions, list_assumed_terms(problem.obligation)
+    definitions, given = problem.definitions, list_assumed_terms(problem.obligation)
     of_state = level_of(claim.holds, definitions) is Level.STATE
     for fact in reversed(given):
         own = fact.args[0] if is_builtin(fact, "\\in") else None
@@ -228,29 +224,18 @@ class _Induction:
     """Writes the steps of one proof by induction; ``P`` is the predicate that is proved for all elements."""
 
     def __init__(self, problem: Subgoal, claim: _Claim) -> None:
-        self._problem: Final = problem
-        self._claim: Final = claim
-        name = problem.pick_name("P")
-        self._predicate: Final = Symbol(name, Kind.CONSTANT, 1, scope="draft")
-        own = claim.variable.name.split("$")[0]
-        self._variable: Final = Symbol(problem.pick_name(own), Kind.CONSTANT, scope="draft")
+        self._problem, self._claim = problem, claim
+        self._predicate, self._variable = problem.declare("P", 1), problem.declare(claim.variable.name)
 
     def write_steps(self, rule: str) -> StepsProof:
         """The definition of P, the premises of the rule, its conclusion, and QED."""
-        own = self._variable
-        holds = substitute(self._claim.holds, {self._claim.variable: ref(own)})
-        define = self._problem.define(f"{self._predicate.name}({own.name})", holds)
-        finite = (
-            [_state_finite(self._problem, *self._claim.whole.args)] if self._claim.must_prove_finite else []
-        )
-        premises = [
-            self._problem.write_step(n, p) for n, p in enumerate((*finite, *self._list_premises(rule)), 1)
-        ]
-        level = self._problem.level
-        cited = ByProof((*(f"<{level}>{n + 1}" for n in range(len(premises))), rule))
-        return add_qed(
-            define, *premises, self._problem.write_step(len(premises) + 1, self._state_conclusion(), cited)
-        )
+        problem, claim, own = self._problem, self._claim, self._variable
+        holds = substitute(claim.holds, {claim.variable: ref(own)})
+        define = problem.define(f"{self._predicate.name}({own.name})", holds)
+        finite = [state_finite(problem, *claim.whole.args)] if claim.must_prove_finite else []
+        premises = problem.write_steps((*finite, *self._list_premises(rule)))
+        cited = ByProof((*(f"<{problem.level}>{step.label}" for step in premises), rule))
+        return number_steps([define, *premises, problem.write_step("", self._state_conclusion(), cited)])
 
     def _list_premises(self, rule: str) -> Iterator[Term | Sequent]:
         own, whole = ref(self._variable), self._claim.whole
@@ -268,14 +253,14 @@ class _Induction:
                 yield Sequent((new, some, self._holds(builtin("Tail", own))), self._holds(own))
             case "SequencesInductionAppend":
                 yield self._holds(builtin("<<>>"))
-                more = Symbol(self._problem.pick_name("e"), Kind.CONSTANT, scope="draft")
+                more = self._problem.declare("e")
                 longer = builtin("Append", own, ref(more))
                 yield Sequent((new, New(more, whole.args[0]), self._holds(own)), self._holds(longer))
             case _:
                 yield self._holds(builtin("{}"))
-                more = Symbol(self._problem.pick_name("x"), Kind.CONSTANT, scope="draft")
+                more = self._problem.declare("x")
                 added = New(more, builtin("\\", whole.args[0], own))
-                context = (new, _state_finite(self._problem, own), self._holds(own), added)
+                context = (new, state_finite(self._problem, own), self._holds(own), added)
                 yield Sequent(context, self._holds(builtin("\\cup", own, builtin("{}", ref(more)))))
 
     def _state_conclusion(self) -> Term:
@@ -286,14 +271,5 @@ class _Induction:
         return Apply(self._predicate, (value,))
 
     def _quantify(self, domain: Term, name: str = "") -> Term:
-        return _quantify(self._problem.pick_name(name) if name else self._variable.name, domain, self._holds)
-
-
-def _quantify(name: str, domain: Term, holds: Callable[[Term], Term]) -> Term:
-    bound = fresh(name)
-    return bind(Binder.FORALL, (Bound(bound, domain),), holds(ref(bound)))
-
-
-def _state_finite(problem: Subgoal, value: Term) -> Term:
-    operator = next(s for s in problem.obligation.definitions if s.name == "IsFiniteSet")
-    return Apply(operator, (value,))
+        bound = fresh(self._problem.pick_name(name) if name else self._variable.name)
+        return forall([Bound(bound, domain)], self._holds(ref(bound)))

@@ -21,7 +21,6 @@ from tlaverify.kernel.term import (
     Bind,
     Binder,
     Bound,
-    Kind,
     Level,
     Symbol,
     Term,
@@ -30,7 +29,6 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
-from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
@@ -41,8 +39,8 @@ _RULE: Final = "FS_WFInduction"
 
 def prove_by_inner_recursion(problem: Subgoal) -> Iterator[StepsProof]:
     """Try the first call of such an operator, in the goal or its assumptions, on a set assumed finite."""
-    goal, definitions = problem.obligation.goal, problem.obligation.definitions
-    if problem.level > 1 or level_of(goal, definitions) is not Level.CONSTANT:
+    goal, definitions = problem.goal, problem.definitions
+    if problem.level > 1 or problem.goal_level is not Level.CONSTANT:
         return
     if not any(f.name == _RULE for f in problem.facts):
         return
@@ -73,12 +71,11 @@ def _write_steps(
     problem: Subgoal, call: Term, whole: Term, found: tuple[Symbol, Bind], given: list[Term]
 ) -> StepsProof:
     own, value = found
-    function, subset = (Symbol(problem.pick_name(name), Kind.CONSTANT, scope="draft") for name in "FT")
-    predicate = Symbol(problem.pick_name("P"), Kind.CONSTANT, 1, scope="draft")
+    function, subset, predicate = problem.declare("F"), problem.declare("T"), problem.declare("P", 1)
     subsets, part = builtin("SUBSET", whole), ref(subset)
     head = f"{function.name}[{subset.name} \\in {show(subsets, names=problem.obligation.names)}]"
     body = substitute(instantiate(value, (part,)), {own: ref(function)})
-    claim = _claim(problem.obligation.goal, call, whole, given)
+    claim = _claim(problem.goal, call, whole, given)
     claim = replace_terms(claim, {call: builtin("APPLY", ref(function), part), whole: part})
     smaller = Bound(fresh("U"), builtin("\\", builtin("SUBSET", part), builtin("{}", part)))
     hypothesis = bind(Binder.FORALL, (smaller,), Apply(predicate, (ref(smaller.symbol),)))

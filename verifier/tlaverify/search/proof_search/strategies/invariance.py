@@ -13,31 +13,14 @@ from typing import Final
 from tlaverify.check.proofs.draft import DraftStep, OpenLeaf, StepsProof
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.term import (
-    Kind,
-    Level,
-    Symbol,
-    Term,
-    builtin,
-    conjunction,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
+from tlaverify.kernel.term import Level, Term, builtin, conjunction, is_builtin, is_builtin_of, ref
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.systems.unfold import all_conjuncts
-from tlaverify.search.proof_search.facts import Citable
 from tlaverify.search.proof_search.inferred import GuessedInvariant
-from tlaverify.search.proof_search.problem import Subgoal, add_qed, number_steps
+from tlaverify.search.proof_search.problem import Subgoal, number_steps
 from tlaverify.search.proof_search.prover import OutOfBudget
-from tlaverify.search.proof_search.shapes import (
-    Definitions,
-    TemporalGoal,
-    build_implication,
-    claim_of,
-    list_assumed_terms,
-)
+from tlaverify.search.proof_search.shapes import TemporalGoal, build_implication, claim_of
 from tlaverify.search.proof_search.strategies.generalise import (
     generalise_goals,
     guess_conserved,
@@ -74,35 +57,30 @@ def prove_invariance(problem: Subgoal) -> Iterator[StepsProof]:
     Invariants follow from those that theorems state, or are proved by induction, if necessary together with
     other predicates of the module.  Liveness properties become open steps.
     """
-    obligation = problem.obligation
-    definitions = obligation.definitions
-    if level_of(obligation.goal, definitions) is not Level.TEMPORAL:
+    if (claim := problem.read_claim()) is None:
         return
-    claim = claim_of(obligation.goal, list_assumed_terms(obligation), definitions)
-    known = list_known_invariants(claim, problem.facts, definitions)
-    states = [p for p in claim.always if level_of(p, definitions) <= Level.STATE]
-    if not (claim.always or any(level_of(p, definitions) <= Level.STATE for p in claim.other)):
+    known, states = list_known_invariants(problem, claim), problem.select_states(claim.always)
+    if not claim.always and not problem.select_states(claim.other):
         return
     if len(states) < len(claim.always) and not claim.steps:
         return
     if states and known:
         implied = problem.prove_implication((), known, conjunction(states))
         if implied.is_proved:
-            yield add_qed(*number_steps([implied, *_write_other_conclusions(problem, claim, known)]))
+            yield number_steps([implied, *_write_other_conclusions(problem, claim, known)])
             return
     if not claim.steps:
         return
     others = [*_write_other_conclusions(problem, claim, known)]
     own_steps = [*_write_induction(problem, claim, known, states, quickly=True)]
     best = plain = [*own_steps, *others]
-    for number, (share, more) in enumerate(
-        _list_extra_predicates(problem, claim, states) if _count_failed(best) else ()
-    ):
+    extras = _list_extra_predicates(problem, claim, states) if _count_failed(best) else ()
+    for number, (share, more) in enumerate(extras):
         stronger: list[DraftStep] = []
         if number == 1 and len(states) == len(claim.always):
             yield from _prove_from_guesses(problem, claim, known, states)
         if number == 1 and (written := _prove_from_tested_predicates(problem, claim, known, states)):
-            yield add_qed(*number_steps(written))
+            yield number_steps(written)
         with problem.prover.limit_share(share), suppress(OutOfBudget):
             own = select_inductive_predicates(problem, claim, known, states, more, quickly=number == 0)
             if own:
@@ -118,8 +96,8 @@ def prove_invariance(problem: Subgoal) -> Iterator[StepsProof]:
         with suppress(OutOfBudget):
             plain = [*_write_induction(problem, claim, known, states), *others]
     if found is not None and (not _count_failed(found) or _count_failed(plain)):
-        yield add_qed(*number_steps(found))
-    yield add_qed(*number_steps(plain))
+        yield number_steps(found)
+    yield number_steps(plain)
 
 
 def _prove_from_guesses(
@@ -135,13 +113,13 @@ def _prove_from_guesses(
         steps += _write_other_conclusions(problem, claim, (*known, conjunction(whole)))
         if not _count_failed(steps):
             steps = _add_invariance_step(problem, claim, steps, whole)
-            yield add_qed(*number_steps(name_invariant(problem, steps, whole)))
+            yield number_steps(name_invariant(problem, steps, whole))
 
 
 def _list_guesses(
     problem: Subgoal, claim: TemporalGoal, states: Sequence[Term]
 ) -> Iterator[GuessedInvariant]:
-    inferred, definitions = problem.inferred, problem.obligation.definitions
+    inferred, definitions = problem.inferred, problem.definitions
     yield GuessedInvariant(inferred.choose_domains(states))
     initially = claim.list_initial_premises(definitions)
     for conserved in guess_conserved(states, initially, definitions):
@@ -157,7 +135,7 @@ def _prove_from_tested_predicates(
 
     The steps are likely to hold, so they may stay open for other strategies.
     """
-    definitions = problem.obligation.definitions
+    definitions = problem.definitions
     if not (written := problem.inferred.select_written(claim.always)):
         return []
     own = [p for p in written[1:] if p not in known and p in list_predicates_in_scope(problem)]
@@ -169,9 +147,8 @@ def _prove_from_tested_predicates(
     whole = own if implied else [*own, *states]
     steps = [*_write_induction(problem, claim, known, whole)]
     steps += [problem.prove_implication(whole, known, conjunction(states))] if implied else []
-    return name_invariant(
-        problem, [*steps, *_write_other_conclusions(problem, claim, (*known, conjunction(whole)))], whole
-    )
+    steps += _write_other_conclusions(problem, claim, (*known, conjunction(whole)))
+    return name_invariant(problem, steps, whole)
 
 
 def _list_extra_predicates(
@@ -182,7 +159,7 @@ def _list_extra_predicates(
     yield _STRENGTHENING_SHARES[0], ()
     if claim.always and problem.inferred.types:
         yield _STRENGTHENING_SHARES[1], problem.inferred.types
-        for results in generalise_goals(states, claim.steps, problem.obligation.definitions):
+        for results in generalise_goals(states, claim.steps, problem.definitions):
             yield _STRENGTHENING_SHARES[1], (*problem.inferred.types, *results)
 
 
@@ -202,23 +179,16 @@ def _write_induction(
 
     quickly  leave the second step open if one query does not prove it and there are no lemmas to cite.
     """
-    if predicates:
-        whole = conjunction(predicates)
-        yield problem.prove_implication(
-            claim.list_initial_premises(problem.obligation.definitions), known, whole
-        )
-        given, after = (*predicates, *claim.steps), builtin("'", whole)
-        if (
-            not quickly
-            or _has_lemmas(problem)
-            or problem.hold((*given, *add_primed(known)), (after,), True)[0]
-        ):
-            yield problem.prove_implication(given, add_primed(known), after)
-        else:
-            formula = build_implication((*add_primed(known), *given), after)
-            yield replace(
-                problem.write_step("", formula, _FAILED_LEAF), given=add_primed(known), formula=formula
-            )
+    if not predicates:
+        return
+    whole, always = conjunction(predicates), add_primed(known)
+    yield problem.prove_implication(claim.list_initial_premises(problem.definitions), known, whole)
+    given, after = (*predicates, *claim.steps), builtin("'", whole)
+    if not quickly or _has_lemmas(problem) or all(problem.hold((*given, *always), [after], quickly=True)):
+        yield problem.prove_implication(given, always, after)
+    else:
+        formula = build_implication((*always, *given), after)
+        yield replace(problem.write_step("", formula, _FAILED_LEAF), given=always, formula=formula)
 
 
 def _has_lemmas(problem: Subgoal) -> bool:
@@ -230,18 +200,16 @@ def _write_other_conclusions(
     problem: Subgoal, claim: TemporalGoal, known: Sequence[Term]
 ) -> Iterator[DraftStep]:
     """Steps for the other conclusions: about the initial state, about all steps, and about liveness."""
-    definitions = problem.obligation.definitions
-    now = [p for p in claim.other if level_of(p, definitions) <= Level.STATE]
+    definitions = problem.definitions
+    now = problem.select_states(claim.other)
     actions = [p for p in claim.always if level_of(p, definitions) > Level.STATE]
     if now:
         yield problem.prove_implication(claim.list_initial_premises(definitions), known, conjunction(now))
     if actions:
         step = problem.prove_implication(claim.steps, add_primed(known), conjunction(actions))
         if not step.is_proved:  # leave out the primed invariants: they often follow, and make queries longer
-            plain = problem.write_step(
-                "", build_implication((*known, *claim.steps), conjunction(actions)), _FAILED_LEAF
-            )
-            step = replace(plain, given=tuple(known))
+            plain = build_implication((*known, *claim.steps), conjunction(actions))
+            step = replace(problem.write_step("", plain, _FAILED_LEAF), given=tuple(known))
         yield step
     for later in claim.other:
         if later not in now:
@@ -301,17 +269,11 @@ def name_invariant(
     DEFINE Inv == /\\ pc \\in [Proc -> {"cs", "idle"}]
                   /\\ \\A p \\in Proc : pc[p] = "cs" => lock
     """
-    whole = conjunction(tuple(predicates))
-    name = problem.pick_name("Inv")
-    head = f"DEFINE {name} == "
-    if (
-        len(predicates) < 2
-        or len(show(whole, ONE_LINE, names=problem.obligation.names)) < _LONG_INVARIANT_CHARS
-    ):
+    whole, own, scope = conjunction(predicates), ref(problem.declare("Inv")), problem.obligation.names
+    if len(predicates) < 2 or len(show(whole, ONE_LINE, names=scope)) < _LONG_INVARIANT_CHARS:
         return list(steps)
-    items = ("/\\ " + show(p, 80, len(head) + 3, names=problem.obligation.names) for p in predicates)
-    body = ("\n" + " " * len(head)).join(items)
-    own = ref(Symbol(name, Kind.CONSTANT, scope="draft"))
+    head = f"DEFINE {own.op.name} == "
+    body = ("\n" + " " * len(head)).join("/\\ " + show(p, 80, len(head) + 3, names=scope) for p in predicates)
     names: dict[Term, Term] = {whole: own, **{builtin(op, whole): builtin(op, own) for op in ("'", "[]")}}
     parts = {part for p in predicates for part in conjuncts(p)}
 
@@ -330,17 +292,14 @@ def name_invariant(
     return [DraftStep("", head + body), *map(rename, steps)]
 
 
-def list_known_invariants(
-    claim: TemporalGoal, facts: Sequence[Citable], definitions: Definitions
-) -> tuple[Term, ...]:
+def list_proved_claims(problem: Subgoal, under: TemporalGoal | None = None) -> list[TemporalGoal]:
+    """The temporal theorems, taken apart.  With ``under``, only those that assume no more than that claim."""
+    stated = (fact.hypothesis.statement for fact in problem.facts if fact.level is Level.TEMPORAL)
+    claims = (claim_of(t, (), problem.definitions) for t in stated if isinstance(t, Term))
+    return [claim for claim in claims if under is None or {*claim.given} <= {*under.given}]
+
+
+def list_known_invariants(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
     """The state predicates P for which a theorem proves ``[]P`` under assumptions that ``claim`` also has."""
-    given = frozenset(claim.given)
-    out: dict[Term, None] = {}
-    for fact in facts:
-        statement = fact.hypothesis.statement
-        if fact.level is not Level.TEMPORAL or not isinstance(statement, Term):
-            continue
-        other = claim_of(statement, (), definitions)
-        if given.issuperset(other.given):
-            out |= dict.fromkeys(p for p in other.always if level_of(p, definitions) <= Level.STATE)
-    return tuple(out)
+    always = (p for proved in list_proved_claims(problem, claim) for p in proved.always)
+    return tuple(dict.fromkeys(problem.select_states(always)))

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
+from typing import Final
 
 from tlaverify.check.proofs.draft import DraftStep, StepsProof
 from tlaverify.kernel.binders import instantiate, map_body, open_bind
@@ -19,7 +20,6 @@ from tlaverify.kernel.term import (
     Binder,
     Kind,
     Level,
-    Symbol,
     Term,
     builtin,
     conjunction,
@@ -32,15 +32,11 @@ from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.temporal.distribute import unbounded
 from tlaverify.search.proof_search.problem import Subgoal, add_qed, number_steps
-from tlaverify.search.proof_search.shapes import (
-    TemporalGoal,
-    build_implication,
-    claim_of,
-    list_assumed_terms,
-    state_fair_step,
-)
-from tlaverify.search.proof_search.strategies.invariance import list_known_invariants
+from tlaverify.search.proof_search.shapes import TemporalGoal, build_implication, claim_of, state_fair_step
+from tlaverify.search.proof_search.strategies.invariance import list_known_invariants, list_proved_claims
 from tlaverify.search.proof_search.strategies.strengthen import add_primed
+
+_FAIRNESS: Final = ("WF_", "SF_")
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,7 +78,7 @@ def prove_liveness(problem: Subgoal) -> Iterator[StepsProof]:
     r"""Apply the rules.  If their steps use inferred types, ``Spec => [](x \in S)`` becomes an open step."""
     if (claim := read_liveness_claim(problem)) is None:
         return
-    stated = list_known_invariants(claim, problem.facts, problem.obligation.definitions)
+    stated = list_known_invariants(problem, claim)
     for proof in _apply_rules(problem, claim):
         *steps, qed = proof.steps
         used = {formula for step in steps for formula in step.given}
@@ -102,50 +98,42 @@ def _apply_rules(problem: Subgoal, claim: TemporalGoal) -> Iterator[StepsProof]:
     A property of all processes is proved for an arbitrary one.  For ``[](P => []Q)``, prove that every step
     keeps P, and that P implies Q.
     """
-    every = _lift_quantifier(unfold_head(claim.other[0], problem.obligation.definitions))
+    every = _lift_quantifier(unfold_head(claim.other[0], problem.definitions))
     if isinstance(every, Bind) and every.binder is Binder.FORALL:
-        yield add_qed(
-            problem.write_step("", _skolemise_conclusion(problem, claim, every), keyword="SUFFICES")
-        )
+        new, body = open_bind(every, lambda symbol: problem.declare(symbol.name))
+        for_one = Sequent(tuple(New(b.symbol, b.domain) for b in new), build_implication(claim.assumed, body))
+        yield add_qed(problem.write_step("", for_one, keyword="SUFFICES"))
         return
     ends, stays = (leads_to_operands(claim.other[0], later) for later in ("<>", "[]"))
-    if ends is not None and _are_states(problem, ends):
+    if ends is not None and are_states(problem, ends):
         yield from _prove_by_fairness(problem, LeadsTo(claim, list_invariants(problem, claim), *ends))
-    elif stays is not None and _are_states(problem, stays):
+    elif stays is not None and are_states(problem, stays):
         before, after = stays
         known = list_invariants(problem, claim)
         steps = [problem.prove_implication((before, *claim.steps), add_primed(known), builtin("'", before))]
         if before != after:
             steps.append(problem.prove_implication((before,), known, after))
-        yield add_qed(*number_steps(steps))
+        yield number_steps(steps)
 
 
 def read_liveness_claim(problem: Subgoal) -> TemporalGoal | None:
     """Decompose the goal if it claims a single property of a specification, other than an invariant."""
-    obligation = problem.obligation
-    if level_of(obligation.goal, obligation.definitions) is not Level.TEMPORAL:
-        return None
-    claim = claim_of(obligation.goal, list_assumed_terms(obligation), obligation.definitions)
-    return claim if not claim.always and len(claim.other) == 1 and claim.steps else None
+    claim = problem.read_claim()
+    return claim if claim and not claim.always and len(claim.other) == 1 and claim.steps else None
 
 
 def list_invariants(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
     """Return the invariants from theorems, steps and assumptions, or else the inferred types."""
-    definitions = problem.obligation.definitions
     boxed = (t.args[0] for t in claim.given if is_builtin(t, "[]"))
-    given = (t for t in boxed if level_of(t, definitions) <= Level.STATE)
     steps = (h.statement for h in problem.obligation.hidden if h.name.startswith("<"))
-    claims = (claim_of(s, (), definitions) for s in steps if isinstance(s, Term))
+    claims = (claim_of(s, (), problem.definitions) for s in steps if isinstance(s, Term))
     earlier = (p for c in claims if {*c.given} <= {*claim.given} for p in c.always)
-    earlier = (p for p in earlier if _are_states(problem, [p]))
-    known = tuple(
-        dict.fromkeys((*list_known_invariants(claim, problem.facts, definitions), *given, *earlier))
-    )
-    return known or problem.inferred.offer_types(claim.other)
+    known = (*list_known_invariants(problem, claim), *problem.select_states((*boxed, *earlier)))
+    return tuple(dict.fromkeys(known)) or problem.inferred.offer_types(claim.other)
 
 
-def _are_states(problem: Subgoal, terms: Sequence[Term]) -> bool:
-    return all(level_of(t, problem.obligation.definitions) <= Level.STATE for t in terms)
+def are_states(problem: Subgoal, terms: Sequence[Term]) -> bool:
+    return all(level_of(t, problem.definitions) <= Level.STATE for t in terms)
 
 
 def _prove_by_fairness(problem: Subgoal, goal: LeadsTo) -> Iterator[StepsProof]:
@@ -167,15 +155,7 @@ def _prove_by_fairness(problem: Subgoal, goal: LeadsTo) -> Iterator[StepsProof]:
                     later = builtin("<>", builtin("ENABLED", step))
                     enabled = problem.write_step("", build_implication((*claim.assumed, stay), later))
                 first = [fair.follows] if fair.follows is not None else []
-                yield add_qed(*number_steps([*first, *([stays] if not_yet else []), taken, enabled]))
-
-
-def _skolemise_conclusion(problem: Subgoal, claim: TemporalGoal, every: Bind) -> Sequent:
-    """The body of a universally quantified conclusion, with new constants for its variables."""
-    new, body = open_bind(
-        every, lambda s: Symbol(problem.pick_name(s.name.split("$")[0]), Kind.CONSTANT, scope="draft")
-    )
-    return Sequent(tuple(New(b.symbol, b.domain) for b in new), build_implication(claim.assumed, body))
+                yield number_steps([*first, *([stays] if not_yet else []), taken, enabled])
 
 
 def _lift_quantifier(term: Term) -> Term:
@@ -183,31 +163,23 @@ def _lift_quantifier(term: Term) -> Term:
     inner = term.args[0] if is_builtin(term, "[]") else None
     if not isinstance(inner, Bind) or inner.binder is not Binder.FORALL:
         return term
-    found = unbounded(inner)
-    return map_body(found, partial(builtin, "[]"))
+    return map_body(unbounded(inner), partial(builtin, "[]"))
 
 
 def _list_recurrent(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
     """The state predicates Q with ``[]<>Q``, by assumption or by theorems."""
-    definitions = problem.obligation.definitions
-    found = [*claim.given]
-    for fact in problem.facts:
-        statement = fact.hypothesis.statement
-        if fact.level is Level.TEMPORAL and isinstance(statement, Term):
-            other = claim_of(statement, (), definitions)
-            found += other.other if set(claim.given).issuperset(other.given) else ()
+    found = [*claim.given, *(t for proved in list_proved_claims(problem, claim) for t in proved.other)]
     ends = (leads_to_operands(t, "<>") for t in found if is_builtin(t, "[]"))
-    recurrent = (e[1] for e in ends if e is not None and e[0] == negation(e[1]))
-    return tuple(t for t in recurrent if level_of(t, definitions) <= Level.STATE)
+    return tuple(problem.select_states(e[1] for e in ends if e is not None and e[0] == negation(e[1])))
 
 
 def _list_fairness(problem: Subgoal, claim: TemporalGoal) -> Iterator[FairnessCondition]:
     """Collect the fairness assumptions. Quantified assumptions are instantiated with each proof constant."""
-    definitions = problem.obligation.definitions
+    definitions = problem.definitions
     own = (s for s in problem.obligation.declared if "!" in s.scope and not s.arity)
     constants = [s for s in own if s.kind is Kind.CONSTANT]
     for given in claim.given:
-        if isinstance(given, Apply) and _is_fair(given):
+        if is_builtin_of(given, _FAIRNESS):
             yield FairnessCondition(given)
         if not isinstance(given, Bind) or given.binder is not Binder.FORALL or len(given.bounds) > 1:
             continue
@@ -217,18 +189,9 @@ def _list_fairness(problem: Subgoal, claim: TemporalGoal) -> Iterator[FairnessCo
             if bound.domain is not None and not all(problem.follow([builtin("\\in", value, bound.domain)])):
                 continue
             instance = unfold_head(instantiate(given, (value,)), definitions)
-            for part in _list_fair_parts(instance, problem):
-                yield FairnessCondition(part, problem.write_step("", builtin("=>", given, part)))
-
-
-def _list_fair_parts(term: Term, problem: Subgoal) -> Sequence[Apply]:
-    """The conjuncts of the form ``WF_v(A)`` or ``SF_v(A)``."""
-    shown = (unfold_head(t, problem.obligation.definitions) for t in conjuncts(term))
-    return [t for t in shown if isinstance(t, Apply) and _is_fair(t)]
-
-
-def _is_fair(term: Term) -> bool:
-    return is_builtin_of(term, ("WF_", "SF_"))
+            for part in (unfold_head(t, definitions) for t in conjuncts(instance)):
+                if is_builtin_of(part, _FAIRNESS):
+                    yield FairnessCondition(part, problem.write_step("", builtin("=>", given, part)))
 
 
 def leads_to_operands(goal: Term, later: str) -> tuple[Term, Term] | None:
@@ -236,8 +199,6 @@ def leads_to_operands(goal: Term, later: str) -> tuple[Term, Term] | None:
 
     ``<>Q`` and ``[]<>Q`` count as ``~Q ~> Q``, from which they follow.
     """
-    if not isinstance(goal, Apply):
-        return None
     if is_builtin(goal, "~>") and later == "<>":
         return goal.args[0], goal.args[1]
     if is_builtin(goal, "<>") and later == "<>":

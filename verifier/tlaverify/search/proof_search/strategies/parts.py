@@ -6,35 +6,23 @@ from collections.abc import Iterator
 
 from tlaverify.check.proofs.draft import StepsProof
 from tlaverify.kernel.binders import map_body
-from tlaverify.kernel.term import Apply, Bind, Binder, Level, builtin, is_builtin
-from tlaverify.language.semantics.levels import level_of
+from tlaverify.kernel.term import Bind, Binder, Level, builtin, is_builtin
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.proof_search.divide import is_divisible
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
-from tlaverify.search.proof_search.shapes import (
-    build_implication,
-    claim_of,
-    expose_head,
-    list_assumed_terms,
-    open_goal,
-)
+from tlaverify.search.proof_search.shapes import build_implication, expose_head, open_goal
 
 
 def split_primed_conjunction(problem: Subgoal) -> Iterator[StepsProof]:
     """Apply ``split_into_parts`` to a primed conjunction. This strategy runs before those that add facts."""
-    goal, definitions = problem.obligation.goal, problem.obligation.definitions
-    if level_of(goal, definitions) is Level.ACTION and is_divisible(problem.obligation):
+    if problem.goal_level is Level.ACTION and is_divisible(problem.obligation):
         yield from split_into_parts(problem)
 
 
 def split_properties(problem: Subgoal) -> Iterator[StepsProof]:
     """A step for each liveness property, if the goal says that a specification has several."""
-    obligation, definitions = problem.obligation, problem.obligation.definitions
-    if level_of(obligation.goal, definitions) is Level.TEMPORAL:
-        claim = claim_of(obligation.goal, list_assumed_terms(obligation), definitions)
-        if not claim.always and len(claim.other) > 1:
-            goals = (build_implication(claim.assumed, later) for later in claim.other)
-            yield add_qed(*(problem.write_step(n, goal) for n, goal in enumerate(goals, 1)))
+    if (claim := problem.read_claim()) and not claim.always and len(claim.other) > 1:
+        yield add_qed(*problem.write_steps(build_implication(claim.assumed, later) for later in claim.other))
 
 
 def split_into_parts(problem: Subgoal) -> Iterator[StepsProof]:
@@ -42,17 +30,14 @@ def split_into_parts(problem: Subgoal) -> Iterator[StepsProof]:
 
     ``A \\cup B \\subseteq C`` counts as a conjunction, and ``{F(x) : x \\in S} \\subseteq C`` as universal.
     """
-    obligation = problem.obligation
-    goal, definitions = obligation.goal, obligation.definitions
-    if level_of(goal, definitions) is Level.TEMPORAL:
+    goal, definitions = problem.goal, problem.definitions
+    if problem.goal_level is Level.TEMPORAL:
         return
     sequent = open_goal(goal, definitions, problem.is_taken)
     if sequent.context:
         yield add_qed(problem.write_step("", sequent, keyword="SUFFICES"))
         return
     shown = expose_head(goal, definitions)
-    if not isinstance(shown, Apply):
-        return
     goals = shown.args if is_builtin(shown, "/\\") else ()
     if is_builtin(shown, "\\subseteq"):
         part, whole = unfold_head(shown.args[0], definitions), shown.args[1]
@@ -67,4 +52,4 @@ def split_into_parts(problem: Subgoal) -> Iterator[StepsProof]:
         a, b = shown.args
         goals = (builtin("=>", a, b), builtin("=>", b, a))
     if len(goals) > 1:
-        yield add_qed(*(problem.write_step(n, g) for n, g in enumerate(goals, 1)))
+        yield add_qed(*problem.write_steps(goals))

@@ -10,38 +10,23 @@ from collections.abc import Iterator
 
 from tlaverify.check.proofs.draft import ByProof, StepsProof
 from tlaverify.kernel.binders import bind, fresh
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Bound,
-    Kind,
-    Level,
-    Num,
-    Symbol,
-    Term,
-    builtin,
-    conjunction,
-    ref,
-)
-from tlaverify.language.semantics.levels import level_of
+from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Level, Num, Term, builtin, conjunction, ref
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
 from tlaverify.search.proof_search.shapes import expose_head
 
 
 def pick_smallest(problem: Subgoal) -> Iterator[StepsProof]:
     """Prove an existential goal over a non-empty set of natural numbers."""
-    obligation = problem.obligation
-    if level_of(obligation.goal, obligation.definitions) is not Level.CONSTANT:
+    if problem.goal_level is not Level.CONSTANT:
         return
-    shown = expose_head(obligation.goal, obligation.definitions)
+    shown = expose_head(problem.goal, problem.definitions)
     rule = next((f for f in problem.facts if f.name == "SmallestNatural"), None)
     if rule is None or not isinstance(shown, Bind) or shown.binder is not Binder.EXISTS:
         return
     domain = shown.bounds[0].domain
     if domain is None or len(shown.bounds) > 1:
         return
-    predicate = Symbol(problem.pick_name("P"), Kind.CONSTANT, 1, scope="draft")
+    predicate = problem.declare("P", 1)
     k, m = (fresh(problem.pick_name(name)) for name in ("k", "m"))
 
     def state_existence(holds: Term) -> Term:
@@ -54,9 +39,5 @@ def pick_smallest(problem: Subgoal) -> Iterator[StepsProof]:
     none = bind(Binder.FORALL, (Bound(k, smaller),), builtin("~", Apply(predicate, (ref(k),))))
     define = problem.define(f"{predicate.name}({k.name})", builtin("\\in", ref(k), domain))
     first = problem.write_step(1, state_existence(Apply(predicate, (ref(m),))))
-    least = problem.write_step(
-        2,
-        state_existence(conjunction((Apply(predicate, (ref(m),)), none))),
-        ByProof((f"<{problem.level}>1", rule.name)),
-    )
-    yield add_qed(define, first, least)
+    least = state_existence(conjunction((Apply(predicate, (ref(m),)), none)))
+    yield add_qed(define, first, problem.write_step(2, least, ByProof((f"<{problem.level}>1", rule.name))))

@@ -10,32 +10,27 @@ from collections.abc import Iterator
 
 from tlaverify.check.proofs.draft import StepsProof
 from tlaverify.kernel.term import Level, Term, builtin, conjunction, is_builtin
-from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import components
 from tlaverify.search.proof_search.lemma import read_lemma
-from tlaverify.search.proof_search.problem import Subgoal, add_qed, number_steps
-from tlaverify.search.proof_search.shapes import TemporalGoal, claim_of, list_assumed_terms
+from tlaverify.search.proof_search.problem import Subgoal, number_steps
+from tlaverify.search.proof_search.shapes import TemporalGoal
 from tlaverify.search.proof_search.strategies.invariance import list_known_invariants
+from tlaverify.search.proof_search.strategies.liveness import are_states
 from tlaverify.search.proof_search.strategies.strengthen import add_primed
 
 
 def prove_by_step_lemma(problem: Subgoal) -> Iterator[StepsProof]:
     """Try each preserved predicate that implies the goal, starting from the last theorem."""
-    obligation, definitions = problem.obligation, problem.obligation.definitions
-    if level_of(obligation.goal, definitions) is not Level.TEMPORAL:
+    claim, definitions = problem.read_claim(), problem.definitions
+    if claim is None or claim.other or not claim.always or not are_states(problem, claim.always):
         return
-    claim = claim_of(obligation.goal, list_assumed_terms(obligation), definitions)
-    if claim.other or not claim.always or any(level_of(p, definitions) > Level.STATE for p in claim.always):
-        return
-    known, goal = list_known_invariants(claim, problem.facts, definitions), conjunction(claim.always)
+    known, goal = list_known_invariants(problem, claim), conjunction(claim.always)
     for invariant, bridges in _find_preserved(problem, claim, known):
         if invariant == goal or not problem.hold((invariant, *known), [goal], quickly=True)[0]:
             continue
         first = problem.prove_implication(claim.list_initial_premises(definitions), known, invariant)
         respelled = [problem.write_step("", bridge) for bridge in bridges]
-        yield add_qed(
-            *number_steps([first, *respelled, problem.prove_implication((invariant,), known, goal)])
-        )
+        yield number_steps([first, *respelled, problem.prove_implication((invariant,), known, goal)])
 
 
 def _find_preserved(
@@ -58,5 +53,5 @@ def _find_preserved(
 def _is_same_step(problem: Subgoal, first: Term, second: Term) -> bool:
     if not (is_builtin(first, "[]_") and is_builtin(second, "[]_")):
         return first == second
-    own, other = (set(components(t.args[1], problem.obligation.definitions)) for t in (first, second))
+    own, other = (set(components(t.args[1], problem.definitions)) for t in (first, second))
     return first.args[0] == second.args[0] and own == other

@@ -49,7 +49,7 @@ def select_inductive_predicates(
     known    predicates that always hold.
     quickly  give each predicate one short query.
     """
-    definitions = problem.obligation.definitions
+    definitions = problem.definitions
     initially = claim.list_initial_premises(definitions)
     covered = {part for p in (*known, *initially, *goals) for part in all_conjuncts(p, definitions)}
     new = (p for p in list_predicates_in_scope(problem) if p not in covered)
@@ -76,7 +76,7 @@ def find_support(
     guess: GuessedInvariant,
 ) -> list[Term]:
     """The goals with the parts of the guess that make them inductive, by short queries; empty if none do."""
-    initially = (*claim.list_initial_premises(problem.obligation.definitions), *known)
+    initially = (*claim.list_initial_premises(problem.definitions), *known)
     types, lemmas = guess.types, [lemma for lemma in guess.lemmas if lemma not in goals]
 
     def is_kept(wanted: Sequence[Term], given: Sequence[Term]) -> bool:
@@ -133,7 +133,7 @@ def close_under_steps(
 
 def list_predicates_in_scope(problem: Subgoal) -> Iterator[Term]:
     """The state predicates without parameters that are in scope at the theorem."""
-    definitions = problem.obligation.definitions
+    definitions = problem.definitions
     for entry in problem.theorem.context.scope.names.values():
         if isinstance(entry, Defined) and not entry.definition.params and entry.info.level is Level.STATE:
             term = ref(entry.definition.symbol)

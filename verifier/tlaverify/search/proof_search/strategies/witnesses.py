@@ -15,7 +15,6 @@ from tlaverify.encodings.matching import match
 from tlaverify.kernel.binders import instantiate
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin
-from tlaverify.language.semantics.levels import level_of
 from tlaverify.search.proof_search.lemma import HornClause, read_lemma
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
 from tlaverify.search.proof_search.shapes import match_existential
@@ -26,18 +25,15 @@ _MAX_WITNESSES: Final = 6
 
 def try_witnesses(problem: Subgoal) -> Iterator[StepsProof]:
     """Try as witnesses the terms that theorems place in the goal's domain, starting from the last theorem."""
-    goal, definitions = problem.obligation.goal, problem.obligation.definitions
-    shown = (
-        match_existential(goal, definitions) if level_of(goal, definitions) is not Level.TEMPORAL else None
-    )
+    if problem.goal_level is Level.TEMPORAL:
+        return
+    shown = match_existential(problem.goal, problem.definitions)
     if shown is None or (domain := shown.bounds[0].domain) is None:
         return
     for witness in islice(dict.fromkeys(_list_elements(problem, domain)), _MAX_WITNESSES):
         holds = instantiate(shown, (witness,))
         if all(problem.follow([holds])):
-            yield add_qed(
-                problem.write_step(1, builtin("\\in", witness, domain)), problem.write_step(2, holds)
-            )
+            yield add_qed(*problem.write_steps([builtin("\\in", witness, domain), holds]))
             return
 
 
@@ -51,9 +47,8 @@ def _list_elements(problem: Subgoal, domain: Term) -> Iterator[Term]:
                 continue
             if (values := match(said.args[1], domain, lemma.variables, {})) is not None:
                 unknown = sorted(element.free - values.keys(), key=lambda s: s.name)
-                for chosen in islice(
-                    permutations(_list_constants(problem, lemma, unknown), len(unknown)), _MAX_WITNESSES
-                ):
+                constants = _list_constants(problem, lemma, unknown)
+                for chosen in islice(permutations(constants, len(unknown)), _MAX_WITNESSES):
                     yield substitute(element, {**values, **dict(zip(unknown, chosen, strict=True))})
 
 
