@@ -13,7 +13,7 @@ from tlaverify.language.semantics.load import load_module
 from tlaverify.search.infer.cti.oracle import Consecution
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.infer.learn.strategy import STRATEGIES
-from tlaverify.search.infer.learn.synthesis import Synthesis
+from tlaverify.search.infer.learn.synthesis import Stop, Synthesis
 
 pytestmark = pytest.mark.slow
 
@@ -85,10 +85,17 @@ def test_false_twins(old: str, new: str, tmp_path: Path, monkeypatch: pytest.Mon
     assert infer(MODULE.replace(old, new), tmp_path) in (10, 11)
 
 
+def _search(synthesis: Synthesis) -> LemmaProposal | Stop:
+    while True:
+        found = synthesis.find_candidate()
+        if isinstance(found, Stop) or synthesis.passes_tests(found):
+            return found
+
+
 def test_short_clauses_that_are_inductive_are_found() -> None:
     problem = read_problem(load_module(PROTOCOLS / "TicketLock.tla").main, "MutualExclusion")
     synthesis = Synthesis(problem, STRATEGIES["short-clauses"])
-    found = synthesis.run()
+    found = _search(synthesis)
     assert isinstance(found, LemmaProposal)
     assert all(len(lemma.literals) <= 3 for lemma in found.lemmas)
     assert all(found.check(oracle) is Consecution.HOLDS for oracle in synthesis.oracles)
@@ -100,7 +107,7 @@ def test_a_state_that_no_short_clause_excludes_counts_as_reachable() -> None:
     synthesis = Synthesis(problem, STRATEGIES["short-clauses"])
     sample = synthesis.oracles[0].sample
     listed = len(sample.states)
-    synthesis.run()
+    _search(synthesis)
     assert len(sample.states) > listed and synthesis.state.banned
     assert not any(lemma.holds_in(sample) for lemma in synthesis.state.banned)
     assert all(lemma.holds_in(sample) for lemma in synthesis.state.lemmas)

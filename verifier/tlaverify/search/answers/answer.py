@@ -48,7 +48,6 @@ class ProofAttempt:
     violation: Violation | None = None
     refused: tuple[Diagnostic, ...] = ()
     interrupted: bool = False
-    seconds: float = 0.0
     partial: str | None = None
     temporal: PropertyOutcome | None = None
     proved_for: tuple[Term, ...] = ()

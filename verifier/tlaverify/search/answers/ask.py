@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -64,8 +63,8 @@ class InvariantSearch:
         name: str,
         formula: Term,
         budget: float,
-        true_in_model: Callable[[], bool],
-        progress: Callable[[str], None],
+        true_in_model: Callable[[], bool] = lambda: False,
+        progress: Callable[[str], None] = lambda _: None,
         assumed: tuple[Term, ...] = (),
     ) -> ProofAttempt:
         """Search for a proof that the state predicate is an invariant. Other searches may run in its pauses.
@@ -83,21 +82,16 @@ class InvariantSearch:
                 return replace(attempt, partial=write_partial_proof(outcome))
             return attempt
 
-        started = time.perf_counter()
         try:
             goal = make_goal(self.context.subject.program.main, formula)
             problem, outcome = self.search(goal, budget, true_in_model, progress, assumed)
-            try:
-                attempt = conclude(problem, outcome)
-            except BudgetSpent:  # the search is over, so its result must not get lost
-                attempt = conclude(problem, outcome)
+            return finish(lambda: conclude(problem, outcome))
         except (NotExplored, NotSearched, *TOO_LARGE) as error:
-            attempt = ProofAttempt(refused=explain_refusal(error))
+            return ProofAttempt(refused=explain_refusal(error))
         except KeyboardInterrupt:
-            attempt = ProofAttempt(interrupted=True)
+            return ProofAttempt(interrupted=True)
         except BudgetSpent:
-            attempt = ProofAttempt(has_begun=False)
-        return replace(attempt, seconds=time.perf_counter() - started)
+            return ProofAttempt(has_begun=False)
 
     def describe_progress(self, formula: Term) -> str:
         """Where the search for an invariant stands, as a clause; empty if it has not begun."""
@@ -123,12 +117,12 @@ class InvariantSearch:
             assumptions=tuple(problem.list_assumptions(outcome.unused_assumptions)),
             interrupted=outcome.interrupted or checked.interrupted,
         )
-        if checked.unproved:
-            return attempt
-        assumed = [assumption for _, assumption in attempt.assumptions]
-        objection = self.context.find_objection(
-            builtin("[]", formula), assumed, checked.module, checked.results
-        )
+        return attempt if checked.unproved else self.compare_with_question(attempt, builtin("[]", formula))
+
+    def compare_with_question(self, attempt: ProofAttempt, claim: Term) -> ProofAttempt:
+        """The attempt with its complete proof, if that shows ``Spec => claim``; else with the objection."""
+        checked, assumed = attempt.checked, [assumption for _, assumption in attempt.assumptions]
+        objection = self.context.find_objection(claim, assumed, checked.module, checked.results)
         return replace(attempt, objection=objection) if objection else replace(attempt, proof=checked.text)
 
     def search(
@@ -159,12 +153,8 @@ class InvariantSearch:
         problem = self.make_problem(goal, (*self.context.assumptions, *assumed))
         outcome = search(problem)
         while (others := _find_refuting_constants(outcome)) is not None and true_in_model():
-            more = [
-                f
-                for f in self.context.constants.exclude(others, Strength.CHOICE)
-                if f not in problem.from_model
-            ]
-            if not more:
+            excluding = self.context.constants.exclude(others, Strength.CHOICE)
+            if not (more := [f for f in excluding if f not in problem.from_model]):
                 break
             progress(_OTHER_CHOICES)
             problem = self.make_problem(goal, (*problem.from_model, *more))
@@ -201,6 +191,14 @@ def _find_refuting_constants(outcome: Inference) -> Mapping[Symbol, Value] | Non
     unproved = outcome.checked.unproved if isinstance(outcome, Synthesised) and is_open(outcome) else ()
     refutations = (r.verdict.counterexample for r in unproved if isinstance(r.verdict, Refuted))
     return next((r.counterexample.constants for r in refutations if isinstance(r, Refutation)), None)
+
+
+def finish(conclude: Callable[[], ProofAttempt]) -> ProofAttempt:
+    """The search is over, so its result must not get lost if the budget ends now.  That happens only once."""
+    try:
+        return conclude()
+    except BudgetSpent:
+        return conclude()
 
 
 def explain_refusal(error: Exception) -> tuple[Diagnostic, ...]:

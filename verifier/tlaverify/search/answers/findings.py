@@ -82,19 +82,17 @@ class RunFindings:
             return False
         return is_settled_by_exploration(self.exploration, self.subject.system, check)
 
+    def is_true_in_model(self, check: Check) -> bool:
+        return self.get_finding(check).status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR)
+
     def is_violated(self, check: Check) -> bool:
         return self.get_finding(check).status is Status.VIOLATED
 
     def is_open(self, check: Check) -> bool:
         """Whether the search has ended without an answer, although the check is true in the model."""
         is_true = self.answer(check).status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR)
-        return (
-            is_true
-            and check in self.attempts
-            and check not in self.proofs
-            and not self.is_unconstrained(check)
-            and not self.is_exhaustive(check)
-        )
+        has_ended = check in self.attempts and check not in self.proofs
+        return is_true and has_ended and not self.is_unconstrained(check) and not self.is_exhaustive(check)
 
     def is_refuted_by_search(self, check: Check) -> bool:
         """Whether a search has found a violation, and the exploration has not."""

@@ -160,8 +160,7 @@ class ProofJobs:
             scheduler.add(self._make_job(check, named=len(checks) > 1))
         scheduler.run()
         for check in checks:
-            is_true = self._known.get_finding(check).status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR)
-            if is_true and check.formula is not None:
+            if self._known.is_true_in_model(check) and check.formula is not None:
                 self._known.attempts.setdefault(check, ProofAttempt(has_begun=False))
 
     def release_traces(self) -> None:
@@ -277,9 +276,6 @@ class ProofJobs:
     def _attempt(self, check: Check, progress: Callable[[str], None]) -> ProofAttempt:
         """Search for a proof; after a lasso, only for the missing fairness."""
 
-        def is_true_in_model() -> bool:
-            return self._known.get_finding(check).status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR)
-
         finding, budget = self._known.get_finding(check), self._options.budget
         if self._known.is_unconstrained(check):
             return ProofAttempt(refused=(Diagnostic("weak-check", subscript_problem(self._subject.system)),))
@@ -294,11 +290,12 @@ class ProofJobs:
             # An error, such as an ASSUME that no small constants satisfy, must not hide a violation.
             ignored = [DiagnosticError] if finding.status is Status.VIOLATED else []
             with limit_seconds(budget * seconds), suppress(*ignored):
-                attempt = self.search.attempt(check.name, formula, budget, lambda: False, lambda _: None)
+                attempt = self.search.attempt(check.name, formula, budget)
             return attempt if attempt.proved else ProofAttempt(interrupted=attempt.interrupted)
         if finding.coverage.states:
             self._listener.progress(f"{check.name} is {finding.phrase}; looking for a proof")
-        return self.search.attempt(check.name, check.formula, budget, is_true_in_model, progress)
+        is_true = partial(self._known.is_true_in_model, check)
+        return self.search.attempt(check.name, check.formula, budget, is_true, progress)
 
     def _record(self, check: Check, attempt: ProofAttempt) -> None:
         """Keep the result of a search."""

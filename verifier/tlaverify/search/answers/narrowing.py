@@ -40,9 +40,7 @@ def narrow_check(
         assert check.formula is not None
         if check.kind is CheckKind.PROPERTY:
             return PropertySearch(search, check, finding, budget, lambda _: None).prove_by_reduction(assumed)
-        return search.attempt(
-            check.name, check.formula, budget, lambda: False, lambda _: None, assumed=assumed
-        )
+        return search.attempt(check.name, check.formula, budget, assumed=assumed)
 
     if failed.violation is None and failed.temporal:
         failed = _refute_in_other_order(search, check, failed, budget)
@@ -75,9 +73,8 @@ def _narrow_attempt(
     strongest = Strength.VALUE if with_values else Strength.ORDER
     best, tried = failed, []
     for strength in (strongest, Strength.ORDER, Strength.CHOICE):
-        assumed = tuple(
-            f for f in search.context.constants.propose(strength) if f not in search.context.assumptions
-        )
+        proposed = search.context.constants.propose(strength)
+        assumed = tuple(f for f in proposed if f not in search.context.assumptions)
         if not assumed or assumed in tried:
             continue
         tried.append(assumed)

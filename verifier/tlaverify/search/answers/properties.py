@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -15,7 +14,7 @@ from tlaverify.induction.assumptions.model_assumptions import locate_instantiate
 from tlaverify.induction.engine.turns import BudgetSpent, Cost, note_progress, pause
 from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.problem.problem import NotSearched, Problem
-from tlaverify.induction.question.context import NO_GOAL
+from tlaverify.induction.question.context import NO_GOAL, QuestionContext
 from tlaverify.induction.question.goals import SafetyGoal
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
@@ -25,7 +24,7 @@ from tlaverify.models.modelcheck.results import Check, Finding, Status, Violatio
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.search.answers.answer import ProofAttempt
-from tlaverify.search.answers.ask import InvariantSearch, explain_refusal
+from tlaverify.search.answers.ask import InvariantSearch, explain_refusal, finish
 from tlaverify.search.invariance.outcome import Falsified, Synthesised, is_open
 from tlaverify.search.invariance.partial_proof import list_open_premises
 from tlaverify.search.properties.certify import check_property, prove_as_theorem
@@ -64,7 +63,6 @@ class PropertySearch:
 
         Raises DiagnosticError if an input cannot be read, or if the assumptions are contradictory.
         """
-        started = time.perf_counter()
         attempt = self.prove_by_reduction()
         settled = attempt.proved or attempt.interrupted or attempt.violation or self.finding.violation
         if not settled and not (attempt.temporal and attempt.temporal.finite):
@@ -75,21 +73,16 @@ class PropertySearch:
                 attempt = replace(attempt, interrupted=True)
             except BudgetSpent:
                 pass  # the reduction says what is missing
-        if not (settled or attempt.proved or attempt.interrupted):
-            try:
-                attempt = self._add_uncovered_actions(attempt)
-            except BudgetSpent:  # the search is over, so its result must not get lost
-                attempt = self._add_uncovered_actions(attempt)
-        return replace(attempt, seconds=time.perf_counter() - started)
+        if settled or attempt.proved or attempt.interrupted:
+            return attempt
+        return finish(lambda: self._add_uncovered_actions(attempt))
 
     def prove_by_reduction(self, assumed: tuple[Term, ...] = ()) -> ProofAttempt:
         """Like ``attempt``, but without the strategies of ``verify prove``, and with further assumptions."""
         try:
-            return (
-                self._explain_violation()
-                if self.finding.status is Status.VIOLATED
-                else self._search_proof(assumed)
-            )
+            if self.finding.status is Status.VIOLATED:
+                return self._explain_violation()
+            return self._search_proof(assumed)
         except (NotExplored, NotSearched, *TOO_LARGE) as error:
             return ProofAttempt(refused=explain_refusal(error))
         except KeyboardInterrupt:
@@ -114,29 +107,19 @@ class PropertySearch:
         """State the property as a theorem under the model's assumptions, and let ``verify prove`` search."""
         self.progress("searching for a proof as verify prove does")
         with suppress(NotExplored, NotSearched, *TOO_LARGE):
-            problem = self.invariants.make_problem(NO_GOAL, self.invariants.context.assumptions)
-            if require_consistent(problem, self.invariants.context.prover):  # the proof might be vacuous
+            problem = self.invariants.make_problem(NO_GOAL, self._context.assumptions)
+            if require_consistent(problem, self._context.prover):  # the proof might be vacuous
                 return None
-            if (
-                found := prove_as_theorem(problem, self._formula, self.invariants.context.trials)
-            ) is not None:
+            if (found := prove_as_theorem(problem, self._formula, self._context.trials)) is not None:
                 checked, unused = found
                 stated = tuple(problem.list_assumptions(unused))
-                return self._answer(
-                    ProofAttempt(problem, None, assumptions=stated), PropertyOutcome(checked=checked)
-                )
+                attempt = ProofAttempt(problem, assumptions=stated, temporal=PropertyOutcome(checked=checked))
+                return self.invariants.compare_with_question(attempt, self._formula)
         return None
 
-    def _answer(self, attempt: ProofAttempt, found: PropertyOutcome) -> ProofAttempt:
-        """Compare a complete proof with the question."""
-        checked = found.checked
-        assert checked is not None
-        assumed = [formula for _, formula in attempt.assumptions]
-        objection = self.invariants.context.find_objection(
-            self._formula, assumed, checked.module, checked.results
-        )
-        attempt = replace(attempt, temporal=found)
-        return replace(attempt, objection=objection) if objection else replace(attempt, proof=checked.text)
+    @property
+    def _context(self) -> QuestionContext:
+        return self.invariants.context
 
     @property
     def _formula(self) -> Term:
@@ -148,8 +131,8 @@ class PropertySearch:
         return self.finding.status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR, Status.WITHIN_CONSTRAINT)
 
     def _make_reducer(self, assumed: tuple[Term, ...]) -> Reducer:
-        problem = self.invariants.make_problem(NO_GOAL, (*self.invariants.context.assumptions, *assumed))
-        self.invariants.context.status("exploring small instances")
+        problem = self.invariants.make_problem(NO_GOAL, (*self._context.assumptions, *assumed))
+        self._context.status("exploring small instances")
         graphs: list[StateGraph] = []
         with suppress(NotExplored):  # the prover may not need them
             known = self.invariants.small_graphs
@@ -176,17 +159,14 @@ class PropertySearch:
         reducer, mapped, attempt = self._make_reducer(assumed), True, ProofAttempt()
         self._so_far = ProofAttempt(temporal=PropertyOutcome(spent=self.budget))
         for _ in range(_MAX_ROUNDS):
-            self.invariants.context.status("reducing the property to premises")
+            self._context.status("reducing the property to premises")
             reduced = {part: reducer.reduce(part, mapped) for part in reducer.parts}
             parts = tuple(filter(None, reduced.values()))
             unranked = next((part for part, found in reduced.items() if found is None), None)
-            violation = (
-                self._find_violation(reducer) if unranked or any(map(reducer.is_false, parts)) else None
-            )
+            is_doubtful = unranked or any(map(reducer.is_false, parts))
+            violation = self._find_violation(reducer) if is_doubtful else None
             if violation is not None and self._true_in_model:
-                more = self.invariants.context.constants.exclude(
-                    violation.trace.instance.constants, Strength.CHOICE
-                )
+                more = self._context.constants.exclude(violation.trace.instance.constants, Strength.CHOICE)
                 if not {*more} <= {*assumed}:
                     reducer = self._make_reducer(assumed := (*assumed, *more))
                     continue
@@ -221,7 +201,7 @@ class PropertySearch:
         steps = [step for part in parts for step in part.steps]
         conjectures = reducer.guess_holders() if any(r.ranking for r in parts) else ()
         if _counts_sets(parts):
-            finite = self.invariants.context.constants.propose_finiteness()
+            finite = self._context.constants.propose_finiteness()
             assumed += tuple(formula for formula in finite if formula not in reducer.system.assumed)
         problem, outcome = self.invariants.search(
             SafetyGoal(states, "", tuple(steps), tuple(conjectures)),
@@ -256,12 +236,12 @@ class PropertySearch:
         """Derive the property from its premises."""
         finite = _list_finite_constants(parts, reducer)
         system, unused = problem.system, outcome.unused_assumptions
-        given = self.invariants.context.constants.admit(finite)
+        given = self._context.constants.admit(finite)
         assumed = tuple(dict.fromkeys([*(f for f in problem.from_model if f in unused), *given]))
         exact = tuple(a.exact for r in parts for a in r.mapped if a.exact and a.exact != a.premise)
         self.progress("deriving the property from its premises")
         note_progress()  # all premises are proved, so the verdict is near
-        model = self.invariants.context.subject.model
+        model = self._context.subject.model
         plan, checked = check_property(
             PropertyPlan(
                 self._formula,
@@ -272,7 +252,7 @@ class PropertySearch:
                 exact=exact,
                 origin=model.name if model else "",
             ),
-            self.invariants.context.trials,
+            self._context.trials,
         )
         stated = list(problem.list_assumptions(unused))
         places = locate_instantiated_assumptions(system.module)
@@ -286,10 +266,7 @@ class PropertySearch:
             open_ = any(isinstance(c, Apply) and c.op == IS_FINITE for goal in goals for c in conjuncts(goal))
             unsaid = tuple(f.args[0] for f in finite if open_ and f not in (*given, *system.assumed))
             return replace(attempt, temporal=replace(temporal, finite=unsaid))
-        try:
-            return self._answer(attempt, temporal)
-        except BudgetSpent:  # the search is over, so its result must not get lost
-            return self._answer(attempt, temporal)
+        return finish(lambda: self.invariants.compare_with_question(attempt, self._formula))
 
 
 def _list_finite_constants(parts: Sequence[Reduced], reducer: Reducer) -> list[Apply]:

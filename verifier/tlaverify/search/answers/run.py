@@ -66,9 +66,8 @@ def answer_question(
     """
     options, workspace = options or InferOptions(), workspace or Workspace()
     subject = read_subject(question, workspace, options.roots)
-    return _Session(
-        RunFindings(question, subject, options, listener or Listener()), workspace, prover
-    ).report()
+    known = RunFindings(question, subject, options, listener or Listener())
+    return _Session(known, workspace, prover).report()
 
 
 class _Session:
@@ -115,51 +114,43 @@ class _Session:
                 yield answer.check.name, reason
 
     def _run(self) -> None:
-        began = get_seconds_spent()
-        self._known.warn(self._subject.warnings)
+        known, jobs, began = self._known, self._jobs, get_seconds_spent()
+        known.warn(self._subject.warnings)
         self._open_model()
-        if self._known.list_problems().get(ASSUMPTIONS, self._known.unexplored).status is Status.VIOLATED:
+        if known.list_problems().get(ASSUMPTIONS, known.unexplored).status is Status.VIOLATED:
             return
-        invariants = [c for c in self._known.checks if c.kind is CheckKind.INVARIANT]
-        only_named = self._question.properties and len(invariants) == len(self._known.checks)
+        invariants = [c for c in known.checks if c.kind is CheckKind.INVARIANT]
+        only_named = self._question.properties and len(invariants) == len(known.checks)
         first = _STATES_BEFORE_NAMED_PROOFS if only_named else _STATES_BEFORE_PROOFS
-        self._jobs.solve(
-            [*invariants, *(c for c in self._known.checks if c.kind is CheckKind.PROPERTY)], first
-        )
+        jobs.solve([*invariants, *(c for c in known.checks if c.kind is CheckKind.PROPERTY)], first)
+
         # An early proof must not hide an error in the model, and the model's own trace is the best one.
-        is_answered = self._known.has_failed() and not self._known.list_awaiting_states()
-        lacks_own_trace = any(map(self._known.is_refuted_by_search, self._known.checks))
+        is_answered = known.has_failed() and not known.list_awaiting_states()
+        lacks_own_trace = any(map(known.is_refuted_by_search, known.checks))
         if may_fail := lacks_own_trace or not (is_answered or self._excludes_errors()):
-            self._known.explore(
-                self._known.max_states, self._known.stretch(_NAMED_SECONDS if only_named else EAGER_SECONDS)
-            )
-        self._jobs.release_traces()
-        self._jobs.narrow(
-            [c for c in self._known.checks if self._known.is_open(c) or self._known.fails_elsewhere(c)]
-        )
+            known.explore(known.max_states, known.stretch(_NAMED_SECONDS if only_named else EAGER_SECONDS))
+        jobs.release_traces()
+        jobs.narrow([c for c in known.checks if known.is_open(c) or known.fails_elsewhere(c)])
         self._offer_withheld()
-        cannot_pass = self._known.has_failed() or self._known.must_stay_open()
-        may_pass = not cannot_pass and not any(map(self._known.is_violated, self._known.checks))
-        if may_pass and may_fail and self._known.exploration is not None:
-            self._known.paced.explore_before_passing(
-                self._known.max_states, 0 if only_named else SECONDS_BEFORE_PASSING
-            )
+
+        cannot_pass = known.has_failed() or known.must_stay_open()
+        may_pass = not cannot_pass and not any(map(known.is_violated, known.checks))
+        if may_pass and may_fail and known.exploration is not None:
+            known.paced.explore_before_passing(known.max_states, 0 if only_named else SECONDS_BEFORE_PASSING)
         if not cannot_pass and self._needs_proof_of_no_deadlock():
-            self._jobs.solve([DEADLOCK], first)
-        if self._known.exploration is not None:
-            self._finish_exploration(self._known.exploration, get_seconds_spent() - began)
-        for check in self._known.checks:
+            jobs.solve([DEADLOCK], first)
+        if known.exploration is not None:
+            self._finish_exploration(known.exploration, get_seconds_spent() - began)
+        for check in known.checks:
             self._check_small(check)
-        if self._known.exploration is None:
+        if known.exploration is None:
             self._test_assertions()
-        if self._known.proofs:
+        if known.proofs:
             self._check_vacuity()
 
     def _offer_withheld(self) -> None:
         """Offer the ASSUMEs that may help an open check, or that exclude a violation with other constants."""
-        failed = [
-            self._known.attempts[check] for check in self._known.checks if self._known.fails_elsewhere(check)
-        ]
+        failed = (self._known.attempts[c] for c in filter(self._known.fails_elsewhere, self._known.checks))
         refuting = [a.violation.trace.instance.constants for a in failed if a.violation]
         if any(map(self._known.is_open, self._known.checks)):
             self._known.warn(self._jobs.search.context.constants.offer_withheld())
@@ -168,26 +159,21 @@ class _Session:
 
     def _excludes_errors(self) -> bool:
         """Whether proofs cover all invariants, and show that no further state has an evaluation error."""
-        checks = [check for check in self._known.checks if check != DEADLOCK]
-        covered = [
-            c for c, proof in self._known.proofs.items() if c.kind is CheckKind.INVARIANT and not proof.gap
-        ]
+        known = self._known
+        checks = [check for check in known.checks if check != DEADLOCK]
+        covered = [c for c, proof in known.proofs.items() if c.kind is CheckKind.INVARIANT and not proof.gap]
         # Only the whole graph shows that no behaviour is fair.
         if not covered or set(checks) != set(covered) or self._subject.system.fairness:
             return False
-        self._known.explore(self._known.max_states, _SMALL_MODEL_SECONDS)
-        if self._known.exploration is None or not self._known.paced.is_unfinished():
+        known.explore(known.max_states, _SMALL_MODEL_SECONDS)
+        if known.exploration is None or not known.paced.is_unfinished():
             return False
         from tlaverify.search.answers.errors import excludes_errors
 
-        rows = (
-            row for check in checks for row in self._known.attempts[check].checked.proof.graph.rows.values()
-        )
-        proved, formulas = (
-            dict.fromkeys(row.formula for row in rows),
-            [c.formula for c in checks if c.formula],
-        )
-        return excludes_errors(self._known.exploration, proved, formulas, self._prover.pool)
+        graphs = (known.attempts[check].checked.proof.graph for check in checks)
+        proved = dict.fromkeys(row.formula for graph in graphs for row in graph.rows.values())
+        formulas = [check.formula for check in checks if check.formula]
+        return excludes_errors(known.exploration, proved, formulas, self._prover.pool)
 
     def _finish_exploration(self, exploration: Exploration, spent: float) -> None:
         """Explore for the checks that no proof covers, with what the searches have left of the budget."""
@@ -220,13 +206,10 @@ class _Session:
         self._known.warn(opened.warnings)
 
     def _needs_proof_of_no_deadlock(self) -> bool:
-        if self._known.exploration is None or (checker := self._known.exploration.checker) is None:
+        exploration = self._known.exploration
+        if exploration is None or (checker := exploration.checker) is None:
             return False
-        return (
-            checker.is_open(DEADLOCK)
-            and checker.needs_states
-            and not self._known.exploration.proof(DEADLOCK, ()).gap
-        )
+        return checker.is_open(DEADLOCK) and checker.needs_states and not exploration.proof(DEADLOCK, ()).gap
 
     def _skip_check(self, check: Check, why: str) -> CheckAnswer:
         return CheckAnswer(
@@ -236,21 +219,16 @@ class _Session:
     def _check_small(self, check: Check) -> None:
         """Explore small instances for a property that has no answer, and of which the model says nothing."""
         answer = self._known.answer(check)
-        if (
-            check.kind not in (CheckKind.INVARIANT, CheckKind.PROPERTY)
-            or answer.status is not Status.NOT_CHECKED
-            or answer.proof is not None
-        ):
+        is_property = check.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY)
+        has_answer = answer.status is not Status.NOT_CHECKED or answer.proof is not None or answer.violation
+        if not is_property or has_answer or answer.finding.coverage.states:
             return
+        only_model = not self._options.prove and self._subject.model is not None
         if (
-            answer.violation is not None
-            or answer.finding.coverage.states
+            only_model
             or INITIAL in self._known.list_problems()
+            or self._known.is_about_other_behaviours(check)
         ):
-            return
-        if (
-            not self._options.prove and self._subject.model is not None
-        ) or self._known.is_about_other_behaviours(check):
             return
         self._listener.status("exploring small instances")
         limit = min(int(_SMALL_STATES * self._options.budget), self._known.max_states)

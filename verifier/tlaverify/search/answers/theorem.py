@@ -89,9 +89,7 @@ def prove_property(
         invariants = InvariantSearch(context, quick=quick)
         budget = prover.options.budget
         if check.kind is CheckKind.INVARIANT:
-            search = partial(
-                invariants.attempt, check.name, check.formula, budget, lambda: False, progress=on_status
-            )
+            search = partial(invariants.attempt, check.name, check.formula, budget, progress=on_status)
             attempt = _run_within_budget(search, budget)
         else:
             attempt = PropertySearch(
@@ -102,10 +100,8 @@ def prove_property(
     found = attempt.temporal
     if not attempt.proved:
         # For an invariant, the strategies have left a skeleton with a counterexample to induction.
-        is_doubtful = _may_be_unfair(attempt, system) or _may_be_excluded(
-            attempt, theorem.module, program.main
-        )
-        is_useful = check.kind is CheckKind.PROPERTY and not is_doubtful
+        is_useful = check.kind is CheckKind.PROPERTY and not _may_be_unfair(attempt, system)
+        is_useful = is_useful and not _may_be_excluded(attempt, theorem.module, program.main)
         return PropertyProof(attempt) if is_useful or attempt.interrupted else None
     if quick and not attempt.checked.proof.lemmas and not attempt.checked.proof.outline.above:
         return None  # the strategies find such a proof at once, and theirs is shorter

@@ -81,12 +81,8 @@ def prove_as_theorem(
     """
     empty = GraphView(problem, checker).propose(problem)
     outline, writer = empty.outline, ProofWriter(empty, formula)
-    claim = ModuleUnit(
-        "THEOREM",
-        writer.name("Holds"),
-        f"{empty.scope.specification} => {writer.print_operand(formula)}",
-        OBVIOUS,
-    )
+    name, goal = writer.name("Holds"), writer.print_operand(formula)
+    claim = ModuleUnit("THEOREM", name, f"{empty.scope.specification} => {goal}", OBVIOUS)
     rules = ["NaturalsInduction"] if problem.system.module.scope.lookup("Nat") else []
     module = ProofModule(outline.name, (*outline.extends, *rules), (*outline.assumptions.values(), claim))
     first, step = check_module(empty, module, checker, FIRST_PASSES), f"{module.name}!{claim.name}"

@@ -136,16 +136,9 @@ class StateGraph:
             reads = self.instance.reads(formula)
             classes = self._group_alike(reads.now, reads.after)
             charge(Operation.TRANSITION, len(classes))
-            found = list(
-                zip(
-                    self._compute_on_steps(formula, given, [step for step, _ in classes]),
-                    classes,
-                    strict=True,
-                )
-            )
-            true, false = (
-                sum(bits for value, (_, bits) in found if value is wanted) for wanted in (True, False)
-            )
+            values = self._compute_on_steps(formula, given, [step for step, _ in classes])
+            found = [(value, bits) for value, (_, bits) in zip(values, classes, strict=True)]
+            true, false = (sum(bits for value, bits in found if value is truth) for truth in (True, False))
             self._truths[key] = Truth(true, false)
         return self._truths[key]
 
@@ -281,9 +274,8 @@ class StepTable:
         if is_builtin(formula, "\\/"):
             return self._conjoin(self.compute_truth(a).negated for a in formula.args).negated
         if is_builtin(formula, "=>"):
-            return self._conjoin(
-                (self.compute_truth(formula.args[0]), self.compute_truth(formula.args[1]).negated)
-            ).negated
+            premise, conclusion = map(self.compute_truth, formula.args)
+            return self._conjoin((premise, conclusion.negated)).negated
         if is_builtin(formula, "<=>"):
             a, b = map(self.compute_truth, formula.args)
             return Truth(a.true & b.true | a.false & b.false, a.true & b.false | a.false & b.true)

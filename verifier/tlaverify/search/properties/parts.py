@@ -8,7 +8,7 @@ The proof checks every rewriting here, so a wrong one can only make the proof fa
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import product
 from typing import Final, TypeAlias
 
@@ -34,7 +34,7 @@ from tlaverify.kernel.term import (
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.proof_search.shapes import state_fair_step
+from tlaverify.search.proof_search.shapes import build_implication, state_fair_step
 
 TRUE: Final = builtin("TRUE")
 FALSE: Final = builtin("FALSE")
@@ -68,14 +68,7 @@ class FairAction:
             enabled, taken, formula = (
                 substitute(t, values) for t in (self.enabled, self.taken, self.formula)
             )
-            yield FairAction(
-                bounds=(),
-                enabled=enabled,
-                taken=taken,
-                strong=self.strong,
-                formula=formula,
-                source=self.source,
-            )
+            yield replace(self, bounds=(), enabled=enabled, taken=taken, formula=formula)
 
 
 @dataclass(frozen=True, slots=True)
@@ -204,11 +197,9 @@ class TemporalReader:
             step = state_fair_step(term)
             return builtin("ENABLED", step), step, is_builtin(term, "SF_")
         if (again := self._match_under(term, True, "[]", "<>")) is not None:
-            return (
-                (TRUE, again, False)
-                if self._find_level(again) is Level.ACTION
-                else (negation(again), FALSE, False)
-            )
+            if self._find_level(again) is Level.ACTION:
+                return TRUE, again, False
+            return negation(again), FALSE, False
         if is_builtin_of(term, ("\\/", "=>")) and len(term.args) == 2:  # an INSTANCE spells out WF and SF
             taken, positive = self._match_under(term.args[1], True, "[]", "<>"), is_builtin(term, "\\/")
             for strong, operators in ((False, ("[]", "<>")), (True, ("<>", "[]"))):
@@ -317,10 +308,7 @@ class TemporalReader:
             return head
         (first, *rest), body = open_bind(head)
         inner = for_all(tuple(rest), body)
-        each = [
-            substitute(inner, {first.symbol: element})
-            for element in list_elements(first.domain, self._system)
-        ]
+        each = [substitute(inner, {first.symbol: e}) for e in list_elements(first.domain, self._system)]
         return self._unfold_head(conjunction(each)) if each else head
 
     def _find_level(self, term: Term) -> Level:
@@ -354,8 +342,7 @@ def for_some(bounds: tuple[Bound, ...], body: Term) -> Term:
 
 
 def implies(premises: list[Term] | tuple[Term, ...], conclusion: Term) -> Term:
-    given = [p for p in premises if p != TRUE]
-    return builtin("=>", conjunction(given), conclusion) if given else conclusion
+    return build_implication([p for p in premises if p != TRUE], conclusion)
 
 
 def prime(term: Term) -> Apply:

@@ -124,7 +124,7 @@ class Reducer:
         return () if learner is None else learner.list_unranked_actions()
 
     def find_missing_fairness(self, part: PropertyPart) -> list[FairAction]:
-        """FairAction conditions for actions of the system with which the part would have a ranking."""
+        """Fairness conditions for actions of the system with which the part would have a ranking."""
         subscript, weak, strong = self.system.subscript, list[FairAction](), list[FairAction]()
         for action in self.system.actions:
             domains = [b.domain for b in action.parameters]
@@ -134,11 +134,8 @@ class Reducer:
                 found += self._reader.list_fairness(for_all(bounds, builtin(operator, subscript, formula)))
         for more in (weak, weak + strong):
             if (ranking := self._learn(part, [*self._fairness, *more])) is not None:
-                needed = [
-                    f
-                    for f in more
-                    if any(isinstance(c, Helpful) and c.fair.source == f.source for c in ranking.components)
-                ]
+                used = {c.fair.source for c in ranking.components if isinstance(c, Helpful)}
+                needed = [fair for fair in more if fair.source in used]
                 for fair in needed[::-1]:
                     others = [f for f in needed if f != fair]
                     needed = others if self._learn(part, [*self._fairness, *others]) else needed

@@ -92,14 +92,9 @@ class MappedAction:
         conditions = [t.condition for t in self.targets if t.condition is not None]
         if not self.targets or len(conditions) < len(self.targets):
             return None
-        return self._state_each_step(
-            conjunction(
-                [
-                    implies([*map(negation, conditions[:i]), conditions[i]], t.formula)
-                    for i, t in enumerate(self.targets)
-                ]
-            )
-        )
+        guards = ([*map(negation, conditions[:i]), condition] for i, condition in enumerate(conditions))
+        cases = [implies(guard, t.formula) for guard, t in zip(guards, self.targets, strict=True)]
+        return self._state_each_step(conjunction(cases))
 
     def _state_each_step(self, conclusion: Term) -> Term:
         step, *guards = self.case or (self.action.formula,)
@@ -132,10 +127,8 @@ def map_steps(
         cases = _list_subactions(system, action) if len(targets) > 1 else []
         for case in cases:  # a premise for each is easier to prove, and to read
             own = [step for step in steps if step.satisfies(case[0])]
-            decided = _add_conditions(
-                _choose_targets(action, actions, _make_stuttering(abstract), own), own, conditions
-            )
-            mapped.append(MappedAction(action, decided, abstract, case))
+            chosen = _choose_targets(action, actions, _make_stuttering(abstract), own)
+            mapped.append(MappedAction(action, _add_conditions(chosen, own, conditions), abstract, case))
         if not cases:
             mapped.append(MappedAction(action, _add_conditions(targets, steps, conditions), abstract))
     return tuple(mapped)

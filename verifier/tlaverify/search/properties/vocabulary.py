@@ -162,11 +162,8 @@ class RankingVocabulary:
         ]
         for cursor in cursors:
             for start, end in permutations((cursor, ref(place.symbol))):
-                gap, before, there = (
-                    builtin("-", end, start),
-                    builtin("<", start, end),
-                    builtin("=", start, end),
-                )
+                gap = builtin("-", end, start)
+                before, there = builtin("<", start, end), builtin("=", start, end)
                 waiting = (builtin("\\/", before, builtin("/\\", there, c)) for c in conditions)
                 for is_ahead in (builtin("<=", start, end), before, *waiting):
                     yield builtin("IF", is_ahead, gap, builtin("+", gap, size))
@@ -187,14 +184,8 @@ class RankingVocabulary:
                 for field, own in self._structure.list_parts(ref(ELEMENT), type_.args[0]):
                     found += describe_part(self._structure, field, own)
                 found += self._find_head_predicates(part.term)
-                out.append(
-                    (
-                        part,
-                        _drop_duplicates(
-                            [*found, *(Template(negation(f.term), f.parameters) for f in found)]
-                        ),
-                    )
-                )
+                denied = (Template(negation(f.term), f.parameters) for f in found)
+                out.append((part, _drop_duplicates([*found, *denied])))
         return out
 
     def _is_hard(self, atom: Template) -> bool:

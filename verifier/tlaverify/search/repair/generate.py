@@ -232,12 +232,12 @@ def add_theorem(
     """Add the last theorem of the module ``proof`` to a generated module, under this name."""
     larger, before = _insert_theorem(bench, version, name, proof, protected), _list_theorem_names(version)
     return _list_in_header(
-        bench, larger, THEOREMS, (n for n in _list_theorem_names(larger) if n not in before)
+        bench, larger, THEOREMS, [n for n in _list_theorem_names(larger) if n not in before]
     )
 
 
 def _insert_theorem(
-    bench: Workbench, version: Version, name: str, proof: str, protected: Set[str] = frozenset()
+    bench: Workbench, version: Version, name: str, proof: str, protected: Set[str]
 ) -> Version:
     text, added = merge_theorem(version, proof, name, protected)
     changes = [f"added the theorem {name}"]

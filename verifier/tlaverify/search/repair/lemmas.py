@@ -98,8 +98,7 @@ class _InvariantRepair:
 
     def _find_lost(self, version: Version, induction: Induction) -> set[str]:
         """The conjuncts with a failing step, and those whose steps assume them, directly or not."""
-        steps = [pair for side in induction.sides for pair in induction.find_steps(side).items()]
-        lost = {name for name, step in steps if self._fails(version, step)}
+        lost = {name for name, step in induction.list_steps() if self._fails(version, step)}
         labels = {s.id.text: n for n, s in induction.find_steps(induction.consecution).items()}
         needs = {}
         for name, step in induction.find_steps(induction.consecution).items():
@@ -124,7 +123,7 @@ class _InvariantRepair:
             return version
         if (text := self._find_proof(version, induction, theorem)) is None:
             return version
-        steps = [pair for side in induction.sides for pair in induction.find_steps(side).items()]
+        steps = induction.list_steps()
         failing = {n for n, step in steps if self._fails(version, step)}
         retyped = name_of(induction.conjuncts[0]) in failing
         donor = Donor(version, text, induction, protected=self.protected, retyped=retyped)
@@ -145,11 +144,8 @@ class _InvariantRepair:
         new = index_units(version.editor.tree)[old.name]
         assert isinstance(new, ast.OpDef)
         omitted = {variable.name for variable in version.module.variables} - collect_names(new.body)
-        types = (
-            part
-            for part in list_conjuncts(old.body)
-            if list_operands(part, "\\in") or list_operands(part, "\\subseteq")
-        )
+        parts = list_conjuncts(old.body)
+        types = (part for part in parts if list_operands(part, "\\in") or list_operands(part, "\\subseteq"))
         texts = [before.editor.source(part) for part in types if omitted & collect_names(part)]
         if not texts or not (failures := self.bench.list_failures(version)):
             return version
@@ -182,7 +178,7 @@ class _InvariantRepair:
     def _weaken(self, version: Version, induction: Induction, gone: Set[int]) -> Version:
         if not 0 < len(gone) < len(induction.conjuncts):
             return version
-        texts = [" ".join(version.editor.source(induction.conjuncts[i]).split()) for i in sorted(gone)]
+        texts = [version.editor.one_line(induction.conjuncts[i]) for i in sorted(gone)]
         changes = (f"auxiliary invariant: dropped {text} from {induction.name}" for text in texts)
         weaker = self.bench.edit(version, weaken_invariant(version, induction, gone), *changes)
         if not weaker.generated or not weaker.succeeds(version):
@@ -251,10 +247,9 @@ class _InvariantRepair:
         edits = []
         for unit in tree.units:
             if unit is theorem.node:
-                stated = editor.text[
-                    editor.start(theorem.node.statement) : editor.end(theorem.node.statement)
-                ]
-                pad = " " * (theorem.node.statement.span.column - 1)
+                statement = theorem.node.statement
+                stated = editor.text[editor.start(statement) : editor.end(statement)]
+                pad = " " * (statement.span.column - 1)
                 edits.append(Edit(editor.start(unit), editor.end(unit), f"THEOREM {_GOAL} ==\n{pad}{stated}"))
             elif isinstance(unit, ast.Theorem | ast.UseHide) or getattr(unit, "name", None) in hidden:
                 edits.append(Edit(editor.start(unit), editor.end(unit)))

@@ -70,17 +70,13 @@ class Donor:
                     names[one.name] = other.name
             new, old = units.get(name_of(theirs[-1].conjuncts[0])), own.get(name_of(into.conjuncts[0]))
             if isinstance(new, ast.OpDef) and isinstance(old, ast.OpDef) and _are_types(new, old):
-                more, fewer = (
-                    set(list_conjuncts(a.body)) >= set(list_conjuncts(b.body))
-                    for a, b in ((new, old), (old, new))
-                )
+                found_types, own_types = set(list_conjuncts(new.body)), set(list_conjuncts(old.body))
+                more, fewer = found_types >= own_types, found_types <= own_types
                 if old.name not in protected and (more or fewer or retyped):
                     names[new.name] = old.name
                     self.types = old if retyped or not fewer else None
-        shared, taken = (
-            set(names.values()),
-            {*version.module.scope.names, *collect_names(version.editor.tree)},
-        )
+        shared = set(names.values())
+        taken = {*version.module.scope.names, *collect_names(version.editor.tree)}
         forms = {_normalise(unit, {}): name for name, unit in own.items()}
         for name, unit in units.items():
             if name not in names and (twin := forms.get(_normalise(unit, names))) is not None:
@@ -194,13 +190,8 @@ def strengthen_invariant(
     if units := donor.list_missing_units(used):
         edits += _insert_units(version, donor, units, into.definition)
     if donor.types is not None and donor.types.name in wanted:
-        edits.append(
-            editor.replace(
-                editor.start_with_comment(donor.types),
-                editor.end(donor.types),
-                donor.copy_text([donor.units[donor.types.name]]),
-            )
-        )
+        text = donor.copy_text([donor.units[donor.types.name]])
+        edits.append(editor.replace(editor.start_with_comment(donor.types), editor.end(donor.types), text))
     if added:
         edits.append(append_conjuncts(editor, into.definition, added))
     return edits, added
@@ -224,7 +215,7 @@ def append_conjuncts(editor: ModuleEditor, definition: ast.OpDef, texts: Iterabl
 def _insert_units(version: Version, donor: Donor, units: list[NamedUnit], above: ast.Node) -> Iterator[Edit]:
     """Put assumptions below the module's last one, if they use no new definition; the rest above a unit."""
     earlier = [u for u in version.editor.tree.units if isinstance(u, ast.Assumption) and u.span < above.span]
-    own = {name for name, unit in index_units(version.editor.tree).items()} | donor.new.keys()
+    own = index_units(version.editor.tree).keys() | donor.new.keys()
     assumed = [
         u for u in units if isinstance(u, ast.Assumption) and earlier and own.isdisjoint(collect_names(u))
     ]

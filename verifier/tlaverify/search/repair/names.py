@@ -9,7 +9,7 @@ from difflib import SequenceMatcher
 from itertools import islice
 from typing import Final
 
-from tlaverify.check.proofs.edit import Edit, ModuleEditor
+from tlaverify.check.proofs.edit import Edit
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import free_name
@@ -130,11 +130,8 @@ class _Follower:
         if usage.frozen:
             pool = {n: e for n, e in pool.items() if self._is_credible(version, usage, n, e)}
         renamed = (self._apply_renamings(version, {name: new}, qualifier) for new in pool)
-        options = list(
-            islice(
-                (v for v in renamed if _list_error_kinds(v) <= _list_error_kinds(version)), _MAX_CANDIDATES
-            )
-        )
+        readable = (v for v in renamed if _list_error_kinds(v) <= _list_error_kinds(version))
+        options = list(islice(readable, _MAX_CANDIDATES))
         if usage.frozen and len(options) > 1 and usage.expanded:
             options = []
         if options and usage.expanded and (len(options) == 1 or not usage.stated):
@@ -276,10 +273,11 @@ class _Follower:
                 gone = [i for i, item in enumerate(items) if name in collect_names(item)]
                 whole = len(gone) == len(items)
                 if whole and not version.generated:  # a person may want the text again
-                    edits += (Edit(at, at, mark) for at, mark in _place_comment_marks(editor, unit))
+                    start, end = editor.start(unit), editor.end(unit)
+                    edits += [Edit(start, start, "(* "), Edit(end, end, " *)")]
                 else:
                     edits += [editor.remove(unit)] if whole else remove_conjuncts(editor, items, gone)
-                texts = " and ".join(" ".join(editor.source(items[i]).split()) for i in gone)
+                texts = " and ".join(editor.one_line(items[i]) for i in gone)
                 what = unit.name if whole else f"{texts} of {unit.name}"
                 changes.append(f"auxiliary invariant: dropped {what}, which mentions {name}")
             elif isinstance(unit, ast.Theorem | ast.Assumption) and _is_generated_for(version, unit, name):
@@ -322,11 +320,8 @@ class _Usage:
             u for head, u in heads.items() if not isinstance(u, ast.UseHide) and name in collect_names(head)
         ]
         self.name, self.protected = name, list_protected_names(version, evidence.outside)
-        self.expanded, self.stated, self.declared_with = (
-            len(applied) < len(uses),
-            bool(applied),
-            bool(holders),
-        )
+        self.expanded, self.stated = len(applied) < len(uses), bool(applied)
+        self.declared_with = bool(holders)
         self.cited = not self.expanded and all(id(n) in facts for n in uses)
         self.arity = len(applied[0].args) if applied else None
         definitions = (u for u in holders if isinstance(u, ast.OpDef))
@@ -346,10 +341,6 @@ class _Usage:
         self.mentioned = cited | collect_names(*(u for u in auxiliary if u.name in cited))
         paths = (n.path for n in every if isinstance(n, ast.OpApp) and len(n.path) == 2)
         self.qualifier = next((getattr(a, "name", "") for a, b in paths if b in uses), "")
-
-
-def _place_comment_marks(editor: ModuleEditor, unit: ast.Node) -> list[tuple[int, str]]:
-    return [(editor.start(unit), "(* "), (editor.end(unit), " *)")]
 
 
 def _is_case(step: ast.Step, name: str) -> bool:

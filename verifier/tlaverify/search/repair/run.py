@@ -12,7 +12,7 @@ from typing import Final
 from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel, SpecTheorem, theorems_of
 from tlaverify.check.ledger.violations import describe_false_lemmas, find_violations, is_refutation, models_of
 from tlaverify.check.proofs.edit import Edit, ModuleEditor
-from tlaverify.check.proofs.recipe import recipe_of
+from tlaverify.check.proofs.recipe import Recipe, recipe_of
 from tlaverify.check.session.caching import Caches
 from tlaverify.check.session.modules.find_model import resources_of
 from tlaverify.check.session.modules.snapshot import Snapshot
@@ -187,9 +187,8 @@ class _ModuleRepairer:
             return replace(unchanged, unreadable=any(own))
         version = self._find_best_version(original, remove=True)
         if original.errors and not original.generated and not self._is_proved(version):
-            version = self._find_best_version(
-                original, remove=False
-            )  # a person's text goes only for a whole proof
+            # A person's text goes only for a whole proof.
+            version = self._find_best_version(original, remove=False)
         if version is None or loses_comment(original, version):
             self._note("if a name was changed, say how: verify repair --rename OLD=NEW")
             self._test_models(self._open_models(original), ())
@@ -199,14 +198,13 @@ class _ModuleRepairer:
             with suppress(DiagnosticError):
                 version = self._bench.read(mark_generated(*sources), version.changes)
         run, theorems = self._check_whole_text(version)
+        errors = tuple(d for d in run.diagnostics if d.severity == "error")
         if (run.contradictory or run.vacuous) and version.text != original.text:
             why = "rests on contradictory assumptions" if run.contradictory else "is vacuous"
             self._note(f"the repair was discarded, because its proof {why}")
-            errors = tuple(d for d in run.diagnostics if d.severity == "error")
             return replace(unchanged, errors=errors, notes=(*self._notes,))
         finished = self._test_models(self._models, theorems)
         self._repairer.theorems.extend(theorems)
-        errors = tuple(d for d in run.diagnostics if d.severity == "error")
         return replace(
             unchanged,
             after=version.text,
@@ -319,9 +317,8 @@ class _ModuleRepairer:
             for_steps = () if is_hopeless else (prove_open_steps, self._replace_false_steps)
             for search in (*for_steps, prove_anew):
                 version = run_guarded(search) if bench.list_failures(version) else version
-        version = (
-            run_guarded(lambda _, v: self._add_new_checks(v, protected)) if version.generated else version
-        )
+        if version.generated:
+            version = run_guarded(lambda _, v: self._add_new_checks(v, protected))
         return remove_unused(bench, version, assumptions)
 
     def _replace_false_steps(self, bench: Workbench, version: Version) -> Version:
@@ -352,18 +349,14 @@ class _ModuleRepairer:
 
     def _refute(self, version: Version, states: int, failing: Sequence[str]) -> None:
         """Raise FalseProperty if a check of a model, or a theorem with a failing step, is violated."""
-        module, thorough, names = (
-            version.module,
-            states > _FIRST_STATES,
-            list_doubtful_theorems(version.module, failing),
-        )
+        module, names = version.module, list_doubtful_theorems(version.module, failing)
         doubtful = [t for t in module.theorems if t.id in names]
         if false := find_violations(
             self._models.values(),
             module=module,
             doubtful=doubtful,
             states=states,
-            thorough=thorough,
+            thorough=states > _FIRST_STATES,
             status=self._bench.status,
         ):
             raise FalseProperty(false)
@@ -372,13 +365,21 @@ class _ModuleRepairer:
         """Test the models.  Returns whether all tests are finished.  Raises FalseProperty."""
         known, finished = [*self._repairer.theorems, *theorems], True
         for model in models.values():
-            outcomes = model.outcomes(known, self._options.max_states, self._bench.status)
-            if false := [o for o in outcomes if o.verdict == "violated"]:
-                raise FalseProperty(false)
-            for outcome in (o for o in outcomes if o.verdict == "unfinished"):
+            for outcome in (o for o in self._test_model(model, known) if o.verdict == "unfinished"):
                 self._note(f"the test is not finished: {outcome.check.name} is {outcome.finding.phrase}")
                 finished = False
         return finished
+
+    def _test_model(self, model: ConfiguredModel, known: Sequence[SpecTheorem]) -> Sequence[CheckOutcome]:
+        outcomes = model.outcomes(known, self._options.max_states, self._bench.status)
+        if false := [outcome for outcome in outcomes if outcome.verdict == "violated"]:
+            raise FalseProperty(false)
+        return outcomes
+
+    def _list_own_models(self, recipe: Recipe) -> list[ConfiguredModel]:
+        """The model for which the proof was generated, if there is one."""
+        named = [self._bench.path.parent / name for name in recipe.values("--config")]
+        return [model for file, model in self._models.items() if named and _is_same_file(file, named[0])]
 
     def _check_whole_text(self, version: Version) -> tuple[Run, list[SpecTheorem]]:
         """The ordinary run of the whole text, with its audit.  Known results are not computed again."""
@@ -395,18 +396,15 @@ class _ModuleRepairer:
 
     def _add_new_checks(self, version: Version, protected: frozenset[str]) -> Version:
         """Add a theorem for each property of the model that has none."""
-        bench, recipe = self._bench, recipe_of(version.text)
+        recipe = recipe_of(version.text)
         if "--property" in recipe.words or "--spec" in recipe.words:
             return version
-        named = [bench.path.parent / name for name in recipe.values("--config")]
-        for model in (m for file, m in self._models.items() if named and _is_same_file(file, named[0])):
+        for model in self._list_own_models(recipe):
             claimed = (c for c in model.checks if c.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY))
             for check in (c for c in claimed if c.name not in recipe.unproved):
                 if any(model.is_stated(check, version.module, t) for t in version.module.theorems):
                     continue
-                outcomes = model.outcomes((), self._options.max_states, bench.status)
-                if false := [outcome for outcome in outcomes if outcome.verdict == "violated"]:
-                    raise FalseProperty(false)
+                self._test_model(model, ())
                 if (proof := self._search(_strip_proofs(version), check.name, ())) is None:
                     self._note(f"no proof was found for {check.name}; the gate tests it in the model")
                 else:
@@ -452,17 +450,13 @@ class _ModuleRepairer:
             outcome = CheckOutcome(answer.check, finding=replace(finding, coverage=coverage))
             if is_refutation(outcome):
                 raise FalseProperty([outcome])
-        if (
-            answer is None
-            or answer.attempt is None
-            or not answer.attempt.proved
-            or not answer.attempt.problem
-        ):
+        attempt = answer.attempt if answer else None
+        if answer is None or attempt is None or not attempt.proved or not attempt.problem:
             return None
-        module = answer.attempt.problem.system.module
+        module = attempt.problem.system.module
         present = {digest(a.statement, program.main) for a in program.main.assumes}
-        unasked = [f for _, f in answer.attempt.assumptions if digest(f, module) not in present]
-        if (proof := prove_without(answer.attempt, unasked, workspace, bench.prover)) is None:
+        unasked = [f for _, f in attempt.assumptions if digest(f, module) not in present]
+        if (proof := prove_without(attempt, unasked, workspace, bench.prover)) is None:
             self._note(
                 f"a proof was found that needs a new assumption; to add it: {_suggest_command(unasked)}"
             )
@@ -481,8 +475,7 @@ class _ModuleRepairer:
 
     def _extend_own_model(self, text: str) -> str:
         """Extend the module of the model for which the proof was generated, so that a search can use it."""
-        named = [self._bench.path.parent / name for name in recipe_of(text).values("--config")]
-        own = [m.model.module for file, m in self._models.items() if named and _is_same_file(file, named[0])]
+        own = [configured.model.module for configured in self._list_own_models(recipe_of(text))]
         if not own or not toolbox_specification(Path(own[0].path)):
             return text
         extended = extending(ModuleEditor(text).tree, text, [own[0].name])

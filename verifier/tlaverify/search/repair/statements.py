@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
+from itertools import count
 from typing import TypeAlias
 
 from tlaverify.check.proofs.edit import Edit, ModuleEditor
@@ -101,8 +102,7 @@ def list_substeps(node: Provable) -> tuple[ast.Step, ...]:
 def generate_new_labels(steps: Iterable[ast.Step]) -> Iterator[str]:
     """Numbers that no step of the list has."""
     number = max((int(s.id.label) for s in steps if s.id.label and s.id.label.isdecimal()), default=0)
-    while True:
-        yield str(number := number + 1)
+    return map(str, count(number + 1))
 
 
 def find_last_named(steps: Iterable[ast.Step]) -> ast.Step:
@@ -157,6 +157,10 @@ class Induction:
         """The steps of the initiation or the consecution that prove one conjunct each, by its name."""
         names = set(map(name_of, self.conjuncts)) - {""}
         return {get_predicate(s): s for s in list_substeps(side) if s.id.label and get_predicate(s) in names}
+
+    def list_steps(self) -> list[tuple[str, ast.Step]]:
+        """Those of both sides."""
+        return [pair for side in self.sides for pair in self.find_steps(side).items()]
 
 
 def list_inductions(module: ast.Module) -> list[Induction]:

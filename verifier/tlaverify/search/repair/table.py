@@ -67,12 +67,9 @@ def take_proof(
     bench: Workbench, text: str, baseline: Version, protected: frozenset[str], table: InductionTable
 ) -> Version | None:
     """The table's proof, if it changes nothing but generated proofs of the file ``text``."""
-    new = table.proof
-    if (
-        new is None
-        or recipe_of(new).words != recipe_of(text).words
-        or read_digests(new) == read_digests(text)
-    ):
+    if (new := table.proof) is None or recipe_of(new).words != recipe_of(text).words:
+        return None
+    if read_digests(new) == read_digests(text):
         return None
     old_file, new_file = (read_proof_file(source_of(bench.path, one)) for one in (text, new))
     if new_file.tail != old_file.tail:  # the user has edited a generated part

@@ -134,11 +134,9 @@ class _Words:
     def name_field(self, term: Term) -> str:
         """The name of the field in ``r.f`` or ``r.f = e``."""
         term = term.args[0] if is_builtin(term, "=") else term
-        return (
-            self.name_value(term.args[1])
-            if is_builtin(term, "APPLY") and isinstance(term.args[1], Str)
-            else ""
-        )
+        if is_builtin(term, "APPLY") and isinstance(term.args[1], Str):
+            return self.name_value(term.args[1])
+        return ""
 
     def _name_equation(self, left: Term, right: Term, holds: bool) -> str:
         one, two, sign = self.name_value(left), self.name_value(right), "" if holds else "Not"

@@ -186,20 +186,14 @@ class Lemma:
         """Whether the lemma is true in all states of the sample."""
         used = {v for x in self.literals for v in x.variables}
         if len(used) == len(self.sorts) and sample not in self._instances:
-            return (
-                self.find_violation(sample) is None
-            )  # most candidates are false, and never need all instances
+            # Most candidates are false, and never need all instances.
+            return self.find_violation(sample) is None
         for true, false in self.list_instances(sample):
             states = sample.all
-            for bit in list_ones(true):
-                states &= sample.columns[bit]
+            for bit in list_ones(true | false):
+                states &= sample.columns[bit] if true >> bit & 1 else ~sample.columns[bit]
                 if not states:
                     break
-            else:
-                for bit in list_ones(false):
-                    states &= ~sample.columns[bit]
-                    if not states:
-                        break
             if states:
                 return False
         return True

@@ -7,6 +7,7 @@ is trusted.
 
 from collections.abc import Callable
 
+from tlaverify.induction.problem.clauses import NUMBERS
 from tlaverify.induction.problem.types import INDICES
 from tlaverify.kernel.binders import forall, map_body, open_bind
 from tlaverify.kernel.rewrite import conjuncts, substitute
@@ -32,27 +33,33 @@ _Clause = tuple[list[Term], list[Term]]
 def make_readable(formula: Term, holds: Callable[[Term], bool]) -> Term:
     r"""Apply ``eliminate_numbers``, and write ``\A i \in 1..Len(q)`` for an index. ``holds`` is as there."""
     formula = eliminate_numbers(formula, holds)
-    if not isinstance(formula, Bind) or formula.binder is not Binder.FORALL:
+    if (clause := _open_clause(formula)) is None:
         return formula
-    bounds, body = open_bind(formula)
-    if not is_builtin_of(body, ("=>", "~")):
-        return formula
-    given, plain, indices = list(conjuncts(body.args[0])), list(bounds), list[Bound]()
+    bounds, given, shown = clause
+    ranged = {b.symbol for b in bounds if b.domain in (builtin("Nat"), INDICES)}
+    plain: dict[Term, Bound] = {ref(b.symbol): b for b in bounds}
+    indices = []
     for premise in list(given):
         if is_builtin(premise, "\\in") and is_builtin(interval := premise.args[1], ".."):
-            bound = next((b for b in plain if ref(b.symbol) == premise.args[0]), None)
-            ranged = {b.symbol for b in bounds if b.domain in (builtin("Nat"), INDICES)}
-            if (
-                bound
-                and bound.symbol in ranged
-                and interval.args[0] == Num(1)
-                and ranged.isdisjoint(interval.free)
-            ):
+            is_index = premise.args[0] in plain and plain[premise.args[0]].symbol in ranged
+            if is_index and interval.args[0] == Num(1) and ranged.isdisjoint(interval.free):
                 given.remove(premise)
-                plain.remove(bound)
-                indices.append(Bound(bound.symbol, interval))
-    restated = build_implication(given, list(body.args[1:])) if given or body.args[1:] else builtin("FALSE")
-    return forall([*plain, *indices], restated) if indices else formula
+                indices.append(Bound(plain.pop(premise.args[0]).symbol, interval))
+    restated = build_implication(given, shown) if given or shown else builtin("FALSE")
+    return forall([*plain.values(), *indices], restated) if indices else formula
+
+
+def _open_clause(formula: Term) -> tuple[list[Bound], list[Term], list[Term]] | None:
+    """The variables, the premises and the conclusions of a quantified implication or negation."""
+    if not isinstance(formula, Bind) or formula.binder is not Binder.FORALL:
+        return None
+    bounds, body = open_bind(formula)
+    if not is_builtin_of(body, ("=>", "~")):
+        return None
+    shown = body.args[1:]  # a negation has no conclusion
+    if shown and is_builtin(shown[0], "\\/"):
+        shown = shown[0].args
+    return list(bounds), list(conjuncts(body.args[0])), list(shown)
 
 
 def eliminate_numbers(formula: Term, holds: Callable[[Term], bool]) -> Term:
@@ -61,36 +68,26 @@ def eliminate_numbers(formula: Term, holds: Callable[[Term], bool]) -> Term:
     holds  whether a state predicate is true in all known states.  The restated lemma need not be, because
            the term that replaces a variable may be outside the variable's domain.
     """
-    if not isinstance(formula, Bind) or formula.binder is not Binder.FORALL:
+    if (clause := _open_clause(formula)) is None:
         return formula
-    variables, body = open_bind(formula)
-    if not is_builtin_of(body, ("=>", "~")):
-        return formula
-    given = list(conjuncts(body.args[0]))
-    shown = list(body.args[1:])  # a negation has no conclusion
-    if shown and is_builtin(conclusion := shown[0], "\\/"):
-        shown = list(conclusion.args)
+    variables, given, shown = clause
     bounds = list(variables)
-    for bound in variables:
-        if not is_builtin_of(bound.domain, ("Nat", "Int")):
-            continue
-        if found := _instantiate_at_bound(bound.symbol, given, shown) or _instantiate_greatest(
-            bound.symbol, given, shown
+    for bound in (b for b in variables if is_builtin_of(b.domain, NUMBERS)):
+        number = bound.symbol
+        if found := _instantiate_at_bound(number, given, shown) or _instantiate_greatest(
+            number, given, shown
         ):
             given, shown = found
             bounds.remove(bound)
     shown = [conjunction([c for c in conjuncts(t) if c not in given]) for t in shown]
-    restated = build_implication(list(dict.fromkeys(given)), shown)
-    restated = forall(bounds, restated)
-    return restated if len(bounds) == len(formula.bounds) or holds(restated) else formula
+    restated = forall(bounds, build_implication(list(dict.fromkeys(given)), shown))
+    return restated if len(bounds) == len(variables) or holds(restated) else formula
 
 
 def keeps_numbers(formula: Term) -> bool:
     """Whether the lemma still quantifies over all numbers after ``eliminate_numbers``."""
     restated = eliminate_numbers(formula, lambda _: True)
-    return isinstance(restated, Bind) and any(
-        is_builtin_of(b.domain, ("Nat", "Int")) for b in restated.bounds
-    )
+    return isinstance(restated, Bind) and any(is_builtin_of(b.domain, NUMBERS) for b in restated.bounds)
 
 
 def _instantiate_at_bound(number: Symbol, given: list[Term], shown: list[Term]) -> _Clause | None:
@@ -103,9 +100,8 @@ def _instantiate_at_bound(number: Symbol, given: list[Term], shown: list[Term]) 
             continue
         term = premise.args[premise.args[0] == ref(number)]
         rest = sorted((t for t in given if t != premise), key=lambda t: number in t.free)
-        if number not in term.free and _find_slopes(number, build_implication(rest, shown)) <= _find_slopes(
-            number, premise
-        ):
+        slopes = _find_slopes(number, build_implication(rest, shown))
+        if number not in term.free and slopes <= _find_slopes(number, premise):
             value = {number: term}
             return [substitute(t, value) for t in rest], [substitute(t, value) for t in shown]
     return None

@@ -184,9 +184,13 @@ class CtiOracle:
         if isinstance(target, TypeLemma):
             return [encode_step(self._encode_escapes(target.variable))]
         fails = self._goal_fails if target is None else self._fails[target]
+        return [fails, encode_step(self._list_possible()) if self.escaping else self._possible[action]]
+
+    def _list_possible(self) -> dict[Term, Lit]:
+        """For each action, the literal that says that the states are one of its steps."""
         if self.escaping:
-            return [fails, encode_step({a: own.possible for a, own in self._ground_escapes().items()})]
-        return [fails, self._possible[action]]
+            return {action: own.possible for action, own in self._ground_escapes().items()}
+        return {action: self._possible[action] for action in self._cases}
 
     def implies(self, lemma: Lemma, other: Lemma) -> bool:
         """Whether one installed lemma implies another in all states of this instance."""
@@ -198,12 +202,7 @@ class CtiOracle:
         return self.check(lemmas, cti.target, action) is Consecution.HOLDS
 
     def _find_action(self, cti: CTI) -> Term | None:
-        cases = (
-            {a: own.possible for a, own in self._ground_escapes().items()}
-            if self.escaping
-            else self._possible
-        )
-        return next((a for a in self._cases if cti.model.holds(cases[a])), None)
+        return next((action for action, lit in self._list_possible().items() if cti.model.holds(lit)), None)
 
     def find_escaping_action(self, cti: CTI) -> Term | None:
         """The action of a CTI for a type; None for other CTIs."""
@@ -279,10 +278,8 @@ class CtiOracle:
         except (Unclear, TooLarge, NotExplored):
             return None
         circuit = self._step.circuit
-        preserves = circuit.and_(
-            [*changes, -(self._goal_fails if cti.target is None else self._fails[cti.target])]
-        )
-        return circuit.or_([*(-g for g in guards), preserves])
+        fails = self._goal_fails if cti.target is None else self._fails[cti.target]
+        return circuit.or_([*(-g for g in guards), circuit.and_([*changes, -fails])])
 
     def slice(self, cti: CTI) -> frozenset[Symbol]:
         """The variables that decide whether the CTI's step falsifies its target (Schultz et al., 2024)."""
@@ -415,11 +412,9 @@ class CtiOracle:
         before: list[Lit] = []
         after: list[Lit] = []
         for true, false in lemma.list_instances(self.sample):
-            for literals, later in ((before, False), (after, True)):
+            for cubes, later in ((before, False), (after, True)):
                 cube = [self._encode_literal(b, later) for b in list_ones(true)]
-                literals.append(
-                    circuit.and_(cube + [-self._encode_literal(b, later) for b in list_ones(false)])
-                )
+                cubes.append(circuit.and_(cube + [-self._encode_literal(b, later) for b in list_ones(false)]))
         self._assume[lemma] = -circuit.or_(before)
         self._fails[lemma] = circuit.or_(after)
 

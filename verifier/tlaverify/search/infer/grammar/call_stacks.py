@@ -39,15 +39,11 @@ def guess_call_stacks(problem: Problem, samples: Sequence[Sample]) -> Iterator[T
     parts = structure.list_state_parts(problem.typing.types)
     for (stack, type_), (control, _) in product(parts, parts):
         name = variables_in(control.term, definitions)[0].name
-        if (
-            is_builtin(structure.unfold(type_), "Seq")
-            and Str(name) in subterms(type_)
-            and [b.domain for b in stack.parameters] == [b.domain for b in control.parameters]
-        ):
-            names = (
-                fresh(pick_unused_name("p", problem.system.module.scope.names)) for _ in stack.parameters
-            )
-            bounds = tuple(Bound(s, b.domain) for s, b in zip(names, stack.parameters, strict=True))
+        domains = [b.domain for b in stack.parameters]
+        is_stack = is_builtin(structure.unfold(type_), "Seq") and Str(name) in subterms(type_)
+        if is_stack and domains == [b.domain for b in control.parameters]:
+            process = pick_unused_name("p", problem.system.module.scope.names)
+            bounds = tuple(Bound(fresh(process), domain) for domain in domains)
             with suppress(NotExplored):
                 yield from _guess_stack(
                     _rebind(control, bounds), _rebind(stack, bounds), name, bounds, samples

@@ -51,18 +51,12 @@ class Members:
         """The constant set that contains the elements of a set, if the types determine it."""
         if isinstance(domain, Bind):
             inner = domain.bounds[0].domain
-            return (
-                self._find_element_type(inner, sorts)
-                if domain.binder is Binder.FILTER and inner is not None
-                else None
-            )
+            return self._find_element_type(inner, sorts) if inner and domain.binder is Binder.FILTER else None
         if not isinstance(domain, Apply) or domain.args:
             return None
         if domain.op.kind is Kind.BOUND:
             around = sorts.get(domain.op)
-            if is_builtin(around, "SUBSET"):
-                return self._find_element_type(around.args[0], sorts)
-            return None
+            return self._find_element_type(around.args[0], sorts) if is_builtin(around, "SUBSET") else None
         whole = self._types.get(domain.op)
         found = None if whole is None else self._structure.unfold(whole)
         return found.args[0] if is_builtin(found, "SUBSET") else None
@@ -70,8 +64,6 @@ class Members:
     def _find_field_type(self, type_: Term, key: Term) -> Term | None:
         """The type of a field, if all records with this field agree on it."""
         found = self._structure.unfold(type_)
-        if not isinstance(found, Apply):
-            return None
         if is_builtin(found, "\\cup"):
             kinds = {t for a in found.args if (t := self._find_field_type(a, key)) is not None}
             return kinds.pop() if len(kinds) == 1 else None

@@ -60,8 +60,6 @@ def find_type(term: Apply, structure: TypeStructure, types: Mapping[Symbol, Term
         return None
     whole = find_type(term.args[0], structure, types)
     found = None if whole is None else structure.unfold(whole)
-    if not isinstance(found, Apply):
-        return None
     if is_builtin(found, "[->]"):
         return found.args[1]
     if is_builtin(found, "Seq"):

@@ -60,19 +60,22 @@ class AtomTable:
             if key in self._seen:
                 continue
             self._seen.add(key)
-            sorts = tuple(b.domain for b in formula.parameters if b.domain is not None)
-            atom = Atom(
-                len(self.atoms), formula.term, tuple(b.symbol for b in formula.parameters), sorts, tier
-            )
-            if self._fits(atom) and (admitted := self._admit(atom)) is not None:
-                atom = admitted
-                self._ground = [n + s.count(sorts) for n, s in zip(self._ground, self._samples, strict=True)]
-                self.atoms.append(atom)
-                self._by_formula[atom.term, sorts] = atom
+            if self._fits(plain := self._make_atom(formula, tier)) and (atom := self._admit(plain)):
+                counts = (sample.count(atom.sorts) for sample in self._samples)
+                self._ground = [old + count for old, count in zip(self._ground, counts, strict=True)]
+                self._enter(atom)
                 new.append(atom)
-        for sample in self._samples:
-            sample.extend(new)
         return new
+
+    def _make_atom(self, formula: Template, tier: int) -> Atom:
+        sorts = tuple(b.domain for b in formula.parameters if b.domain is not None)
+        return Atom(len(self.atoms), formula.term, tuple(b.symbol for b in formula.parameters), sorts, tier)
+
+    def _enter(self, atom: Atom) -> None:
+        self.atoms.append(atom)
+        self._by_formula[atom.term, atom.sorts] = atom
+        for sample in self._samples:
+            sample.extend([atom])
 
     def state_predicate(self, term: Term) -> Atom:
         """An atom for a predicate that is a lemma by itself and is not combined with others."""
@@ -82,10 +85,7 @@ class AtomTable:
         """This table's atom for a formula. If it is new, the learners do not combine it with others."""
         key = foreign.term, foreign.sorts
         if key not in self._by_formula:
-            atom = self._by_formula[key] = replace(foreign, index=len(self.atoms), tier=_ALONE)
-            self.atoms.append(atom)
-            for sample in self._samples:
-                sample.extend([atom])
+            self._enter(replace(foreign, index=len(self.atoms), tier=_ALONE))
         return self._by_formula[key]
 
     def has(self, predicate: Term) -> bool:
@@ -95,14 +95,8 @@ class AtomTable:
     def relate(self, formulas: Iterable[Template]) -> None:
         """Admit relations between constants. ``generalise`` uses them as side conditions."""
         for formula in dict.fromkeys(map(normalise, formulas)):
-            sorts = tuple(b.domain for b in formula.parameters if b.domain is not None)
-            names = tuple(b.symbol for b in formula.parameters)
-            atom = Atom(len(self.atoms), formula.term, names, sorts, _ALONE)
-            if self._fits(atom):
-                self.atoms.append(atom)
-                self._by_formula[atom.term, sorts] = atom
-                for sample in self._samples:
-                    sample.extend([atom])
+            if self._fits(atom := self._make_atom(formula, _ALONE)):
+                self._enter(atom)
 
     def list_varying(self) -> list[Atom]:
         """The atoms that are true in some reachable states and false in others.

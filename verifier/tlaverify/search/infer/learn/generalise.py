@@ -149,11 +149,8 @@ def _build_most_specific(sample: Sample, row: int, cover: Iterable[int]) -> Lemm
                 guards.append(Guard("<", i, j) if a < b else Guard("<", j, i))
             else:
                 guards.append(Guard("#", i, j))
-        if (
-            isinstance(b, frozenset)
-            and not isinstance(a, frozenset)
-            and any(a in s for s in sample.list_elements(other))
-        ):
+        may_contain = isinstance(b, frozenset) and not isinstance(a, frozenset)
+        if may_contain and any(a in s for s in sample.list_elements(other)):
             guards.append(Guard("\\in" if a in b else "\\notin", i, j))
     return Lemma([sort for _, sort in elements], guards, literals)
 
@@ -192,7 +189,7 @@ def make_refuter(
         bits = sum(1 << bit for bit in chosen)
         alike = next((a for a in reversed(known) if not bits & ~a), None)
         if alike is None:
-            elements = frozenset().union(*(sample.named[bit] for bit in chosen))
+            elements = sample.collect_elements(chosen)
             others = (bit for bit in list_ones(usable) if sample.named[bit] <= elements)
             if (found := generaliser.find_refutation(sample, row, chosen, others)) is None:
                 return None

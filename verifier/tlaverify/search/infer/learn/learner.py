@@ -72,13 +72,8 @@ class SynthesisState:
 
     def select_usable(self, sample: Sample, tier: int, variables: frozenset[Symbol]) -> int:
         """The bits of the ground atoms up to ``tier`` that mention only these variables."""
-        return sum(
-            1 << i
-            for i, (atom, _) in enumerate(sample.ground)
-            if atom.tier <= tier
-            and atom.index not in self.misread
-            and sample.get_variables(atom) <= variables
-        )
+        allowed = sample.select_bits(lambda atom: atom.tier <= tier and atom.index not in self.misread)
+        return allowed & sample.select_bits(lambda atom: sample.get_variables(atom) <= variables)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -93,11 +88,8 @@ class Learner:
     def propose_candidates(self, cti: CTI, state: SynthesisState) -> list[Lemma]:
         """Return lemmas that exclude the CTI and hold in all samples, the best first."""
         written = state.select_written(cti)
-        return (
-            [x for x in written if state.is_inductive(x)]
-            or self.propose_clauses(cti, state, written)
-            or written
-        )
+        inductive = [x for x in written if state.is_inductive(x)]
+        return inductive or self.propose_clauses(cti, state, written) or written
 
     def propose_clauses(self, cti: CTI, state: SynthesisState, written: list[Lemma]) -> list[Lemma]:
         """Return the preferred candidates if none of the ``written`` ones is inductive."""

@@ -61,15 +61,14 @@ class SetCover(Learner):
                     return
                 state.generaliser.forget()
             row, usable = sample.compute_row(cti.before), state.select_usable(sample, tier, variables)
+            refute = make_refuter(state.generaliser, sample, row, usable, _MAX_REFUTATIONS)
             found = covers(
                 sample,
                 row,
                 usable,
                 cost - tier_cost,
                 self.max_elements[tier],
-                refute=make_refuter(state.generaliser, sample, row, usable, _MAX_REFUTATIONS)
-                if state.model in state.held
-                else lambda _: None,
+                refute=refute if state.model in state.held else lambda _: None,
             )
             lemmas = (state.generaliser.build_lemma(sample, row, cover) for cover in found)
             allowed = (x for x in lemmas if x and x not in state.banned)

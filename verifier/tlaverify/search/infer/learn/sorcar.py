@@ -50,10 +50,8 @@ class Sorcar(Learner):
                     refute=refute,
                 )
                 lemmas = dict.fromkeys(state.generaliser.build_lemma(sample, row, cover) for cover in found)
-                new = sorted(
-                    cti.list_violated(x for x in lemmas if x and x not in state.banned),
-                    key=lambda x: x.weight,
-                )
+                allowed = cti.list_violated(x for x in lemmas if x and x not in state.banned)
+                new = sorted(allowed, key=lambda x: x.weight)
                 if provable := [x for x in new if not keeps_numbers(state_lemma(x))]:
                     return provable
                 with_numbers = with_numbers or new

@@ -133,20 +133,12 @@ class Synthesis:
             return []
         system, sample = self.problem.system, self.oracles[0].sample
         if target is None:
-            variables = variables_in(
-                conjunction([self.problem.searched, *self.problem.steps]), system.definitions
-            )
+            goal = conjunction([self.problem.searched, *self.problem.steps])
+            variables = variables_in(goal, system.definitions)
         else:
             variables = tuple(v for x in target.literals for v in sample.get_variables(x.atom))
         needed = get_dependencies(system).reach(variables)
         return [lemma for v, lemma in self.state.types.items() if v in needed]
-
-    def run(self) -> LemmaProposal | Stop:
-        """Return an invariant without a CTI in any instance, or the reason for stopping."""
-        while True:
-            found = self.find_candidate()
-            if isinstance(found, Stop) or self.passes_tests(found):
-                return found
 
     def find_candidate(
         self,
@@ -155,7 +147,7 @@ class Synthesis:
         share: float = 0.0,
         is_late: Callable[[], bool] = lambda: False,
     ) -> LemmaProposal | Stop:
-        """Like ``run``, but without the test instances.  A proof makes them unnecessary.
+        """Return an invariant without a CTI in the searched instances, or the reason for stopping.
 
         rounds  pause when ``self.rounds`` reaches this number. Another call resumes the search.
         share   cheap rounds go on until the search has used this share of its budget.
@@ -191,7 +183,7 @@ class Synthesis:
         return sum(o.work for o in self.oracles) / (self.strategy.max_work * self.budget)
 
     def is_inductive(self, graph: LemmaProposal) -> bool:
-        """Whether the SAT solver has shown the result of ``run`` inductive in every instance it was asked."""
+        """Whether the SAT solver has shown the candidate inductive in every instance it was asked."""
         return not self._undecided and all(graph.check(o) is Consecution.HOLDS for o in self.oracles)
 
     def add_instance(self, counterexample: Counterexample) -> bool:

@@ -8,7 +8,7 @@ Source: Een, Mishchenko and Brayton, "Efficient implementation of property direc
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from itertools import combinations
 from typing import Any, Final
@@ -54,65 +54,70 @@ class UnsatCores(SetCover):
         oracle, sample, row, generaliser = cti.oracle, cti.oracle.sample, cti.row, state.generaliser
         found: dict[Lemma | None, None] = {}
         if (harmless := oracle.encode_harmless(cti)) is not None:
-            usable = _select_bits(sample, lambda atom: atom.tier == 0 and atom.index not in state.misread)
+            usable = sample.select_bits(lambda atom: atom.tier == 0 and atom.index not in state.misread)
             # instead of "not all members of Q are secondaries", a lemma names the member that is not one
-            usable &= ~_select_bits(sample, lambda atom: atom.quantified) | row
-            clauses = _propose_clauses(
-                oracle, generaliser, harmless, row, usable, max_members=self.max_members
-            )
+            usable &= ~sample.select_bits(lambda atom: atom.quantified) | row
+            clauses = self._find_clauses(cti, generaliser, harmless, usable)
             for clause in sorted(clauses, key=len)[:_MAX_CLAUSES]:
                 for chosen in (clause, _strengthen(oracle, generaliser, row, clause, usable)):
                     found[generaliser.build_lemma(sample, row, chosen)] = None
         lemmas = cti.list_violated(x for x in found if x and x not in state.banned)
         return sorted(lemmas, key=lambda x: x.weight) or super().propose_clauses(cti, state, written)
 
+    def _find_clauses(
+        self, cti: CTI, generaliser: Generaliser, harmless: Lit, usable: int
+    ) -> list[tuple[int, ...]]:
+        """Return clauses that negate a subset of an unsat core and hold in all samples.
 
-def _propose_clauses(
-    oracle: CtiOracle, generaliser: Generaliser, harmless: Lit, row: int, usable: int, max_members: int
-) -> list[tuple[int, ...]]:
-    """Return clauses that negate a subset of an unsat core and hold in all samples.
+        Cores that mention few single servers are tried first.  What is true of each quorum is true for any
+        number of servers, but two servers are a quorum only if there are three.
+        """
+        oracle, sample, row = cti.oracle, cti.oracle.sample, cti.row
+        unequal = sample.select_bits(_equates_parameter) & ~row  # x = 2 says more than x # 0
+        members = _map_members(sample)
+        found: dict[tuple[int, ...], None] = {}
+        for count in range(self.max_members + 1):
+            for named in combinations(members, count):
+                allowed = usable
+                for member, bits in members.items():
+                    allowed &= usable if member in named else ~bits
+                for some in (allowed & ~unequal, allowed):
+                    for core in oracle.find_unsat_cores(harmless, row, some, _TRIES):
+                        found.update(dict.fromkeys(_find_true_parts(generaliser, sample, row, core)))
+            if found and min(map(len, found)) <= _SHORT:
+                break
+        return list(found)
 
-    Cores that mention few single servers are tried first.  What is true of each quorum is true for any
-    number of servers, but two servers are a quorum only if there are three.
+
+def _make_judge(
+    generaliser: Generaliser, sample: Sample, row: int
+) -> Callable[[Sequence[int], Sequence[int]], bool]:
+    """A test whether a clause is short and holds in all samples.  It gets the atoms of similar clauses, too.
+
+    A clause can be true of the elements in the core only because one of them is special, such as the least
+    number.  Other elements then refute it, and each such refutation also rules out similar clauses.
     """
-    sample = oracle.sample
-    unequal = _select_bits(sample, lambda atom: _compares(atom, "=")) & ~row  # x = 2 says more than x # 0
-    members = _map_members(sample)
-    found: dict[tuple[int, ...], None] = {}
-    for count in range(max_members + 1):
-        for named in combinations(members, count):
-            allowed = usable
-            for member, bits in members.items():
-                allowed &= usable if member in named else ~bits
-            for some in (allowed & ~unequal, allowed):
-                for core in oracle.find_unsat_cores(harmless, row, some, _TRIES):
-                    found.update(dict.fromkeys(_find_true_parts(generaliser, sample, row, core)))
-        if found and min(map(len, found)) <= _SHORT:
-            break
-    return list(found)
+    refuted: list[frozenset[int]] = []
+
+    def is_lemma(chosen: Sequence[int], others: Sequence[int]) -> bool:
+        if len(sample.collect_elements(chosen)) > _MAX_VARIABLES or any(
+            r.issuperset(chosen) for r in refuted
+        ):
+            return False
+        if (against := generaliser.find_refutation(sample, row, chosen, others)) is not None:
+            refuted.append(against)
+        return against is None
+
+    return is_lemma
 
 
 def _find_true_parts(generaliser: Generaliser, sample: Sample, row: int, core: int) -> list[tuple[int, ...]]:
-    """Return the shortest subsets of the core whose generalised clauses hold in all samples.
-
-    A clause can be true of the elements in the core only because one of them is special, such as the least
-    number.  Other elements then refute it, and each such refutation also rules out other clauses.
-    """
-    literals = list(list_ones(core))
+    """Return the shortest subsets of the core whose generalised clauses hold in all samples."""
+    literals, is_lemma = list(list_ones(core)), _make_judge(generaliser, sample, row)
     if len(literals) > _MAX_CORE_LITERALS:
         return []
-    refuted: list[frozenset[int]] = []
     for size in range(1, min(_MAX_LITERALS, len(literals)) + 1):
-        found = []
-        for chosen in combinations(literals, size):
-            if not _is_short(sample, chosen) or any(known.issuperset(chosen) for known in refuted):
-                continue
-            against = generaliser.find_refutation(sample, row, chosen, literals)
-            if against is None:
-                found.append(chosen)
-            else:
-                refuted.append(against)
-        if found:
+        if found := [chosen for chosen in combinations(literals, size) if is_lemma(chosen, literals)]:
             return found
     return []
 
@@ -129,37 +134,20 @@ def _strengthen(
     holds = [c if row >> i & 1 else typed.all & ~c for i, c in enumerate(typed.columns)]
     choices = [i for i in list_ones(usable) if holds[i] != typed.all]
     choices.sort(key=lambda i: holds[i].bit_count(), reverse=True)
-    refuted: list[frozenset[int]] = []
-    todo = list(clause)
+    todo, is_lemma = list(clause), _make_judge(generaliser, sample, row)
     while todo:
         old = todo.pop(0)
         rest = [x for x in clause if x != old]
         weaker = [i for i in choices if i not in clause and not holds[old] & ~holds[i]]
-        elements = _count_elements(sample, clause)
+        elements = len(sample.collect_elements(clause))
         for new in weaker:
             chosen = (*rest, new)
-            if holds[new] == holds[old] and _count_elements(sample, chosen) >= elements:
+            if holds[new] == holds[old] and len(sample.collect_elements(chosen)) >= elements:
                 continue  # it says the same of no fewer elements
-            if not _is_short(sample, chosen) or any(known.issuperset(chosen) for known in refuted):
-                continue
-            against = generaliser.find_refutation(sample, row, chosen, [*rest, *weaker])
-            if against is None:
-                clause = chosen
-                todo = [x for x in clause if x != new]
+            if is_lemma(chosen, [*rest, *weaker]):
+                clause, todo = chosen, rest
                 break
-            refuted.append(against)
     return clause
-
-
-def _is_short(sample: Sample, clause: Iterable[int]) -> bool:
-    """Whether the atoms mention few enough elements."""
-    return _count_elements(sample, clause) <= _MAX_VARIABLES
-
-
-def _count_elements(sample: Sample, clause: Iterable[int]) -> int:
-    """The number of elements that the atoms mention."""
-    ground = (sample.ground[bit] for bit in clause)
-    return len({e for atom, own in ground for e in zip(own, atom.sorts, strict=True)})
 
 
 def _map_members(sample: Sample) -> dict[Any, int]:
@@ -174,22 +162,9 @@ def _map_members(sample: Sample) -> dict[Any, int]:
     return out
 
 
-def _select_bits(sample: Sample, chosen: Callable[[Atom], bool]) -> int:
-    """The ground instances of the chosen atoms."""
-    known: dict[int, bool] = {}
-    out = 0
-    for i, (atom, _) in enumerate(sample.ground):
-        if atom.index not in known:
-            known[atom.index] = chosen(atom)
-        out |= known[atom.index] << i
-    return out
-
-
-def _compares(atom: Atom, relation: str) -> bool:
+def _equates_parameter(atom: Atom) -> bool:
     """Whether the atom compares a part of the state with a parameter: ``term[s] = t``."""
     last = unfold_head(atom.term, {})
     if is_builtin(last, "/\\"):
         last = last.args[-1]
-    return is_builtin(last, relation) and any(
-        isinstance(a, Apply) and a.op in atom.parameters for a in last.args
-    )
+    return is_builtin(last, "=") and any(isinstance(a, Apply) and a.op in atom.parameters for a in last.args)

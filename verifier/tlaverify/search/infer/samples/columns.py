@@ -298,11 +298,9 @@ class Columns:
         whole = cache(lambda: compile_(term, names))
 
         def group_by_states(values: Elements) -> Partition:
-            function = whole()
-            self._instance.count_calls(function, len(self._group_states(term)))
-            return _group_by_result(
-                function, (((state, *values), bits) for state, bits in self._group_states(term)), 0
-            )
+            function, groups = whole(), self._group_states(term)
+            self._instance.count_calls(function, len(groups))
+            return _group_by_result(function, (((state, *values), bits) for state, bits in groups), 0)
 
         if not is_builtin_of(term, _SIMPLE) or not self._is_simple(term):
             return group_by_states
@@ -331,9 +329,8 @@ class Columns:
         """Whether the term is constant, or only applies simple operators to variables."""
         if is_builtin_of(term, _SIMPLE):
             return all(map(self._is_simple, term.args))
-        return (isinstance(term, Apply) and term.op in self._places) or not variables_in(
-            term, self._definitions
-        )
+        is_variable = isinstance(term, Apply) and term.op in self._places
+        return is_variable or not variables_in(term, self._definitions)
 
     def _group_states(self, term: Term) -> list[tuple[State, int]]:
         """Group the states by the term's variables. Returns pairs (one state, bits of its group)."""

@@ -11,10 +11,9 @@ from typing import Final
 
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.induction.problem.problem import Problem
-from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.mentions import reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Kind, Num, Symbol, Term, builtin, conjunction, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Kind, Num, Symbol, builtin, conjunction, is_builtin, is_builtin_of
 from tlaverify.models.evaluate.reach import Reach
 from tlaverify.models.evaluate.values import FiniteFunction, Value, pairs
 from tlaverify.models.states.bounds import StateBounds, numbers_in
@@ -23,7 +22,6 @@ from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.states.walks import spread
 from tlaverify.models.systems.numerals import numerals_in
-from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.trace import Trace, TraceSearch, Violated, search_instance
 from tlaverify.search.infer.samples.sample import Sample
 from tlaverify.search.infer.samples.sizes import (
@@ -66,11 +64,7 @@ class Instances:
     def __init__(self, problem: Problem, limit: int = SEARCH_STATES, sequences: bool = False) -> None:
         self.problem = problem
         system = problem.system
-        parts = [
-            t
-            for type_ in problem.typing.types.values()
-            for t in _list_unfolded_subterms(type_, system.definitions)
-        ]
+        parts = reached_subterms(problem.typing.types.values(), system.definitions)
         self._longest: Final = int(sequences)
         self._spread = bool(self._longest)
         self._width: Final = max((len(t.args) for t in parts if is_builtin_of(t, ("\\X", "<<>>"))), default=1)
@@ -114,13 +108,11 @@ class Instances:
         states = list(dict.fromkeys(tuple(state[v] for v in system.variables) for state in model.states))
         values = {*model.constants.values(), *(value for state in states for value in state)}
         seen = {n for value in values for n in numbers_in(value)}
-        numbers = sorted(seen | set(range(self._lowest, 2 if states else MAX_NUMBERS)), key=abs)[
-            :_MAX_MODEL_NUMBERS
-        ]
+        seen.update(range(self._lowest, 2 if states else MAX_NUMBERS))
+        numbers = sorted(seen, key=abs)[:_MAX_MODEL_NUMBERS]
         lengths = (len(x) for value in values for x in _list_sequences(value))
-        bounds = StateBounds(
-            tuple(sorted(numbers)), min(max((2, *lengths)), MAX_NUMBERS) if states else MAX_NUMBERS
-        )
+        longest = min(max((2, *lengths)), MAX_NUMBERS) if states else MAX_NUMBERS
+        bounds = StateBounds(tuple(sorted(numbers)), longest)
         instance = Instance(system, model.constants, reach=Reach(bounds.wider, MAX_NUMBERS), in_order=True)
         states = list(filter(bounds, states)) if states else spread(instance, TEST_STATES, bounds)
         return Sample(instance, states, False, bounds) if states else None
@@ -381,15 +373,6 @@ def _add_element(constant: Symbol, size: Size) -> Size | None:
 
 def _lengthen_sequences(size: Size) -> Size | None:
     return replace(size, longest=size.longest + 1) if size.longest < MAX_NUMBERS else None
-
-
-def _list_unfolded_subterms(type_: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
-    """The subterms of a type, also of the definitions that it uses."""
-    for term in subterms(type_):
-        found = unfold_head(term, definitions)
-        yield found
-        if found != term:
-            yield from _list_unfolded_subterms(found, definitions)
 
 
 def _list_sequences(value: Value) -> Iterator[tuple[Value, ...]]:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import cache
 from itertools import product
 from math import prod
 from operator import itemgetter
@@ -62,11 +63,6 @@ class _Group:
                 if _holds(test, state, elements)
             )
         return found
-
-
-def _make_lone_atom(predicate: Term) -> Atom:
-    """An atom that is not part of the vocabulary."""
-    return Atom(-1, predicate, (), (), 0)
 
 
 def _holds(test: Callable[..., Any], state: State, elements: tuple[Any, ...]) -> bool:
@@ -145,7 +141,7 @@ class Sample:
         """Evaluate the atoms in all states, unless they are known."""
         places = {v: i for i, v in enumerate(self.instance.system.variables)}
         for atom in atoms:
-            if self.knows(atom):
+            if atom.index in self._atoms:
                 continue
             self._atoms[atom.index] = frozenset(variables_in(atom.term, self.instance.system.definitions))
             self.columns.extend(self._compute_columns(atom))
@@ -153,8 +149,8 @@ class Sample:
             if not used:
                 self.relations.append(atom)
             group = self._groups.setdefault(tuple(used), _Group(self.instance, used))
-            group.add(len(self.ground), atom, product(*(self.list_elements(s) for s in atom.sorts)))
-            for elements in product(*(self.list_elements(s) for s in atom.sorts)):
+            group.add(len(self.ground), atom, self._list_arguments(atom))
+            for elements in self._list_arguments(atom):
                 self.index[atom.index, elements] = len(self.ground)
                 self.ground.append((atom, elements))
                 self.named.append(frozenset(zip(atom.sorts, elements, strict=True)))
@@ -176,15 +172,22 @@ class Sample:
             return self._found.compute(atom)
         except UNDEFINED:
             test = self.instance.predicate(atom.term, atom.parameters)
-            columns = []
-            for elements in product(*map(self.list_elements, atom.sorts)):
-                true_in = (n for n, state in enumerate(self.states) if _holds(test, state, elements))
-                columns.append(sum(1 << n for n in true_in))
-            return columns
+            return [
+                sum(1 << n for n, state in enumerate(self.states) if _holds(test, state, elements))
+                for elements in self._list_arguments(atom)
+            ]
 
-    def knows(self, atom: Atom) -> bool:
-        """Whether the atom has been evaluated."""
-        return atom.index in self._atoms
+    def _list_arguments(self, atom: Atom) -> Iterator[tuple[Any, ...]]:
+        return product(*map(self.list_elements, atom.sorts))
+
+    def select_bits(self, is_wanted: Callable[[Atom], bool]) -> int:
+        """The ground instances of the wanted atoms."""
+        is_wanted = cache(is_wanted)
+        return sum(1 << bit for bit, (atom, _) in enumerate(self.ground) if is_wanted(atom))
+
+    def collect_elements(self, bits: Iterable[int]) -> frozenset[object]:
+        """The elements that these ground atoms mention."""
+        return frozenset().union(*(self.named[bit] for bit in bits))
 
     def get_variables(self, atom: Atom) -> frozenset[Symbol]:
         """The variables that a known atom mentions."""
@@ -196,13 +199,12 @@ class Sample:
         # The evaluator decides a quantifier over Nat exactly, but far more slowly than the columns.
         is_slow = any(is_builtin_of(t, ("Nat", "Int")) for t in subterms(predicate))
         some = self.states[:: len(self.states) // (_FEW if is_slow else _SOME) + 1]
-        return all(_holds(test, s, ()) for s in some) and self._compute_columns(
-            _make_lone_atom(predicate)
-        ) == [self.all]
+        lone = Atom(-1, predicate, (), (), 0)  # it is not part of the vocabulary
+        return all(_holds(test, s, ()) for s in some) and self._compute_columns(lone) == [self.all]
 
     def varies(self, atom: Atom) -> bool:
         """Whether some ground instance of the atom is true in some states and false in others."""
-        rows = product(*(self.list_elements(s) for s in atom.sorts))
+        rows = self._list_arguments(atom)
         return any(self.columns[self.index[atom.index, row]] not in (0, self.all) for row in rows)
 
     def compute_row(self, state: State) -> int:

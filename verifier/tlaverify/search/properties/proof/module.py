@@ -80,12 +80,11 @@ class _Builder:
             w.abbreviations.add(ranking, w.take_name, w.print_block)
         module, units = self.write_module(), [*w.abbreviations.units]
         for unit in module.units:
-            if (formula := premises.get(unit.name)) is None:
-                units.append(unit)
-            else:
-                units.append(
-                    replace(unit, statement=self._invariance.scope.print_block(w.abbreviations.fold(formula)))
+            if (formula := premises.get(unit.name)) is not None:
+                unit = replace(
+                    unit, statement=self._invariance.scope.print_block(w.abbreviations.fold(formula))
                 )
+            units.append(unit)
         return replace(module, units=tuple(w.abbreviations.expand_in(units)))
 
     def write_module(self) -> ProofModule:
@@ -138,19 +137,12 @@ class _Builder:
     def _write_theorems(self) -> Iterator[ModuleUnit]:
         """A lemma for each part, and the theorem that joins them."""
         w, formula, parts = self._w, self._plan.formula, self._plan.parts
-        statement, temporal = (
-            f"{w.specification} => {w.print_conjunct(formula, ())}",
-            w.list_temporal(formula),
-        )
+        statement = f"{w.specification} => {w.print_conjunct(formula, ())}"
+        temporal = w.list_temporal(formula)
         quantified = list(list_quantified_conjuncts(w, formula, f"{self._title}For"))
         if len(parts) == 1 and not w.has_quantifiers(formula):
-            yield ModuleUnit(
-                "THEOREM",
-                w.name("Holds"),
-                statement,
-                self._prove_part(parts[0], temporal),
-                sketch(self._title, parts[0]),
-            )
+            name, proof = w.name("Holds"), self._prove_part(parts[0], temporal)
+            yield ModuleUnit("THEOREM", name, statement, proof, sketch(self._title, parts[0]))
             return
         lemmas: dict[Quantified | None, list[str]] = {}
         for reduced in parts:

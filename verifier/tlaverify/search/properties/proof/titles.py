@@ -16,11 +16,9 @@ from tlaverify.search.properties.reduction import Reduced
 
 
 def name_property(formula: Term) -> str:
-    return (
-        to_camel_case(formula.op.name)
-        if isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED
-        else ""
-    ) or "Goal"
+    if isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED:
+        return to_camel_case(formula.op.name) or "Goal"
+    return "Goal"
 
 
 def name_part(title: str, part: PropertyPart) -> str:

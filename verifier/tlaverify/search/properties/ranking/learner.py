@@ -6,19 +6,20 @@ them, until no state is left. It then drops the components that the others do no
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from functools import cached_property
+from functools import cache, cached_property
 from graphlib import TopologicalSorter
 from itertools import chain
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 from tlaverify.induction.problem.type_structure import Template
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Bound, Num, Term, builtin, conjunction, is_builtin, negation, ref
 from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.houdini import houdini
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.search.properties.enabling import eliminate_enabled, extract_guard
@@ -43,9 +44,6 @@ A longer one only enumerates the states of the small instances.
 """
 _MAX_CASES: Final = 24
 """The number of predicates that are tried as the case of a measure.  Each is combined with each measure."""
-
-
-_T = TypeVar("_T")
 
 
 class _Term(NamedTuple):
@@ -78,6 +76,9 @@ class RankingLearner:
         self._broken: Final[dict[Component, int]] = {}
         self._cases: Final[dict[FairAction, list[Helpful]]] = {}
         self._helpful: Final[dict[FairAction, Helpful | None]] = {}
+        # Each kind of candidate is computed when it is first needed, with quantifiers or without.
+        self._atoms, self._labels = cache(self._list_atoms), cache(self._list_labels)
+        self._numbers, self._positions = cache(self._list_numbers), cache(self._list_positions)
         self._unranked = 0
         """The steps that the last failed ranking has left."""
 
@@ -116,15 +117,9 @@ class RankingLearner:
 
     def list_unranked_actions(self) -> tuple[str, ...]:
         """After ``learn`` has failed: the actions whose steps may repeat for ever, as far as it can tell."""
-        moving = (
-            self._unranked & self._table.compute_truth(builtin("UNCHANGED", self._system.subscript)).false
-        )
-        actions = (
-            action
-            for action in self._system.actions
-            if moving & self._table.compute_truth(action.closed).true
-        )
-        return tuple(dict.fromkeys(action.name for action in actions))
+        truth = self._table.compute_truth
+        moving = self._unranked & truth(builtin("UNCHANGED", self._system.subscript)).false
+        return tuple(dict.fromkeys(a.name for a in self._system.actions if moving & truth(a.closed).true))
 
     def _find_first_steps(self, ranking: Ranking) -> int:
         """The steps that are left before the first component."""
@@ -136,29 +131,25 @@ class RankingLearner:
     def _find_falsifying(self, table: StepTable, fact: Term) -> int:
         """The steps on which an action is false, or before or after which a state predicate is false."""
         false = table.compute_truth(fact).false
-        return (
-            false
-            if mentions_next(fact, self._system.definitions)
-            else false | table.compute_truth(prime(fact)).false
-        )
+        if mentions_next(fact, self._system.definitions):
+            return false
+        return false | table.compute_truth(prime(fact)).false
 
     def _select_inductive(self, candidates: Iterable[Term]) -> tuple[Term, ...]:
         """The largest set of candidates that hold from the trigger on, without those that always hold."""
-        table, pending = self._table, self._table.compute_truth(conjunction(self._empty.pending)).true
-        triggered = pending & table.compute_truth(self._empty.trigger).true
-        kept = [
-            c
-            for c in candidates
-            if not triggered & ~table.compute_truth(c).true and pending & ~table.compute_truth(c).true
-        ]
-        steps = pending & table.compute_truth(prime(conjunction(self._empty.pending))).true
-        steps &= ~table.compute_truth(self._steps).false
-        while True:
-            inside = steps & table.compute_truth(conjunction(kept)).true
-            preserved = [c for c in kept if not inside & ~table.compute_truth(prime(c)).true]
-            if preserved == kept:
-                return tuple(dict.fromkeys(kept))
-            kept = preserved
+
+        def select_steps(formula: Term) -> int:
+            return self._table.compute_truth(formula).true
+
+        def find_broken(kept: list[Term]) -> list[Term]:
+            inside = steps & select_steps(conjunction(kept))
+            return [c for c in kept if inside & ~select_steps(prime(c))]
+
+        pending = select_steps(stays := conjunction(self._empty.pending))
+        triggered = pending & select_steps(self._empty.trigger)
+        steps = pending & select_steps(prime(stays)) & ~self._table.compute_truth(self._steps).false
+        first = [c for c in candidates if not triggered & ~select_steps(c) and pending & ~select_steps(c)]
+        return tuple(houdini(dict.fromkeys(first), find_broken))
 
     def _choose(self, helpful: Sequence[Helpful], left: int) -> Component | None:
         """The first candidate that applies. Those that need no finite set come first."""
@@ -230,12 +221,11 @@ class RankingLearner:
     def _add_cases(self, helpful: Helpful) -> list[Helpful]:
         if helpful.fair not in self._cases:
             table, given = self._table.extend(helpful.bounds), (*helpful.bounds, *self._bounds)
-            atoms = [
-                t
-                for p in self._vocabulary.predicates
-                for _, t in self._vocabulary.list_instances(p, table, given)
-            ]
-            atoms += [p.present for p in self._positions[False] if not p.last]
+            instances = (
+                self._vocabulary.list_instances(p, table, given) for p in self._vocabulary.predicates
+            )
+            atoms = [atom for _, atom in chain.from_iterable(instances)]
+            atoms += [p.present for p in self._positions(False) if not p.last]
             atoms += self._list_identities(helpful.bounds)
             cases = _drop_equivalent(table, (t for atom in atoms for t in (atom, negation(atom))))
             self._cases[helpful.fair] = [replace(helpful, case=case) for case in cases]
@@ -248,11 +238,11 @@ class RankingLearner:
 
     def _list_measures(self, left: int, quantified: bool) -> Iterator[Component]:
         yield from self._rank_labels(left, quantified)
-        yield from self._numbers[quantified]
-        yield from self._positions[quantified]
+        yield from self._numbers(quantified)
+        yield from self._positions(quantified)
 
     def _list_monotone(self, quantified: bool) -> Iterator[Component]:
-        for bounds, atom in self._atoms[quantified]:
+        for bounds, atom in self._atoms(quantified):
             yield from (Monotone(bounds, atom), Monotone(bounds, negation(atom)))
 
     def _list_frontiers(self) -> Iterator[Component]:
@@ -281,7 +271,7 @@ class RankingLearner:
                 steps = table.from_parent(left)
                 atoms = self._list_identities(bounds)
                 atoms += (
-                    a for own, a in (*self._atoms[quantified], *self._atoms[False]) if own in (bounds, ())
+                    a for own, a in (*self._atoms(quantified), *self._atoms(False)) if own in (bounds, ())
                 )
                 found = {}
                 for atom in reversed(atoms):
@@ -294,10 +284,10 @@ class RankingLearner:
                 cases[bounds] = dividing[:_MAX_CASES]
             return cases[bounds]
 
-        for bounds in dict.fromkeys(label.bounds for label, _ in self._labels[quantified]):
+        for bounds in dict.fromkeys(label.bounds for label, _ in self._labels(quantified)):
             for case in list_stable(bounds):
                 yield from self._rank_labels(left, quantified, case, bounds)
-        for measure in self._numbers[quantified]:
+        for measure in self._numbers(quantified):
             if left & self._excludes(measure):
                 yield from (replace(measure, case=case) for case in list_stable(measure.bounds))
 
@@ -305,7 +295,7 @@ class RankingLearner:
         self, left: int, quantified: bool, case: Term = TRUE, only: tuple[Bound, ...] | None = None
     ) -> Iterator[Measure]:
         """Rank the values of a label by the longest path in the graph of its remaining changes."""
-        for (bounds, label), values in self._labels[quantified]:
+        for (bounds, label), values in self._labels(quantified):
             if only not in (None, bounds):
                 continue
             table = self._table.extend(bounds)
@@ -333,7 +323,7 @@ class RankingLearner:
         """For each label, that it has one of the values that may follow the trigger."""
         table = self._table
         steps = self._find_first_steps(replace(self._empty, later=()))
-        for (_, label), values in self._labels[False]:
+        for (_, label), values in self._labels(False):
             later = self._find_later_values(table, label, values, steps)
             triggered = steps & table.compute_truth(self._empty.trigger).true
             first = (v for v in later if triggered & table.compute_truth(builtin("=", label, v)).true)
@@ -343,11 +333,11 @@ class RankingLearner:
     def _list_witnesses(self) -> Iterator[Term]:
         """Existential candidates: some process satisfies a literal, or is at or after a given label."""
         steps = self._find_first_steps(replace(self._empty, later=()))
-        for (bounds, label), values in self._labels[True]:
+        for (bounds, label), values in self._labels(True):
             table = self._table.extend(bounds)
             for later in self._find_later_values(table, label, values, table.from_parent(steps)).values():
                 yield for_some(bounds, _test_label(label, [v for v in values if v in later]))
-        for bounds, atom in self._atoms[True]:
+        for bounds, atom in self._atoms(True):
             yield from (for_some(bounds, atom), for_some(bounds, negation(atom)))
 
     @staticmethod
@@ -371,64 +361,37 @@ class RankingLearner:
 
     @cached_property
     def _literals(self) -> list[Term]:
-        return [t for _, atom in self._atoms[False] for t in (atom, negation(atom))]
+        return [t for _, atom in self._atoms(False) for t in (atom, negation(atom))]
 
-    @cached_property
-    def _atoms(self) -> _Lazy[_Term]:
-        def list_atoms(quantified: bool) -> Iterator[_Term]:
-            yield from self._instantiate(self._vocabulary.predicates, quantified)
-            yield from (_Term(p.bounds, p.present) for p in self._positions[quantified] if not p.last)
+    def _list_atoms(self, quantified: bool) -> list[_Term]:
+        atoms = [*self._instantiate(self._vocabulary.predicates, quantified)]
+        return atoms + [_Term(p.bounds, p.present) for p in self._positions(quantified) if not p.last]
 
-        return _Lazy(list_atoms)
-
-    @cached_property
-    def _labels(self) -> _Lazy[tuple[_Term, list[Term]]]:
+    def _list_labels(self, quantified: bool) -> list[tuple[_Term, list[Term]]]:
         labels = self._vocabulary.labels
-        return _Lazy(
-            lambda q: ((t, values) for label, values in labels for t in self._instantiate([label], q))
-        )
+        return [(one, values) for label, values in labels for one in self._instantiate([label], quantified)]
 
-    @cached_property
-    def _numbers(self) -> _Lazy[Measure]:
-        def list_measures(quantified: bool) -> Iterator[Measure]:
-            numbers = [
-                (bounds, term)
-                for bounds, term in self._instantiate(self._vocabulary.numbers, quantified)
-                if variables_in(term, self._system.definitions)
-                and self._table.extend(bounds).holds_initially(builtin("\\in", term, builtin("Int")))
-            ]
-            for offset in (0, 1):
-                for bounds, term in numbers:
-                    value = builtin("+", term, Num(offset)) if offset else term
-                    yield _make_measure(bounds, value)
+    def _list_numbers(self, quantified: bool) -> list[Measure]:
+        numbers = [
+            (bounds, term)
+            for bounds, term in self._instantiate(self._vocabulary.numbers, quantified)
+            if variables_in(term, self._system.definitions)
+            and self._table.extend(bounds).holds_initially(builtin("\\in", term, builtin("Int")))
+        ]
+        successors = [(bounds, builtin("+", term, Num(1))) for bounds, term in numbers]
+        return [_make_measure(bounds, value) for bounds, value in (*numbers, *successors)]
 
-        return _Lazy(list_measures)
-
-    @cached_property
-    def _positions(self) -> _Lazy[Position]:
-        def list_positions(quantified: bool) -> Iterator[Position]:
-            for queue, elements in self._vocabulary.queues:
-                for element in elements:
-                    both = Template(
-                        builtin("<<>>", queue.term, element.term), (*queue.parameters, *element.parameters)
-                    )
-                    for bounds, pair in self._instantiate([both], quantified):
-                        if is_builtin(pair, "<<>>") and ELEMENT in pair.free:
-                            yield from (
-                                Position(bounds, pair.args[0], pair.args[1], last) for last in (False, True)
-                            )
-
-        return _Lazy(list_positions)
-
-
-class _Lazy(dict[bool, list[_T]]):
-    """The candidates with quantifiers and those without, each computed when it is first needed."""
-
-    def __init__(self, compute: Callable[[bool], Iterable[_T]]) -> None:
-        self._compute = compute
-
-    def __missing__(self, quantified: bool) -> list[_T]:
-        return self.setdefault(quantified, list(self._compute(quantified)))
+    def _list_positions(self, quantified: bool) -> list[Position]:
+        found = []
+        for queue, elements in self._vocabulary.queues:
+            for one in elements:
+                both = Template(builtin("<<>>", queue.term, one.term), (*queue.parameters, *one.parameters))
+                for bounds, pair in self._instantiate([both], quantified):
+                    if is_builtin(pair, "<<>>") and ELEMENT in pair.free:
+                        found += [
+                            Position(bounds, pair.args[0], pair.args[1], last) for last in (False, True)
+                        ]
+        return found
 
 
 def _make_measure(bounds: tuple[Bound, ...], value: Term) -> Measure:
