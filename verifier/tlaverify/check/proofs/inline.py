@@ -7,21 +7,21 @@ After:  ``<1> DEFINE Inv == ...  <1> HIDE DEF Inv  <1>1. ... BY DEF Inv  <1> QED
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof, Draft, DraftStep, StepsProof
-from tlaverify.check.proofs.module import ProofModule
+from tlaverify.check.proofs.module import ModuleUnit
 
 _STEP_NAME: Final = re.compile(r"<(\d+)>(\w+)\Z")
 
 
-def as_one_proof(module: ProofModule) -> StepsProof:
-    """The module's units as steps. It must have no ASSUME."""
+def as_one_proof(units: Sequence[ModuleUnit]) -> StepsProof:
+    """A module's units as steps.  An assumption must have a proof."""
     steps: list[DraftStep] = []
     labels: dict[str, str] = {}
-    for unit in module.units:
+    for unit in units:
         if not unit.keyword:
             body = unit.statement.replace("\n", "\n  ")
             is_instance = body.startswith("INSTANCE ")
@@ -31,7 +31,7 @@ def as_one_proof(module: ProofModule) -> StepsProof:
             steps += [] if is_instance else [DraftStep("", f"HIDE DEF {unit.identifier}")]
             continue
         proof = _deeper(unit.proof or OBVIOUS, labels)
-        last = unit is module.units[-1]
+        last = unit is units[-1]
         steps.append(
             DraftStep("" if last else str(len(labels) + 1), "QED" if last else unit.statement, proof)
         )

@@ -2,29 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof, Draft, DraftStep, StepsProof
 from tlaverify.check.proofs.edit import ModuleEditor
 from tlaverify.check.proofs.module import ModuleUnit
-from tlaverify.check.proofs.rename import renamed_text
 from tlaverify.language.syntax import ast
 
 
-def template_units(template: str, names: Mapping[str, str]) -> tuple[ModuleUnit, ...]:
-    """The units of the text, with other names for some identifiers."""
-    return tuple(
-        read_units(ModuleEditor(f"---- MODULE Template ----\n{renamed_text(template, names)}\n===="))
-    )
-
-
 def read_units(editor: ModuleEditor) -> Iterator[ModuleUnit]:
-    """The definitions and theorems of a module."""
+    """The definitions, assumptions and theorems of a module."""
     for unit in editor.tree.units:
         if isinstance(unit, ast.Theorem):
             yield ModuleUnit(
                 unit.keyword, unit.name or "", editor.source(unit.statement), _draft(editor, unit.proof)
             )
+        elif isinstance(unit, ast.Assumption):
+            yield ModuleUnit("ASSUME", unit.name or "", editor.source(unit.body))
         elif isinstance(unit, ast.OpDef):
             yield ModuleUnit("", editor.source(unit).partition(" ==")[0], editor.source(unit.body))
 

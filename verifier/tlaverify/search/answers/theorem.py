@@ -111,7 +111,7 @@ def prove_property(
         module = attempt.checked.proof.write_module()
     extends = tuple(name for name in module.extends[1:] if _adds_names(name, theorem))
     instances = tuple(unit.instance_of for unit in module.units if unit.instance_of)
-    return PropertyProof(attempt, numbered(as_one_proof(module)), extends, instances)
+    return PropertyProof(attempt, numbered(as_one_proof(module.units)), extends, instances)
 
 
 def _drop_other_variables(system: TransitionSystem, formula: Term) -> TransitionSystem:

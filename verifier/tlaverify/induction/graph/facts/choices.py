@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
+from functools import partial
 from typing import NamedTuple
 
+from tlaverify.check.proofs.draft import ByProof, DraftStep
 from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
 from tlaverify.induction.graph.cells import deduplicate
 from tlaverify.induction.graph.facts.writer import FactWriter, OperatorFacts
@@ -39,9 +41,9 @@ class _Reason(NamedTuple):
     """
 
     given: list[Term]
-    step: Term | str
+    step: str
     conclusion: Term
-    definitions: str = ""
+    definitions: tuple[str, ...] = ()
 
 
 def guess_choice_facts(
@@ -55,29 +57,44 @@ def guess_choice_facts(
             break
     else:
         return
-    candidates, best, operator = writer.refer("T"), writer.refer("x"), writer.operator
-    extremum = choose_extremum(candidates, measure, least)
-    words: dict[str, Term | str] = {
-        "CANDIDATES": choice.candidates,
-        "EXTREMUM": extremum,
-        "MEASURE": beta(measure, (writer.refer("i"),)),
-        "IS_EXTREME": instantiate(extremum, [best]),
-        "IS_WITNESS": replace_terms(choice.accepts(best), {choice.candidates: candidates}),
-        "HAS_WITNESS": replace_terms(choice.accepts(choice.site.term), {choice.candidates: candidates}),
-    }
     # Nothing would say that a folded operator of the state keeps its value in a step.
+    operator = writer.operator
     folded = operator if operator is not None and operator.level is Level.CONSTANT else None
+    for name in "Txin":
+        writer.refer(name)
     for reason in _list_reasons(writer, choice, measure, least, holds):
-        claim = choice.accepts(choice.site.term)
-        yield writer.write(
-            "choice",
-            [*reason.given, choice.has_candidate],
-            claim,
-            words
-            | {"REASON": reason.step, "BOUNDED": reason.conclusion, "UNFOLDED_SETS": reason.definitions},
-            rules={},
-            folded=folded,
-        )
+        prove = partial(_prove_by_extremum, writer, choice, (measure, least), reason)
+        given = [*reason.given, choice.has_candidate]
+        yield writer.write(given, choice.accepts(choice.site.term), prove, rules={}, folded=folded)
+
+
+def _prove_by_extremum(
+    writer: FactWriter,
+    choice: ChoiceOperator,
+    order: tuple[Lambda, bool],
+    reason: _Reason,
+    helpers: tuple[str, ...],
+) -> list[DraftStep]:
+    """The extremum x of the candidates T is a witness.  It needs no law: the encoder knows that it exists."""
+    (candidates, best, each), write = map(writer.refer, "Txi"), writer.print
+    extremum, named = choose_extremum(candidates, *order), {choice.candidates: candidates}
+    t, x, i = map(write, (candidates, best, each))
+    are_numbers = rf"{t} # {{}} /\ \A {i} \in {t} : {write(beta(order[0], (each,)))} \in Int"
+    is_witness, has_witness = (replace_terms(choice.accepts(e), named) for e in (best, choice.site.term))
+    unfolding = (writer.names["Facts"], *(writer.list_definitions([choice.site.term]) or helpers))
+    return [
+        DraftStep("", f"DEFINE {t} == {write(choice.candidates)}"),
+        DraftStep("", f"DEFINE {x} == {write(extremum)}"),
+        DraftStep("1", reason.step, ByProof((), reason.definitions or helpers)),
+        DraftStep("2", write(reason.conclusion), ByProof(("<1>1",), helpers)),
+        DraftStep("3", are_numbers, ByProof((), helpers)),
+        DraftStep("", f"HIDE DEF {t}"),
+        DraftStep("4", rf"{x} \in {t} /\ {write(instantiate(extremum, [best]))}", ByProof(("<1>2", "<1>3"))),
+        DraftStep("", f"HIDE DEF {x}"),
+        DraftStep("5", write(is_witness), ByProof(("<1>3", "<1>4"), (t, *helpers))),
+        DraftStep("6", write(has_witness), ByProof(("<1>5",), deduplicate(unfolding))),
+        DraftStep("", "QED", ByProof(("<1>6",), (t,))),
+    ]
 
 
 def _list_reasons(
@@ -103,9 +120,9 @@ def _list_reasons(
         yield limits.pop(0)
     if has_finite_sets and unknown and not _has_infinite_types(writer.problem, unknown):
         given = writer.list_hypotheses(unknown, finite=True)
-        yield finite._replace(given=[*given, are_numbers], definitions="")
+        yield finite._replace(given=[*given, are_numbers], definitions=())
     if least:
-        yield _Reason(types, builtin("TRUE"), forall(each, builtin("\\in", number, builtin("Nat"))))
+        yield _Reason(types, "TRUE", forall(each, builtin("\\in", number, builtin("Nat"))))
     else:
         yield from limits
         for counter in map(ref, system.variables):
@@ -133,16 +150,15 @@ def _derive_finiteness(
         while isinstance(whole, Apply) and whole.op in system.own and not system.own[whole.op].recursive:
             names.append(writer.name_symbol(whole.op))
             whole = unfold_head(expand_call(system.own[whole.op], whole.args), {})
-        claims.append(
-            Apply(IS_FINITE, (whole,))
-        )  # each set is named, because the encoder looks one level deep
+        # Each set is named, because the encoder looks one level deep.
+        claims.append(Apply(IS_FINITE, (whole,)))
         sets += _list_operands(whole)
         if not _list_operands(whole):
             given += _state_finite(whole, holds)
             if claims[-1] in given and not is_known_finite(whole, system):
                 unknown.append(whole)
     is_finite = Apply(IS_FINITE, (writer.refer("T"),))
-    return _Reason(given, conjunction(claims), is_finite, ", ".join(deduplicate(names))), unknown
+    return _Reason(given, writer.print(conjunction(claims)), is_finite, deduplicate(names)), unknown
 
 
 def _list_operands(whole: Term) -> Sequence[Term]:

@@ -1,9 +1,9 @@
-r"""Guess the laws of a fold by evaluating it, and prove them by induction along its recursion.
+r"""Guess the laws of a fold by evaluating it, and prove them as instances of ``laws/Folding.tla``.
 
     JobsOf(queue, t) \in Nat
     \A x \in Job : JobsOf(Append(queue, x), t) = (IF x.tenant = t THEN 1 ELSE 0) + JobsOf(queue, t)
 
-The induction is about all collections.  The theorem states only the instances for the collection in the
+The laws are about all collections.  The theorem states only the instances for the collection in the
 state, because solvers seldom find these themselves.
 """
 
@@ -15,12 +15,17 @@ from functools import partial
 from itertools import islice
 from typing import Final, TypeAlias
 
+from tlaverify.check.proofs.draft import ByProof, DraftStep
+from tlaverify.check.proofs.inline import as_one_proof
+from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.check.proofs.rename import renamed_text
 from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
+from tlaverify.induction.graph.facts.laws import read_laws
 from tlaverify.induction.graph.facts.writer import FactWriter, OperatorFacts
 from tlaverify.induction.problem.folds import ELEMENT, FOLD_LEFT, VALUE, FoldCall
 from tlaverify.kernel.binders import exists, forall, fresh
-from tlaverify.kernel.mentions import reached, symbols_in, variables_in
-from tlaverify.kernel.rewrite import children, substitute, subterms
+from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
+from tlaverify.kernel.rewrite import children, substitute
 from tlaverify.kernel.term import (
     Apply,
     Bound,
@@ -39,6 +44,8 @@ _Step: TypeAlias = Callable[[Term, Term], Term]
 _Law: TypeAlias = Callable[[Term, Term], Term]
 """Gives a formula about a collection and its value."""
 
+_ABOUT_RECURSION: Final = ("EmptySequence", "EmptySet", "HeadRecursion", "LastRecursion", "SetRecursion")
+"""The ASSUMEs of ``Folding.tla`` whose proofs unfold the operator."""
 _MAX_TYPES: Final = 2
 """The first type that fits the values may do so by chance, as Nat does for a balance."""
 
@@ -49,38 +56,28 @@ def guess_fold_facts(
     """Ever weaker facts.  ``holds`` tests a formula in reachable states, for all values of the scope."""
     system, types = writer.problem.system, writer.problem.typing.types
     own = [types[v] for v in variables_in(fold.call, system.definitions) if v in types]
-    sets = [
-        term
-        for text in reached([*own, *types.values()], system.own)
-        for term in subterms(text)
-        if not term.free
-    ]
+    texts = reached_subterms([*own, *types.values()], system.own)
+    sets = [term for term in texts if not term.free]
     former = "SUBSET" if fold.over == "set" else "Seq"
     constant = [] if variables_in(fold.range, system.definitions) else [builtin("SUBSET", fold.range)]
-    collections = (
-        s for s in (*constant, *own, *sets) if is_builtin(s, former) and holds(_state_in(fold.range, s))
-    )
+    candidates = (s for s in (*constant, *own, *sets) if is_builtin(s, former))
+    collections = (s for s in candidates if holds(_state_in(fold.range, s)))
     if fold.over == "number" or (collection := next(collections, None)) is None:
         return
     elements = collection.args[0]
-    results: list[Term] = [
-        *map(builtin, ("Nat", "Int", "BOOLEAN")),
-        builtin("Seq", elements),
-        *own,
-        *types.values(),
-    ]
+    results: list[Term] = [*map(builtin, ("Nat", "Int", "BOOLEAN")), builtin("Seq", elements)]
+    results += (*own, *types.values())
     results += (s for s in sets if is_builtin_of(s, ("Seq", "SUBSET", "[->]", "RECSET")))
     fitting = (result for result in dict.fromkeys(results) if holds(_state_in(fold.call, result)))
     guesses = [_Laws(fold, elements, result) for result in islice(fitting, _MAX_TYPES)]
     if not guesses:
         return
     step = next((step for step in _list_steps(fold) if holds(guesses[0].test_step(step))), None)
-    others = tuple(
-        law for law in _list_other_laws(fold, guesses[0].result) if holds(law(fold.range, fold.call))
-    )
+    laws = _list_other_laws(fold, guesses[0].result)
+    others = tuple(law for law in laws if holds(law(fold.range, fold.call)))
     selection = partial(_state_selection, fold.step)
     if _filters_in_action(fold, writer) and holds(selection(fold.range, fold.call)):
-        yield replace(guesses[0], others=(*others, selection), selects=True).write(writer)
+        yield replace(guesses[0], others=(*others, selection)).write(writer)
     strong = [replace(guess, other_end=step, others=others) for guess in guesses]
     for guess in dict.fromkeys([*strong, replace(strong[0], others=()), guesses[-1]]):
         yield guess.write(writer)
@@ -142,7 +139,6 @@ class _Laws:
 
     elements, result  the types of an element and of the value.
     other_end         the step for an element that the recursion does not remove first.
-    selects           whether a law says where the elements come from.
     """
 
     fold: FoldCall
@@ -150,7 +146,6 @@ class _Laws:
     result: Term
     other_end: _Step | None = None
     others: tuple[_Law, ...] = ()
-    selects: bool = False
 
     @property
     def _own_start(self) -> Term:
@@ -162,25 +157,23 @@ class _Laws:
         guess, whole, start = replace(self, other_end=step), self.fold.range, self._own_start
         if self.fold.over == "set" or self.fold.from_last:
             return guess._state_law(whole, start)
+        indices = builtin("DOMAIN", whole)
         return _state_for_each(
-            builtin("DOMAIN", whole),
-            lambda i: guess._state_addition(whole, builtin("APPLY", whole, i), start),
+            indices, lambda i: guess._state_addition(whole, builtin("APPLY", whole, i), start)
         )
 
     def _state_addition(self, whole: Term, element: Term, start: Term) -> Term:
+        fold, more = self.fold, builtin("Append", whole, element)
+        if fold.from_last:
+            return builtin("=", fold.apply_to(more), self._unfold(element, whole, start))
         if self.other_end is None:
             return builtin("TRUE")
-        is_set = self.fold.over == "set"
-        more = (
-            builtin("\\cup", whole, builtin("{}", element)) if is_set else builtin("Append", whole, element)
-        )
-        return builtin(
-            "=", self.fold.apply_to(more, start), self.other_end(element, self.fold.apply_to(whole, start))
-        )
+        if fold.over == "set":
+            more = builtin("\\cup", whole, builtin("{}", element))
+        return builtin("=", fold.apply_to(more, start), self.other_end(element, fold.apply_to(whole, start)))
 
     def _state_removal(self, whole: Term, element: Term, start: Term) -> Term:
-        if self.other_end is None:
-            return builtin("TRUE")
+        assert self.other_end is not None
         fold = self.fold
         rest = builtin("\\", whole, builtin("{}", element)) if fold.over == "set" else builtin("Tail", whole)
         value, smaller = fold.apply_to(whole, start), fold.apply_to(rest, start)
@@ -198,13 +191,10 @@ class _Laws:
         if fold.over == "set":
             claims.append(_state_for_each(whole, lambda element: self._state_removal(whole, element, start)))
         elif fold.from_last:
-            claims.append(
-                _state_unless_empty(whole, [self._state_removal(whole, builtin("Head", whole), start)])
-            )
+            removal = self._state_removal(whole, builtin("Head", whole), start)
+            claims.append(_state_unless_empty(whole, [removal]))
         else:
-            claims.append(
-                _state_for_each(self.elements, lambda element: self._state_addition(whole, element, start))
-            )
+            claims.append(_state_for_each(self.elements, lambda e: self._state_addition(whole, e, start)))
         return conjunction(claims)
 
     def _unfold(self, element: Term, rest: Term, start: Term) -> Term:
@@ -218,20 +208,11 @@ class _Laws:
         fold, whole, start = self.fold, self.fold.range, self._own_start
         given, empty = [_state_in(whole, builtin("Seq", self.elements))], builtin("<<>>")
         if fold.over == "set":
-            given, empty = (
-                [builtin("\\subseteq", whole, self.elements), Apply(IS_FINITE, (whole,))],
-                builtin("{}"),
-            )
-            more = _state_for_each(
-                builtin("\\", self.elements, whole), lambda e: self._state_addition(whole, e, start)
-            )
+            given = [builtin("\\subseteq", whole, self.elements), Apply(IS_FINITE, (whole,))]
+            empty, new = builtin("{}"), builtin("\\", self.elements, whole)
+            more = _state_for_each(new, lambda e: self._state_addition(whole, e, start))
         elif fold.from_last:
-            more = _state_for_each(
-                self.elements,
-                lambda e: builtin(
-                    "=", fold.apply_to(builtin("Append", whole, e)), self._unfold(e, whole, start)
-                ),
-            )
+            more = _state_for_each(self.elements, lambda e: self._state_addition(whole, e, start))
         else:
             head, tail = builtin("Head", whole), builtin("Tail", whole)
             equation = builtin("=", fold.call, self._unfold(head, tail, start))
@@ -247,77 +228,67 @@ class _Laws:
         if fold.over == "set" or not (fold.from_last or self.other_end):
             return None
         newest = builtin("APPLY", builtin("'", whole), builtin("Len", builtin("'", whole)))
-        law = self._state_addition(whole, newest, start)
-        if fold.from_last:
-            law = builtin(
-                "=", fold.apply_to(builtin("Append", whole, newest)), self._unfold(newest, whole, start)
-            )
         given = [_state_in(whole, builtin("Seq", self.elements)), _state_in(newest, self.elements)]
-        return builtin("=>", conjunction(given), law)
+        return builtin("=>", conjunction(given), self._state_addition(whole, newest, start))
 
     def write(self, writer: FactWriter) -> OperatorFacts:
-        fold, names = self.fold, writer.names
-        start, whole, element = map(writer.refer, "aqx")
+        fold, laws = self.fold, read_laws("Folding")
+        for name in sorted({*laws.local, *laws.arities}):
+            writer.refer(name)
         given = writer.list_hypotheses([fold.step, fold.base, self.elements, self.result])
-        words: dict[str, Term | str] = {
-            "CALL": fold.apply_to(whole, start),
-            "RANGE": fold.range,
-            "ELEMENTS": self.elements,
-            "BASE": substitute(fold.base, {VALUE: start}),
-            "UNFOLDED": self._unfold(element, whole, start),
-            "LAW": self._state_law(whole, start),
-            "LAW_OF_REST": f"{names['Law']}({names['q']})",
-            "REMOVAL": self._state_removal(whole, writer.refer("i"), start),
-            "REMOVAL_OF_CHOSEN": self._state_removal(whole, element, start),
-            "VALUE_LAW": replace(self, other_end=None)._state_law(whole, start),
-            "APPENDED": self._state_addition(whole, element, start),
-            "APPENDED_TO_TAIL": self._state_addition(
-                builtin("Tail", whole), element, fold.take_step(builtin("Head", whole), start)
-            ),
-            "ADDITION": self._state_addition(fold.range, element, self._own_start),
-            "CLOSED": _state_for_each(
-                self.elements,
-                lambda e: _state_for_each(
-                    self.result, lambda v: _state_in(fold.take_step(e, v), self.result)
-                ),
-            ),
-            **dict.fromkeys(("START", "OWN_START", "NEW_START", "EVERY_START"), ""),
-        }
-        if self.selects:  # with both quantified facts, the solver would build ever longer sequences
-            words["CLOSED"] = "TRUE"
         if fold.accumulator is not None:
             given.append(_state_in(self._own_start, self.result))
-            typed = f"{names['a']} \\in {writer.print(self.result)}"
-            words |= {
-                "START": f"{names['a']},",
-                "NEW_START": f"NEW {typed},",
-                "EVERY_START": f"\\A {typed} :",
-            }
-            words["LAW_OF_REST"] = (
-                f"{names['Law']}({writer.print(fold.take_step(element, start))}, {names['q']})"
-            )
-            words["OWN_START"] = f"{writer.print(self._own_start)},"
-            words["STEP_DEFINITIONS"] = ""  # the law holds for any step
-        template, rules = (
-            "fold_from_last" if fold.from_last else "fold_from_head",
-            {"Rules": "SequenceTheorems"},
-        )
-        if fold.over == "set":
-            template, rules = "fold_of_set", {"Rules": "FiniteSetTheorems"}
-        unfold = f"DEF {', '.join(writer.list_definitions([fold.call]))}"
-        words |= {"EMPTY_RULE": unfold, "APPEND_RULE": f"<2>1 {unfold}"}
-        if (fold.call.op.scope, fold.call.op.name) == FOLD_LEFT:
+        rules = {"Rules": "FiniteSetTheorems" if fold.over == "set" else "SequenceTheorems"}
+        if self._is_fold_left:
             rules["Folds"] = "SequencesExtTheorems"
-            words |= {
-                "EMPTY_RULE": f"{names['Folds']}!FoldLeftEmpty",
-                "APPEND_RULE": f"{names['Folds']}!FoldLeftAppend",
-            }
-        return writer.write(
-            template,
-            given,
-            self._state_instances(),
-            words,
-            rules=rules,
-            folded=fold.call.op,
-            in_step=self._state_appended(),
-        )
+        claim, prove, appended = self._state_instances(), partial(self._prove, writer), self._state_appended()
+        return writer.write(given, claim, prove, rules=rules, folded=fold.call.op, in_step=appended)
+
+    @property
+    def _is_fold_left(self) -> bool:
+        return (self.fold.call.op.scope, self.fold.call.op.name) == FOLD_LEFT
+
+    def _define_constants(self, writer: FactWriter) -> dict[str, Term]:
+        """The constants of ``Folding.tla``.  A fold without an accumulator has only one start."""
+        fold, (a, q, v, x) = self.fold, map(writer.refer, "aqvx")
+        accumulates = fold.accumulator is not None
+        return {
+            "Fold(a, q)": fold.apply_to(q, a),
+            "Before(x, a)": fold.take_step(x, a) if accumulates else a,
+            "After(x, v)": v if accumulates else fold.take_step(x, v),
+            **({"Other(x, v)": self.other_end(x, v)} if self.other_end else {}),
+            "Fits(q, v)": conjunction([law(q, v) for law in self.others]),
+            "Elements": self.elements,
+            "Results": self.result,
+            "Starts": self.result if accumulates else builtin("{}", fold.base),
+            "Start": self._own_start,
+            "Whole": fold.range,
+        }
+
+    def _prove(self, writer: FactWriter, helpers: tuple[str, ...]) -> list[DraftStep]:
+        """Define the constants, prove the ASSUMEs, and copy the laws.  A wrong guess fails at an ASSUME."""
+        fold, laws = self.fold, read_laws("Folding")
+        names, kind = writer.names | laws.cite_through(writer.names["Rules"]), "Set"
+        if fold.over == "sequence":
+            kind = "Last" if fold.from_last else "Head"
+        theorems = (f"{kind}Value", f"{kind}Other") if self.other_end else (f"{kind}Value",)
+        units = [laws.copy_unit(name, names, ()) for name in laws.list_support(theorems)]
+        constants = self._define_constants(writer)
+        bodies = {renamed_text(head, names): f" {writer.print(term)}" for head, term in constants.items()}
+        bodies |= {
+            unit.name: f"\n{unit.statement}".replace("\n", "\n  ") for unit in units if not unit.keyword
+        }
+        own = tuple(head.partition("(")[0] for head in bodies)
+
+        def prove_assumption(name: str) -> ByProof:
+            if name not in _ABOUT_RECURSION:
+                return ByProof((), (*own, *helpers))
+            if self._is_fold_left:
+                return ByProof((f"{names['Folds']}!FoldLeft{'Empty' if 'Empty' in name else 'Append'}",), own)
+            return ByProof((), (*own, *writer.list_definitions([fold.call])))
+
+        steps = [replace(u, proof=prove_assumption(u.name)) for u in units if u.keyword == "ASSUME"]
+        steps += (unit for unit in units if unit.proof)
+        laws_as_steps = as_one_proof([*steps, ModuleUnit("THEOREM", "", "", ByProof(theorems, own))]).steps
+        defined = [DraftStep("", f"DEFINE {head} =={body}") for head, body in bodies.items()]
+        return [*defined, DraftStep("", f"HIDE DEF {', '.join(own)}"), *laws_as_steps]

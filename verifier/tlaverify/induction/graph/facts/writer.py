@@ -1,20 +1,14 @@
-"""Write the theorems about one use of an operator, from a text in ``proofs/``.
-
-In those texts, a word in capitals stands for a formula that the caller supplies.  ``Recursion`` lists the
-definitions that unfold the operator, and ``HELPERS`` those that its facts need while it stays folded.
-"""
+"""Write the theorems about one use of an operator: ``Facts`` states them, and ``Value`` proves it."""
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from functools import cache
-from importlib.resources import files
-from typing import Final
+from typing import Final, TypeAlias
 
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit
-from tlaverify.check.proofs.template import template_units
+from tlaverify.check.proofs.rename import words_in
 from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.sites import Site
@@ -35,13 +29,13 @@ from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, called, show
 from tlaverify.models.systems.unfold import all_conjuncts
 
-_GLOBAL: Final = (
-    "Facts Value Change Rules Folds Total Term Range Summable Bounds Part Split Induction Frame Difference"
-)
-_LOCAL: Final = "Of Unfolded Law LawOfRest P S T U a b i n q x"
-"""The names that the texts define or bind.  The global ones get the operator's name as a prefix."""
+_GLOBAL: Final = ("Facts", "Value", "Change", "Rules", "Folds")
+"""The names of the units.  They get the operator's name as a prefix."""
 _MARK: Final = "_of_the_proof"
-"""The printer renames all that has a name of the text.  This suffix exempts the text's own variables."""
+"""The printer renames all that has a name of the proof.  This suffix exempts the proof's own variables."""
+
+Prove: TypeAlias = Callable[[tuple[str, ...]], Sequence[DraftStep]]
+"""Gives the steps that prove a claim, from the definitions to expand while the operator is folded."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,30 +64,24 @@ class FactWriter:
     """
 
     def __init__(self, problem: Problem, site: Site, taken: Container[str]) -> None:
-        self.problem, self.site = problem, site
+        self.problem, self.site, self._taken = problem, site, taken
         self._scope_names = NamesAt(problem.system.module.scope)
         self.operator: Final = site.term.op if isinstance(site.term, Apply) else None
         word = self.operator.name.rpartition("!")[2] if self.operator else "Choice"
-        prefix = free_name(
-            word if word.isidentifier() else "Operator",
-            lambda p: any(p + n in taken for n in _GLOBAL.split()),
-            first=2,
-        )
-        self.names: Final = {name: prefix + name for name in _GLOBAL.split()}
-
-        def take(key: str, preferred: str) -> Term:
-            self.names[key] = free_name(preferred, lambda n: n in taken or n in self.names.values(), first=2)
-            return self.refer(key)
-
+        word = word if word.isidentifier() else "Operator"
+        prefix = free_name(word, lambda p: any(p + name in taken for name in _GLOBAL), first=2)
+        self.names: Final = {name: prefix + name for name in _GLOBAL}
         self._declared = {
-            b.symbol: take(f"SCOPE{n}", b.symbol.name.partition("$")[0]) for n, b in enumerate(site.scope)
+            b.symbol: self.refer(f"SCOPE{n}", b.symbol.name.partition("$")[0])
+            for n, b in enumerate(site.scope)
         }
-        for name in _LOCAL.split():
-            take(name, name)
 
-    def refer(self, name: str) -> Term:
-        """A variable of the text, as a term."""
-        return ref(Symbol(self.names[name] + _MARK, Kind.CONSTANT, scope="draft"))
+    def refer(self, key: str, preferred: str = "") -> Term:
+        """A variable of the proof.  Its name is chosen at the first call, which must precede any printing."""
+        if key not in self.names:
+            taken, own = self._taken, self.names.values()
+            self.names[key] = free_name(preferred or key, lambda n: n in taken or n in own, first=2)
+        return ref(Symbol(self.names[key] + _MARK, Kind.CONSTANT, scope="draft"))
 
     def print(self, term: Term) -> str:
         """The term in one line, as an operand."""
@@ -130,10 +118,9 @@ class FactWriter:
 
     def write(
         self,
-        template: str,
         given: Sequence[Term],
         claim: Term,
-        words: Mapping[str, Term | str],
+        prove: Prove,
         *,
         rules: Mapping[str, str],
         folded: Symbol | None,
@@ -141,47 +128,38 @@ class FactWriter:
     ) -> OperatorFacts:
         """State that ``given`` implies ``claim``, in this state and in the next.
 
-        rules  for names of instances in the text, their library modules.  EXTENDS could cause clashes.
+        rules  for names of instances in the proof, their library modules.  EXTENDS could cause clashes.
         in_step  an instance of the claim for a term of the next state.
         """
         names = self.names
         statement = self.site.close(builtin("=>", conjunction(given), claim) if given else claim)
         helpers = (names["Facts"], *self.list_definitions([statement], folded))
-        declared = (
-            f"NEW {self.print(ref(b.symbol))} \\in {self.print(b.domain)}"
-            for b in self.site.scope
-            if b.domain
+        bounds = ((self.print(ref(b.symbol)), self.print(b.domain)) for b in self.site.scope if b.domain)
+        assumed = ", ".join(
+            [*(rf"NEW {name} \in {domain}" for name, domain in bounds), *map(self.print, given)]
         )
-        texts = {word: text if isinstance(text, str) else self.print(text) for word, text in words.items()}
-        texts["GIVEN"] = ", ".join([*declared, *map(self.print, given)]) or "TRUE"
-        texts["CLAIM"] = self.print(claim)
-        texts["HELPERS"] = ", ".join(helpers)
-        texts["UNFOLDED_SETS"] = texts.get("UNFOLDED_SETS") or texts["HELPERS"]
-        texts.setdefault("STEP_DEFINITIONS", f"DEF {texts['HELPERS']}")
-        texts["Recursion"] = ", ".join(self.list_definitions([self.site.term]) or helpers)
-        units = [
-            ModuleUnit("", names[n], f"INSTANCE {module}", instance_of=module) for n, module in rules.items()
-        ]
-        units.append(ModuleUnit("", names["Facts"], show(statement, WIDTH - 4, names=self._scope_names)))
-        units += template_units(read_template(template), names | texts)
-        if units[-1].name != names["Change"]:
-            both = f"{names['Facts']} /\\ {names['Facts']}'"
-            proof: Draft = ByProof((names["Value"], "PTL"))
-            if in_step is not None:
-                proof = StepsProof(
-                    (DraftStep("1", both, proof), DraftStep("", "QED", ByProof(("<1>1",), (names["Facts"],))))
-                )
-                instance = self.site.close(builtin("=>", conjunction(given), in_step) if given else in_step)
-                both += f" /\\ {self.print(instance)}"
-            units.append(ModuleUnit("THEOREM", names["Change"], both, proof))
-        formulas = [statement, *(word for word in words.values() if isinstance(word, Term))]
-        scopes = {symbol.scope for symbol in symbols_in(conjunction(formulas))}
-        extends = ("Integers", "FiniteSets") if "FiniteSets" in scopes else ("Integers",)
+        opening = f"SUFFICES ASSUME {assumed or 'TRUE'} PROVE {self.print(claim)}"
+        steps = DraftStep("", opening, ByProof((), (names["Facts"],))), *prove(helpers)
+        value = ModuleUnit("THEOREM", names["Value"], names["Facts"], StepsProof(steps))
+
+        both = f"{names['Facts']} /\\ {names['Facts']}'"
+        proof: Draft = ByProof((names["Value"], "PTL"))
+        if in_step is not None:
+            qed = DraftStep("", "QED", ByProof(("<1>1",), (names["Facts"],)))
+            proof = StepsProof((DraftStep("1", both, proof), qed))
+            instance = self.site.close(builtin("=>", conjunction(given), in_step) if given else in_step)
+            both += f" /\\ {self.print(instance)}"
+        units = (
+            *(
+                ModuleUnit("", names[n], f"INSTANCE {module}", instance_of=module)
+                for n, module in rules.items()
+            ),
+            ModuleUnit("", names["Facts"], show(statement, WIDTH - 4, names=self._scope_names)),
+            value,
+            ModuleUnit("THEOREM", names["Change"], both, proof),
+        )
+        counts = not {"IsFiniteSet", "Cardinality"}.isdisjoint(words_in(value.text()))
+        extends = ("Integers", "FiniteSets") if counts else ("Integers",)
         return OperatorFacts(
-            self.site, tuple(units), names["Value"], names["Change"], helpers, folded=folded, extends=extends
+            self.site, units, names["Value"], names["Change"], helpers, folded=folded, extends=extends
         )
-
-
-@cache
-def read_template(name: str) -> str:
-    return (files(__package__) / "proofs" / f"{name}.txt").read_text(encoding="utf-8")

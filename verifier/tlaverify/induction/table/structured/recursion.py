@@ -9,11 +9,9 @@ from collections.abc import Container, Iterator
 from dataclasses import replace
 from itertools import chain
 
-from tlaverify.check.proofs.draft import ByProof
+from tlaverify.check.proofs.draft import OBVIOUS, ByProof, DraftStep, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit
-from tlaverify.check.proofs.template import template_units
 from tlaverify.induction.graph.cells import AND, INIT, CellKey, CellPlan, deduplicate
-from tlaverify.induction.graph.facts.writer import read_template
 from tlaverify.induction.problem.sites import Site, find_sites
 from tlaverify.induction.table.structured.notation import Notation
 from tlaverify.induction.table.structured.variants import is_explicit_function
@@ -89,24 +87,39 @@ def _add_lemmas(
     number = Bound(others.pop(place).symbol, builtin("Nat"))
 
     rules, unfolds, stays = (notation.take_name(symbol.name + word) for word in ("Rules", "Unfolds", "Stays"))
-    words = {
-        "Unfolds": unfolds,
-        "Stays": stays,
-        "GeneralNatInduction": f"{rules}!GeneralNatInduction",
-        "P": notation.pick_name("Kept"),
-        "m": notation.pick_name("lower"),
-        "n": number.symbol.name,
-        "ALL": r" : \A ".join(notation.print_new(bound).removeprefix("NEW ") for bound in (*others, number)),
-        "CALL": notation.print(call),
-        "BODY": notation.print(body),
-        "RECURSION": ", ".join(notation.list_definitions([body])),
-        "GIVEN": given,
-        "DECLARED": ", ".join([given, *map(notation.print_new, others)]),
-        "FACTS": ", ".join(["<1>1", *cited.facts]),
-        "DEFINITIONS": ", ".join(
-            deduplicate((*cited.definitions, *notation.list_definitions([body], folded)))
-        ),
-    }
-    instance = ModuleUnit("", rules, "INSTANCE NaturalsInduction", instance_of="NaturalsInduction")
-    notation.add_units([instance, *template_units(read_template("stable"), words)], "Naturals")
+    n, kept, lower = number.symbol.name, notation.pick_name("Kept"), notation.pick_name("lower")
+    every = " ".join(rf"\A {notation.print_new(b).removeprefix('NEW ')} :" for b in (*others, number))
+    is_true, unfolded_call = notation.print(call), notation.print(body)
+    equation, is_kept = f"{every} {is_true} <=> {unfolded_call}", f"{is_true} => {is_true}'"
+    in_both_states = _write_steps(
+        DraftStep("1", equation, ByProof((), notation.list_definitions([body]))), qed=ByProof(("<1>1", "PTL"))
+    )
+
+    definitions = deduplicate((*cited.definitions, *notation.list_definitions([body], folded)))
+    by_definitions = ByProof(("<1>1", *cited.facts), definitions)
+    from_lower = _write_steps(
+        DraftStep("1", f"{unfolded_call} => {unfolded_call}'", by_definitions), qed=ByProof(("<2>1", unfolds))
+    )
+    by_rule = _write_steps(
+        DraftStep("", f"HIDE DEF {kept}"), qed=ByProof(("<1>1", f"{rules}!GeneralNatInduction"))
+    )
+    declared = ", ".join([given, *map(notation.print_new, others)])
+    hypothesis = rf"\A {lower} \in 0 .. {n} - 1 : {kept}({lower})"
+    by_induction = _write_steps(
+        DraftStep("", rf"SUFFICES ASSUME {declared} PROVE \A {n} \in Nat : {is_kept}", OBVIOUS),
+        DraftStep("", f"DEFINE {kept}({n}) == {is_kept}"),
+        DraftStep("1", rf"ASSUME NEW {n} \in Nat, {hypothesis} PROVE {kept}({n})", from_lower),
+        DraftStep("2", rf"\A {n} \in Nat : {kept}({n})", by_rule),
+        qed=ByProof(("<1>2",)),
+    )
+    units = [
+        ModuleUnit("", rules, "INSTANCE NaturalsInduction", instance_of="NaturalsInduction"),
+        ModuleUnit("LEMMA", unfolds, rf"({equation}) /\ ({equation})'", in_both_states),
+        ModuleUnit("LEMMA", stays, f"{given} => {every} {is_kept}", by_induction),
+    ]
+    notation.add_units(units, "Naturals")
     return unfolds, stays
+
+
+def _write_steps(*steps: DraftStep, qed: ByProof) -> StepsProof:
+    return StepsProof((*steps, DraftStep("", "QED", qed)))

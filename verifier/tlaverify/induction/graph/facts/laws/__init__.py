@@ -6,14 +6,14 @@ So the proof gets a copy, in which the names avoid the user's.
 
 from __future__ import annotations
 
-from collections.abc import Container, Mapping
+from collections.abc import Container, Iterable, Mapping
 from dataclasses import dataclass, replace
 from functools import cache
 from importlib.resources import files
 
 from tlaverify.check.proofs.edit import ModuleEditor
 from tlaverify.check.proofs.module import ModuleUnit
-from tlaverify.check.proofs.rename import renamed_proof, renamed_text
+from tlaverify.check.proofs.rename import renamed_proof, renamed_text, words_in
 from tlaverify.check.proofs.template import read_units
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.language.syntax import ast
@@ -43,6 +43,14 @@ class LawModule:
             statement=renamed_text(unit.statement, new),
             proof=unit.proof and renamed_proof(unit.proof, new),
         )
+
+    def list_support(self, theorems: Iterable[str]) -> list[str]:
+        """The theorems and all units that they use, directly or not, in the order of the module."""
+        used = set(theorems)
+        for name, unit in reversed([*self.units.items()]):
+            if name in used:
+                used.update(words_in(unit.text()))
+        return [name for name in self.units if name in used]
 
     def cite_through(self, instance: str) -> dict[str, str]:
         """The names of the cited theorems in an instance of their module.  EXTENDS could cause clashes."""
