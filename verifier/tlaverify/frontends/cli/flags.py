@@ -7,7 +7,7 @@ import os
 import re
 import typing
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, fields, replace
+from dataclasses import Field, dataclass, field, fields, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Final
 
@@ -17,12 +17,27 @@ from tlaverify.frontends.cli.signals import listen
 from tlaverify.models.states.tlc.record import ModelRecord
 
 if TYPE_CHECKING:  # ``with_flags`` evaluates the annotations with typer, ``quick`` without it
-    import typer
-
     from tlaverify.api.model_task import ModelTask
 
 _SYMBOLIC_DEPTH: Final = 10
 """As in Apalache."""
+
+
+def option(metavar: str, help: str, *names: str, default: object = None, **more: object) -> Any:
+    """Declare a flag that takes a value, without importing typer.  ``more`` is for ``typer.Option``."""
+    return field(
+        default=default, metadata={"names": names, "typer": {"metavar": metavar, "help": help, **more}}
+    )
+
+
+def switch(help: str, *names: str, default: bool | None = False) -> Any:
+    """Declare a flag that takes no value."""
+    return field(default=default, metadata={"names": names, "typer": {"help": help}})
+
+
+def list_names(flag: Field[Any]) -> Sequence[str]:
+    """The declared names, or else the one that is made from the name of the field."""
+    return flag.metadata["names"] or [f"--{flag.name.replace('_', '-')}"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,19 +47,11 @@ class Flags:
     UNLISTED: ClassVar[tuple[str, ...]] = ()
     """The inherited flags that do not work in the command.  It refuses them, and its help omits them."""
 
-    keywords: Annotated[
-        str | None,
-        typer.Option("-k", metavar="EXPR", help="Select the ids that match, such as 'Inv and not QED'."),
-    ] = None
-    roots: Annotated[
-        list[Path] | None,
-        typer.Option("-I", metavar="DIR", help="Also look for modules here; may be repeated."),
-    ] = None
-    json: Annotated[bool, typer.Option("--json", help="The same as --output-format json.")] = False
-    quiet: Annotated[
-        bool | None, typer.Option("--quiet", "-q", help="Print only failures and the summary.")
-    ] = None
-    no_color: Annotated[bool, typer.Option("--no-color", help="No colours (NO_COLOR does the same).")] = False
+    keywords: str | None = option("EXPR", "Select the ids that match, such as 'Inv and not QED'.", "-k")
+    roots: list[Path] | None = option("DIR", "Also look for modules here; may be repeated.", "-I")
+    json: bool = switch("The same as --output-format json.")
+    quiet: bool | None = switch("Print only failures and the summary.", "--quiet", "-q", default=None)
+    no_color: bool = switch("No colours (NO_COLOR does the same).")
 
     def settings(self) -> dict[str, Any]:
         """The given flags, by the names of the settings that they override.  Raises UsageProblem."""
@@ -68,112 +75,53 @@ class Flags:
 class ProofFlags(Flags):
     """The flags of commands that prove obligations."""
 
-    jobs: Annotated[
-        int | None,
-        typer.Option("--jobs", "-j", metavar="N", help="Worker processes (default: one for each core)."),
-    ] = None
-    budget: Annotated[
-        float | None,
-        typer.Option(metavar="FACTOR", help="Multiply the effort of the solvers and searches (default 1)."),
-    ] = None
-    time_limit: Annotated[
-        float | None, typer.Option(metavar="SECONDS", help="Stop after this time, and report what is known.")
-    ] = None
-    timeout: Annotated[
-        float | None,
-        typer.Option(
-            "--query-timeout", metavar="SECONDS", help="Stop a single solver query after this time."
-        ),
-    ] = None
-    memory: Annotated[
-        int | None,
-        typer.Option(metavar="MIB", help="The memory limit of a solver or a model (default 2048)."),
-    ] = None
-    seed: Annotated[
-        int | None, typer.Option(metavar="N", help="The seed of the solvers (default 0), or of a simulation.")
-    ] = None
-    solver: Annotated[
-        str | None, typer.Option(metavar="NAMES", help="Comma-separated solvers (default z3,cvc5).")
-    ] = None
-    encoding: Annotated[
-        str | None, typer.Option(metavar="NAMES", help="Comma-separated encodings (default: all).")
-    ] = None
-    fail_fast: Annotated[
-        bool | None,
-        typer.Option("--fail-fast", "-x", help="Stop at the first unproved obligation or violation."),
-    ] = None
-    cache_dir: Annotated[
-        str | None,
-        typer.Option(metavar="DIR", help="Keep the cache here (default: the user's cache folder)."),
-    ] = None
-    no_cache: Annotated[bool, typer.Option("--no-cache", help="Do not read or write the cache.")] = False
-    no_hints: Annotated[
-        bool, typer.Option("--no-proof-hints", help="Ignore recorded proof hints: slower, same verdicts.")
-    ] = False
-    recheck: Annotated[
-        str | None,
-        typer.Option(metavar="SHARE", help="Re-prove this fraction of the cached results, such as 5%."),
-    ] = None
-    cluster: Annotated[
-        str | None,
-        typer.Option(
-            metavar="ADDRESS",
-            help="Prove and explore on the workers of the Dask scheduler at tcp://HOST:PORT.",
-        ),
-    ] = None
-    output_format: Annotated[
-        str | None,
-        typer.Option(
-            "--output-format", metavar="FORMAT", help="text, json, jsonl, github, junit, sarif or markdown."
-        ),
-    ] = None
+    jobs: int | None = option("N", "Worker processes (default: one for each core).", "--jobs", "-j")
+    budget: float | None = option("FACTOR", "Multiply the effort of the solvers and searches (default 1).")
+    time_limit: float | None = option("SECONDS", "Stop after this time, and report what is known.")
+    timeout: float | None = option(
+        "SECONDS", "Stop a single solver query after this time.", "--query-timeout"
+    )
+    memory: int | None = option("MIB", "The memory limit of a solver or a model (default 2048).")
+    seed: int | None = option("N", "The seed of the solvers (default 0), or of a simulation.")
+    solver: str | None = option("NAMES", "Comma-separated solvers (default z3,cvc5).")
+    encoding: str | None = option("NAMES", "Comma-separated encodings (default: all).")
+    fail_fast: bool | None = switch(
+        "Stop at the first unproved obligation or violation.", "--fail-fast", "-x", default=None
+    )
+    cache_dir: str | None = option("DIR", "Keep the cache here (default: the user's cache folder).")
+    no_cache: bool = switch("Do not read or write the cache.")
+    no_hints: bool = switch("Ignore recorded proof hints: slower, same verdicts.", "--no-proof-hints")
+    recheck: str | None = option("SHARE", "Re-prove this fraction of the cached results, such as 5%.")
+    cluster: str | None = option(
+        "ADDRESS", "Prove and explore on the workers of the Dask scheduler at tcp://HOST:PORT."
+    )
+    output_format: str | None = option("FORMAT", "text, json, jsonl, github, junit, sarif or markdown.")
 
 
 @dataclass(frozen=True, slots=True)
 class ConfirmFlags(ProofFlags):
     """The flags of commands that can confirm results with a second solver."""
 
-    confirm: Annotated[
-        bool | None,
-        typer.Option(
-            "--confirm", help="Prove again with another solver and encoding, and test each theorem."
-        ),
-    ] = None
+    confirm: bool | None = switch(
+        "Prove again with another solver and encoding, and test each theorem.", default=None
+    )
 
 
 @dataclass(frozen=True)
 class ModelFlags:
     """The flags that describe a TLC model.  They override the settings, which override the configuration."""
 
-    config: Annotated[
-        Path | None, typer.Option("--config", metavar="FILE", help="TLC's configuration (default: detected).")
-    ] = None
-    constants: Annotated[
-        list[str] | None,
-        typer.Option("--set", metavar="NAME=VALUE", help="Give a constant this value; may be repeated."),
-    ] = None
-    init: Annotated[
-        str | None, typer.Option("--init", metavar="NAME", help="The initial predicate, like INIT.")
-    ] = None
-    next: Annotated[
-        str | None, typer.Option("--next", metavar="NAME", help="The next-state relation, like NEXT.")
-    ] = None
-    cinit: Annotated[
-        str | None, typer.Option("--cinit", metavar="NAME", help="A predicate that fixes the constants.")
-    ] = None
-    no_deadlock: Annotated[
-        bool, typer.Option("--no-deadlock", help="Do not check for deadlock, like TLC's -deadlock.")
-    ] = False
-    expect_violation: Annotated[
-        str | None,
-        typer.Option(metavar="NAME", help="Pass only if this property, or `deadlock`, is violated."),
-    ] = None
-    env: Annotated[
-        list[str] | None, typer.Option(metavar="NAME=VALUE", help="A variable for IOEnv; may be repeated.")
-    ] = None
-    data: Annotated[
-        list[Path] | None, typer.Option(metavar="DIR", help="Let the model read data here; may be repeated.")
-    ] = None
+    config: Path | None = option("FILE", "TLC's configuration (default: detected).")
+    constants: list[str] | None = option(
+        "NAME=VALUE", "Give a constant this value; may be repeated.", "--set"
+    )
+    init: str | None = option("NAME", "The initial predicate, like INIT.")
+    next: str | None = option("NAME", "The next-state relation, like NEXT.")
+    cinit: str | None = option("NAME", "A predicate that fixes the constants.")
+    no_deadlock: bool = switch("Do not check for deadlock, like TLC's -deadlock.")
+    expect_violation: str | None = option("NAME", "Pass only if this property, or `deadlock`, is violated.")
+    env: list[str] | None = option("NAME=VALUE", "A variable for IOEnv; may be repeated.")
+    data: list[Path] | None = option("DIR", "Let the model read data here; may be repeated.")
 
     def record(self) -> ModelRecord:
         """What the flags say of the model.  Raises UsageProblem."""
@@ -207,80 +155,38 @@ class ModelFlags:
 class ReportFlags:
     """The flag of commands that write reports of their run."""
 
-    reports: Annotated[
-        list[Path] | None,
-        typer.Option(
-            "--report",
-            metavar="FILE",
-            help="Write a report too: .html, .xml (JUnit), .sarif, .json, .jsonl or .md; may be repeated.",
-        ),
-    ] = None
+    reports: list[Path] | None = option(
+        "FILE",
+        "Write a report too: .html, .xml (JUnit), .sarif, .json, .jsonl or .md; may be repeated.",
+        "--report",
+    )
 
 
 @dataclass(frozen=True, slots=True)
 class RunFlags(ReportFlags, ModelFlags, ConfirmFlags):
     """The flags of commands that run proofs and report the results."""
 
-    confirm_tlapm: Annotated[
-        bool,
-        typer.Option(
-            "--confirm-tlapm", help="Or --confirm tlapm: ask tlapm whether it agrees with each step."
-        ),
-    ] = False
-    require_confirmed: Annotated[
-        bool | None,
-        typer.Option("--require-confirmed", help="With --confirm: exit with 11 if a proof is not confirmed."),
-    ] = None
-    only: Annotated[
-        str | None,
-        typer.Option("--only", metavar="proofs|models", help="Check only proofs, or only TLC models."),
-    ] = None
-    max_states: Annotated[
-        int | None,
-        typer.Option("--max-states", metavar="N", help="Explore at most N states of a model (default: all)."),
-    ] = None
-    verbose: Annotated[
-        bool, typer.Option("--verbose", "-v", help="Print how often each action of a model was taken.")
-    ] = False
-    properties: Annotated[
-        list[str] | None,
-        typer.Option(
-            "--property",
-            "-p",
-            "--invariant",
-            "--inv",
-            metavar="NAME",
-            help="Check only this in a model; may be repeated.",
-        ),
-    ] = None
-    writable: Annotated[
-        list[Path] | None,
-        typer.Option(metavar="DIR", help="Let the model change existing data files here; may be repeated."),
-    ] = None
-
-    simulate: Annotated[bool, typer.Option("--simulate", help="Check random behaviours, not all states.")] = (
-        False
+    confirm_tlapm: bool = switch("Or --confirm tlapm: ask tlapm whether it agrees with each step.")
+    require_confirmed: bool | None = switch(
+        "With --confirm: exit with 11 if a proof is not confirmed.", default=None
     )
-    symbolic: Annotated[
-        bool, typer.Option("--symbolic", help="Search the first steps with a solver, without listing states.")
-    ] = False
-    runs: Annotated[
-        int | None, typer.Option(metavar="N", help="With --simulate: the behaviours (default 1000).")
-    ] = None
-    depth: Annotated[
-        int | None,
-        typer.Option(metavar="N", help="The steps of --simulate (default 100) or --symbolic (default 10)."),
-    ] = None
-    reach: Annotated[
-        list[str] | None,
-        typer.Option(metavar="PREDICATE", help="Instead of checking, print a shortest trace to it."),
-    ] = None
-    graph: Annotated[
-        Path | None, typer.Option(metavar="FILE.dot", help="Write the state graph for Graphviz.")
-    ] = None
-    itf: Annotated[
-        Path | None, typer.Option(metavar="FILE", help="Write the first trace in Apalache's format ITF.")
-    ] = None
+    only: str | None = option("proofs|models", "Check only proofs, or only TLC models.")
+    max_states: int | None = option("N", "Explore at most N states of a model (default: all).")
+    verbose: bool = switch("Print how often each action of a model was taken.", "--verbose", "-v")
+    properties: list[str] | None = option(
+        "NAME", "Check only this in a model; may be repeated.", "--property", "-p", "--invariant", "--inv"
+    )
+    writable: list[Path] | None = option(
+        "DIR", "Let the model change existing data files here; may be repeated."
+    )
+
+    simulate: bool = switch("Check random behaviours, not all states.")
+    symbolic: bool = switch("Search the first steps with a solver, without listing states.")
+    runs: int | None = option("N", "With --simulate: the behaviours (default 1000).")
+    depth: int | None = option("N", "The steps of --simulate (default 100) or --symbolic (default 10).")
+    reach: list[str] | None = option("PREDICATE", "Instead of checking, print a shortest trace to it.")
+    graph: Path | None = option("FILE.dot", "Write the state graph for Graphviz.")
+    itf: Path | None = option("FILE", "Write the first trace in Apalache's format ITF.")
 
     def require_one_task(self) -> None:
         """Raises UsageProblem for flags that would have no effect."""
@@ -352,10 +258,11 @@ def run_command(command: Callable[[Sequence[str], Any], int], selectors: Sequenc
 
 
 def _refuse_idle_flags(flags: Flags) -> None:
-    for name in flags.UNLISTED:
-        if getattr(flags, name) not in (None, False):
-            flag = "-k" if name == "keywords" else f"--{name.replace('_', '-')}"
-            raise UsageProblem(f"{flag} has no effect in this command", "see --help for its flags")
+    for flag in fields(flags):
+        if flag.name in flags.UNLISTED and getattr(flags, flag.name) not in (None, False):
+            raise UsageProblem(
+                f"{list_names(flag)[0]} has no effect in this command", "see --help for its flags"
+            )
     if isinstance(flags, ProofFlags) and flags.recheck and flags.settings()["cache"] is False:
         raise UsageProblem("--recheck tests the cache, which this run does not use", "leave it out")
 
@@ -372,14 +279,13 @@ def with_flags(
         return run_command(command, words, kind(**given))
 
     selectors = Annotated[list[str] | None, typer.Argument(metavar=metavar, help=help, show_default=False)]
-    hints = typing.get_type_hints(kind, localns={"typer": typer}, include_extras=True)
-    for name in kind.UNLISTED:
-        typing.get_args(hints[name])[1].hidden = True
-    keyword = inspect.Parameter.KEYWORD_ONLY
+    hints, keyword = typing.get_type_hints(kind), inspect.Parameter.KEYWORD_ONLY
     parameters = [inspect.Parameter("selectors", keyword, annotation=selectors, default=None)]
-    parameters += [
-        inspect.Parameter(f.name, keyword, annotation=hints[f.name], default=f.default) for f in fields(kind)
-    ]
+    for f in fields(kind):
+        declared = typer.Option(
+            f.default, *list_names(f), hidden=f.name in kind.UNLISTED, **f.metadata["typer"]
+        )
+        parameters.append(inspect.Parameter(f.name, keyword, annotation=hints[f.name], default=declared))
     call.__signature__ = inspect.Signature(parameters)  # type: ignore[attr-defined]
     call.__annotations__ = {p.name: p.annotation for p in parameters}
     call.__doc__ = command.__doc__

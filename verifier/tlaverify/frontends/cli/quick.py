@@ -8,22 +8,13 @@ from __future__ import annotations
 
 import typing
 from collections.abc import Callable, Sequence
-from dataclasses import MISSING, fields
+from dataclasses import fields
 from importlib import import_module
-from types import NoneType, SimpleNamespace
+from types import NoneType
 from typing import Any, Final, TypeVar
 
-from tlaverify.frontends.cli.flags import Flags, run_command
+from tlaverify.frontends.cli.flags import Flags, list_names, run_command
 
-
-class _Declared:
-    """Replaces typer's ``Option`` in the declarations of flags; only the flags' names are needed here."""
-
-    def __init__(self, *names: str, **_: object) -> None:
-        self.names: Final = names
-
-
-_TYPER: Final = SimpleNamespace(Option=_Declared)
 _COMMANDS: Final = {
     ("all",): ("check.command", "verify_all"),
     ("check",): ("check.command", "verify_check"),
@@ -52,8 +43,8 @@ def run_quickly(arguments: Sequence[str]) -> int | None:
 
 def read_flags(words: Sequence[str], kind: type[F]) -> tuple[tuple[str, ...], F] | None:
     """The selectors and flags in ``words``; None if typer must parse them."""
-    hints = typing.get_type_hints(kind, localns={"typer": _TYPER}, include_extras=True)
-    names = {name: f for f in fields(kind) for name in _names(f.name, hints[f.name])}
+    hints = typing.get_type_hints(kind)
+    names = {name: f for f in fields(kind) for name in list_names(f)}
     selectors: list[str] = []
     given: dict[str, Any] = {}
     todo = list(words)[::-1]
@@ -68,7 +59,7 @@ def read_flags(words: Sequence[str], kind: type[F]) -> tuple[tuple[str, ...], F]
         field = names.get(name)
         if field is None:
             return None
-        several, read = _kind(typing.get_args(hints[field.name])[0])
+        several, read = _kind(hints[field.name])
         if read is bool:
             if equals:
                 return None
@@ -85,13 +76,7 @@ def read_flags(words: Sequence[str], kind: type[F]) -> tuple[tuple[str, ...], F]
         if not several and given.get(field.name, found) != found:
             return None
         given[field.name] = [*given.get(field.name, ()), found] if several else found
-    rest = {f.name: f.default for f in fields(kind) if f.default is not MISSING}
-    return tuple(selectors), kind(**rest | given)
-
-
-def _names(field: str, hint: Any) -> Sequence[str]:
-    option = typing.get_args(hint)[1]
-    return option.names or (f"--{field.replace('_', '-')}",)
+    return tuple(selectors), kind(**given)
 
 
 def _kind(kind: Any) -> tuple[bool, Callable[[str], Any]]:

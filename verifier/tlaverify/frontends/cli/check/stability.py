@@ -5,11 +5,8 @@ from __future__ import annotations
 import time
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from typing import Annotated
 
-import typer
-
-from tlaverify.frontends.cli.flags import ProofFlags, with_flags
+from tlaverify.frontends.cli.flags import ProofFlags, option, with_flags
 
 
 @dataclass(frozen=True, slots=True)
@@ -18,7 +15,7 @@ class StabilityFlags(ProofFlags):
 
     UNLISTED = ("recheck",)
 
-    seeds: Annotated[int, typer.Option(min=1, metavar="N", help="The number of extra random seeds.")] = 10
+    seeds: int = option("N", "The number of extra random seeds.", default=10, min=1)
 
 
 def verify_stability(selectors: Sequence[str], flags: StabilityFlags) -> int:

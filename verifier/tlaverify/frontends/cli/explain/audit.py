@@ -6,11 +6,9 @@ from __future__ import annotations
 import time
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING
 
-import typer
-
-from tlaverify.frontends.cli.flags import ProofFlags, with_flags
+from tlaverify.frontends.cli.flags import ProofFlags, option, with_flags
 
 if TYPE_CHECKING:
     from tlaverify.check.audit.dependencies import Dependency
@@ -23,14 +21,11 @@ class AuditFlags(ProofFlags):
 
     UNLISTED = ("fail_fast",)
 
-    deny: Annotated[
-        str | None,
-        typer.Option(
-            metavar="KINDS",
-            help="Exit with 11 if a theorem depends on one of these: assume, axiom, trusted-library, omitted "
-            "(or unchecked), unproved, unchecked, link, ptl; comma-separated.",
-        ),
-    ] = None
+    deny: str | None = option(
+        "KINDS",
+        "Exit with 11 if a theorem depends on one of these: assume, axiom, trusted-library, omitted "
+        "(or unchecked), unproved, unchecked, link, ptl; comma-separated.",
+    )
 
 
 def verify_audit(selectors: Sequence[str], flags: AuditFlags) -> int:

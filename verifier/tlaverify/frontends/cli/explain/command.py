@@ -6,12 +6,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Final
-
-import typer
+from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.session.exits import Exit
-from tlaverify.frontends.cli.flags import ProofFlags, with_flags
+from tlaverify.frontends.cli.flags import ProofFlags, option, switch, with_flags
 from tlaverify.frontends.cli.output.traces import check_module_file, write_file, write_trace
 from tlaverify.frontends.cli.signals import final_exit
 
@@ -26,19 +24,11 @@ if TYPE_CHECKING:
 class ExplainFlags(ProofFlags):
     """The flags of ``verify explain``."""
 
-    verbose: Annotated[bool, typer.Option("--verbose", "-v", help="Print more than one screen.")] = False
-    itf: Annotated[
-        Path | None,
-        typer.Option("--itf", metavar="FILE", help="Write the first counterexample as an ITF trace."),
-    ] = None
-    tla: Annotated[
-        Path | None,
-        typer.Option(
-            "--tla",
-            metavar="FILE",
-            help="Write a behaviour that violates the theorem as a module and .cfg for TLC.",
-        ),
-    ] = None
+    verbose: bool = switch("Print more than one screen.", "--verbose", "-v")
+    itf: Path | None = option("FILE", "Write the first counterexample as an ITF trace.")
+    tla: Path | None = option(
+        "FILE", "Write a behaviour that violates the theorem as a module and .cfg for TLC."
+    )
 
 
 _WIDTH: Final = 80

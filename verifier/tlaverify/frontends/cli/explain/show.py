@@ -4,25 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Annotated
-
-import typer
 
 from tlaverify.check.session.exits import exit_for
-from tlaverify.frontends.cli.flags import Flags, with_flags
+from tlaverify.frontends.cli.flags import Flags, option, switch, with_flags
 
 
 @dataclass(frozen=True, slots=True)
 class ShowFlags(Flags):
     """The flags of ``verify explain --show``."""
 
-    smt2: Annotated[
-        bool, typer.Option("--smt2", help="Print the SMT-LIB text that the solvers are given.")
-    ] = False
-    encoding: Annotated[
-        str | None,
-        typer.Option(metavar="NAMES", help="With --smt2: these encodings (default: the first that applies)."),
-    ] = None
+    smt2: bool = switch("Print the SMT-LIB text that the solvers are given.")
+    encoding: str | None = option("NAMES", "With --smt2: these encodings (default: the first that applies).")
 
 
 def verify_show(selectors: Sequence[str], flags: ShowFlags) -> int:

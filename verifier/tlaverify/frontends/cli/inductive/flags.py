@@ -4,12 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
 
-from tlaverify.frontends.cli.flags import ModelFlags, ProofFlags
-
-if TYPE_CHECKING:
-    import typer
+from tlaverify.frontends.cli.flags import ModelFlags, ProofFlags, option, switch
 
 
 @dataclass(frozen=True, slots=True)
@@ -18,66 +14,29 @@ class InductiveFlags(ModelFlags, ProofFlags):
 
     UNLISTED = ("keywords", "expect_violation")
 
-    invariant: Annotated[
-        list[str] | None,
-        typer.Option(
-            "--invariant",
-            "--property",
-            "-p",
-            "--inv",
-            metavar="NAME",
-            help="A state predicate; may be repeated (default: the configuration's invariants).",
-        ),
-    ] = None
-    lemma: Annotated[
-        list[str] | None,
-        typer.Option(
-            "--lemma",
-            metavar="FORMULA",
-            help="A further conjunct, optionally as 'Name == formula'; may be repeated.",
-        ),
-    ] = None
-    spec: Annotated[
-        str | None, typer.Option("--spec", metavar="NAME", help="The specification (default: detected).")
-    ] = None
-    assume: Annotated[
-        list[str] | None,
-        typer.Option("--assume", metavar="FORMULA", help="An additional assumption; may be repeated."),
-    ] = None
-    fixed_constants: Annotated[
-        bool, typer.Option("--fixed-constants", help="Decide the cells only for the model's constants.")
-    ] = False
-    only: Annotated[
-        list[str] | None,
-        typer.Option(
-            "--only", metavar="ROW/ACTION", help="Check only this row, action or cell; may be repeated."
-        ),
-    ] = None
-    write: Annotated[
-        Path | None,
-        typer.Option(
-            "--write",
-            metavar="[FILE]",
-            help="Write the proof, with a LEMMA for each open cell (default: MODULEInductive.tla).",
-        ),
-    ] = None
-    records: Annotated[
-        bool, typer.Option("--record", help="Add the invariant to the settings, for the gate to check.")
-    ] = False
-    reports: Annotated[
-        list[Path] | None,
-        typer.Option(
-            "--report", metavar="FILE", help="Write the table as .html or .json too; may be repeated."
-        ),
-    ] = None
-    verbose: Annotated[
-        bool, typer.Option("--verbose", "-v", help="Explain every open cell, not only the first three.")
-    ] = False
-    max_states: Annotated[
-        int | None,
-        typer.Option(
-            "--max-states",
-            metavar="N",
-            help="Explore this many states (default: 5,000, or a million once all cells are proved).",
-        ),
-    ] = None
+    invariant: list[str] | None = option(
+        "NAME",
+        "A state predicate; may be repeated (default: the configuration's invariants).",
+        "--invariant",
+        "--property",
+        "-p",
+        "--inv",
+    )
+    lemma: list[str] | None = option(
+        "FORMULA", "A further conjunct, optionally as 'Name == formula'; may be repeated."
+    )
+    spec: str | None = option("NAME", "The specification (default: detected).")
+    assume: list[str] | None = option("FORMULA", "An additional assumption; may be repeated.")
+    fixed_constants: bool = switch("Decide the cells only for the model's constants.")
+    only: list[str] | None = option("ROW/ACTION", "Check only this row, action or cell; may be repeated.")
+    write: Path | None = option(
+        "[FILE]", "Write the proof, with a LEMMA for each open cell (default: MODULEInductive.tla)."
+    )
+    records: bool = switch("Add the invariant to the settings, for the gate to check.", "--record")
+    reports: list[Path] | None = option(
+        "FILE", "Write the table as .html or .json too; may be repeated.", "--report"
+    )
+    verbose: bool = switch("Explain every open cell, not only the first three.", "--verbose", "-v")
+    max_states: int | None = option(
+        "N", "Explore this many states (default: 5,000, or a million once all cells are proved)."
+    )

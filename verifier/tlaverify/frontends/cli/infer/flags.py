@@ -4,12 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
 
-from tlaverify.frontends.cli.flags import ModelFlags, ProofFlags
-
-if TYPE_CHECKING:
-    import typer
+from tlaverify.frontends.cli.flags import ModelFlags, ProofFlags, option, switch
 
 
 @dataclass(frozen=True, slots=True)
@@ -18,68 +14,31 @@ class InferFlags(ModelFlags, ProofFlags):
 
     UNLISTED = ("cinit", "keywords", "fail_fast")
 
-    property: Annotated[
-        list[str] | None,
-        typer.Option(
-            "--property",
-            "-p",
-            "--invariant",
-            metavar="NAME",
-            help="A property, or a theorem Spec => P; may be repeated (default: each check "
-            "of the configuration, or else the first theorem without a proof).",
-        ),
-    ] = None
-    spec: Annotated[
-        str | None, typer.Option("--spec", metavar="NAME", help="The specification (default: detected).")
-    ] = None
-    types: Annotated[
-        str | None, typer.Option("--types", metavar="NAME", help="The type invariant (default: detected).")
-    ] = None
-    assume: Annotated[
-        list[str] | None,
-        typer.Option("--assume", metavar="FORMULA", help="An additional assumption; may be repeated."),
-    ] = None
-    hint: Annotated[
-        list[str] | None,
-        typer.Option("--hint", metavar="FORMULA", help="A predicate that lemmas may use; may be repeated."),
-    ] = None
-    write: Annotated[
-        Path | None,
-        typer.Option(
-            "--write",
-            metavar="[FILE]",
-            help="Write one module with a theorem for each proved check (default: one beside each model).",
-        ),
-    ] = None
-    partial: Annotated[
-        bool, typer.Option("--partial", help="With --write: also keep unfinished proofs, with steps OMITTED.")
-    ] = False
-    reports: Annotated[
-        list[Path] | None,
-        typer.Option(
-            "--report",
-            metavar="FILE",
-            help="Write a report of the proof or of the violating behaviour: .html (with a picture), .svg "
-            "(the picture alone) and others; may be repeated.",
-        ),
-    ] = None
-    itf: Annotated[
-        Path | None,
-        typer.Option("--itf", metavar="FILE", help="Write the violating behaviour as an ITF trace."),
-    ] = None
-    tla: Annotated[
-        Path | None,
-        typer.Option("--tla", metavar="FILE", help="Write this behaviour as a module and .cfg for TLC."),
-    ] = None
-    verbose: Annotated[
-        bool,
-        typer.Option("--verbose", "-v", help="Print lemmas, coverage, and the states that block a proof."),
-    ] = False
-    max_states: Annotated[
-        int | None,
-        typer.Option(
-            "--max-states",
-            metavar="N",
-            help="Explore this many states, then use random walks (default: a million, within the budget).",
-        ),
-    ] = None
+    property: list[str] | None = option(
+        "NAME",
+        "A property, or a theorem Spec => P; may be repeated (default: each check "
+        "of the configuration, or else the first theorem without a proof).",
+        "--property",
+        "-p",
+        "--invariant",
+    )
+    spec: str | None = option("NAME", "The specification (default: detected).")
+    types: str | None = option("NAME", "The type invariant (default: detected).")
+    assume: list[str] | None = option("FORMULA", "An additional assumption; may be repeated.")
+    hint: list[str] | None = option("FORMULA", "A predicate that lemmas may use; may be repeated.")
+    write: Path | None = option(
+        "[FILE]", "Write one module with a theorem for each proved check (default: one beside each model)."
+    )
+    partial: bool = switch("With --write: also keep unfinished proofs, with steps OMITTED.")
+    reports: list[Path] | None = option(
+        "FILE",
+        "Write a report of the proof or of the violating behaviour: .html (with a picture), .svg "
+        "(the picture alone) and others; may be repeated.",
+        "--report",
+    )
+    itf: Path | None = option("FILE", "Write the violating behaviour as an ITF trace.")
+    tla: Path | None = option("FILE", "Write this behaviour as a module and .cfg for TLC.")
+    verbose: bool = switch("Print lemmas, coverage, and the states that block a proof.", "--verbose", "-v")
+    max_states: int | None = option(
+        "N", "Explore this many states, then use random walks (default: a million, within the budget)."
+    )

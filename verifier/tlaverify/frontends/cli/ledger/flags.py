@@ -6,13 +6,11 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
-from tlaverify.frontends.cli.flags import ConfirmFlags, ReportFlags
+from tlaverify.frontends.cli.flags import ConfirmFlags, ReportFlags, option, switch
 
 if TYPE_CHECKING:
-    import typer
-
     from tlaverify.frontends.cli.config import Settings
 
 PATHS: Final = (
@@ -27,27 +25,18 @@ class LedgerFlags(ConfirmFlags):
 
     UNLISTED = ("keywords", "fail_fast")
 
-    max_states: Annotated[
-        int | None, typer.Option("--max-states", metavar="N", help="Explore this many states of a model.")
-    ] = None
+    max_states: int | None = option("N", "Explore this many states of a model.")
 
 
 @dataclass(frozen=True, slots=True)
 class CheckFlags(ReportFlags, LedgerFlags):
     """The flags of ``check``, which does not use the cache by default."""
 
-    trust_cache: Annotated[
-        bool, typer.Option("--trust-cache", help="Use cached results (default: prove everything again).")
-    ] = False
+    trust_cache: bool = switch("Use cached results (default: prove everything again).")
 
-    strict: Annotated[
-        bool | None,
-        typer.Option("--strict", help="Fail if anything is unproved, even if the ledgers allow it."),
-    ] = None
+    strict: bool | None = switch("Fail if anything is unproved, even if the ledgers allow it.", default=None)
 
-    verbose: Annotated[
-        bool, typer.Option("--verbose", "-v", help="Print each broken proof and each change in full.")
-    ] = False
+    verbose: bool = switch("Print each broken proof and each change in full.", "--verbose", "-v")
 
     def settings(self) -> dict[str, Any]:
         given = LedgerFlags.settings(self) | {"strict": self.strict}
@@ -58,12 +47,7 @@ class CheckFlags(ReportFlags, LedgerFlags):
 class UpdateFlags(LedgerFlags):
     """The flags of ``update``."""
 
-    accept_regressions: Annotated[
-        bool,
-        typer.Option(
-            "--accept-regressions", help="Also record lost proofs, removed theorems and new assumptions."
-        ),
-    ] = False
+    accept_regressions: bool = switch("Also record lost proofs, removed theorems and new assumptions.")
 
 
 def require_format(formats: Sequence[str], chosen: str) -> None:

@@ -4,13 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Annotated, Final
+from typing import TYPE_CHECKING, Final
 
-from tlaverify.frontends.cli.flags import ProofFlags
+from tlaverify.frontends.cli.flags import ProofFlags, option, switch
 
 if TYPE_CHECKING:
-    import typer
-
     from tlaverify.api.proving import FoundProof
 
 _WIDTH: Final = 100
@@ -22,13 +20,8 @@ class FindFlags(ProofFlags):
 
     UNLISTED = ("fail_fast",)
 
-    write: Annotated[
-        bool,
-        typer.Option("--write", help="Write the proofs into the files, in place of missing or failing ones."),
-    ] = False
-    depth: Annotated[
-        int, typer.Option(metavar="N", help="How deep steps may nest: 1 only splits the goal, 0 for BY.")
-    ] = 4
+    write: bool = switch("Write the proofs into the files, in place of missing or failing ones.")
+    depth: int = option("N", "How deep steps may nest: 1 only splits the goal, 0 for BY.", default=4)
 
 
 def verify_find(selectors: Sequence[str], flags: FindFlags) -> int:

@@ -7,12 +7,10 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
-
-import typer
+from typing import TYPE_CHECKING
 
 from tlaverify.check.session.exits import exit_for
-from tlaverify.frontends.cli.flags import ProofFlags, with_flags
+from tlaverify.frontends.cli.flags import ProofFlags, switch, with_flags
 
 if TYPE_CHECKING:
     from tlaverify.api.documents.minimise import MinimisedProof
@@ -27,9 +25,7 @@ class MinimiseFlags(ProofFlags):
 
     UNLISTED = ("fail_fast",)
 
-    write: Annotated[
-        bool, typer.Option("--write", help="Remove unneeded citations from the BY lists in the files.")
-    ] = False
+    write: bool = switch("Remove unneeded citations from the BY lists in the files.")
 
 
 def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:

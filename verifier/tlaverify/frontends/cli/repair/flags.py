@@ -3,12 +3,8 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Annotated
 
-from tlaverify.frontends.cli.flags import ProofFlags
-
-if TYPE_CHECKING:
-    import typer
+from tlaverify.frontends.cli.flags import ProofFlags, option, switch
 
 
 @dataclass(frozen=True, slots=True)
@@ -17,17 +13,7 @@ class RepairFlags(ProofFlags):
 
     UNLISTED = ("keywords", "fail_fast")
 
-    write: Annotated[bool, typer.Option("--write", help="Change the files (default: print a diff).")] = False
-    rename: Annotated[
-        list[str] | None,
-        typer.Option("--rename", metavar="OLD=NEW", help="A renaming to follow; may be repeated."),
-    ] = None
-    assume: Annotated[
-        list[str] | None,
-        typer.Option(
-            "--assume", metavar="FORMULA", help="An assumption that a repair may add; may be repeated."
-        ),
-    ] = None
-    max_states: Annotated[
-        int | None, typer.Option("--max-states", metavar="N", help="Explore this many states of a model.")
-    ] = None
+    write: bool = switch("Change the files (default: print a diff).")
+    rename: list[str] | None = option("OLD=NEW", "A renaming to follow; may be repeated.")
+    assume: list[str] | None = option("FORMULA", "An assumption that a repair may add; may be repeated.")
+    max_states: int | None = option("N", "Explore this many states of a model.")
