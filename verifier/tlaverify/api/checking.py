@@ -83,11 +83,8 @@ class CheckResult:
     def exit_code(self) -> Exit:
         """The exit code for the proofs and the models.  It is never 0 if neither was checked."""
         proofs = exit_code(self.run, self.project, self.strict)
-        if (
-            proofs is Exit.NOTHING
-            and self.models
-            and all(d.severity != "error" for d in self.run.diagnostics)
-        ):
+        has_errors = any(d.severity == "error" for d in self.run.diagnostics)
+        if proofs is Exit.NOTHING and self.models and not has_errors:
             proofs = Exit.PROVED
         return first_of([proofs, self.exit_so_far])
 

@@ -289,11 +289,9 @@ def _list_steps(
     for obligation, hypothesis in ((o, h) for o in obligations for h in o.hypotheses):
         if (sides := implication(_without_always(hypothesis.statement))) is None:
             continue
-        given, goal, level = (
-            [*conjuncts(sides[0])],
-            sides[1],
-            partial(level_of, definitions=system.definitions),
-        )
+        given = [*conjuncts(sides[0])]
+        goal = sides[1]
+        level = partial(level_of, definitions=system.definitions)
         relation = next((part for part in given if part in relations), None)
         name = _find_id(hypothesis.name, obligation)
         if relation is not None and level(goal) is Level.ACTION and not (name in found and found[name].after):
@@ -544,11 +542,10 @@ def report_diagnosis(diagnosis: Diagnosis, causes: Causes, explored: int = 0) ->
         case Stale(place, formulas, columns, others):
             verb = "is" if len(formulas) == 1 else "are"
             kept = f"preserved by {enumerated(columns) or 'each step'}"
-            rest = (
-                f"but that says nothing about {enumerated(others)}"
-                if others
-                else "so only the proof is stale"
-            )
+            if others:
+                rest = f"but that says nothing about {enumerated(others)}"
+            else:
+                rest = "so only the proof is stale"
             message = f"{enumerated(formulas)} {verb} still {kept}, {rest}"
         case Unexplained(place, cell):
             message = cell_headline(cell) if cell else "it is not known whether the invariant is inductive"

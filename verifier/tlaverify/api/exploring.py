@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import cached_property, partial
-from hashlib import sha256
 from pathlib import Path
 
 from tlaverify.api.check_request import CheckRequest
-from tlaverify.api.model_task import roots_beside
+from tlaverify.api.model_cache import digest_values
 from tlaverify.check.ledger.causes import Causes
 from tlaverify.check.ledger.coverage import (
     CheckOutcome,
@@ -32,7 +31,6 @@ from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile
 from tlaverify.models.modelcheck.decision import contradiction
 from tlaverify.models.modelcheck.exploration import ExplorationListener
 from tlaverify.models.modelcheck.model import TlcModel
-from tlaverify.models.modelcheck.resources import Resources
 from tlaverify.models.modelcheck.results import Check, Finding, Status
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 from tlaverify.solvers.schedule.cancel import Cancellation
@@ -94,11 +92,6 @@ class ExploredModel:
         return []
 
 
-def read_model(file: Path, project: Project, roots: Sequence[Path], resources: Resources) -> ConfiguredModel:
-    """Read a model with the roots of a module beside it, or else with ``roots``.  Raises DiagnosticError."""
-    return ConfiguredModel(project.workspace(), file, roots_beside(file, project, roots), resources)
-
-
 class ModelExplorer:
     """Explores models one after the other.  The proved theorems of the run may cover their checks.
 
@@ -131,9 +124,11 @@ class ModelExplorer:
         """Each record and task has its own file, so that a quick look does not end a long run."""
         if self._checkpoints is None or not (program := program_identity()):
             return None
-        name = _digest(Path.cwd(), model.record, self._task)
+        name = digest_values(Path.cwd(), model.record, self._task)
         texts = sorted(model.program.states.items())
-        return CheckpointFile(self._checkpoints / name[:32], _digest(name, program, config_state, texts))
+        return CheckpointFile(
+            self._checkpoints / name[:32], digest_values(name, program, config_state, texts)
+        )
 
     def initialise(self, record: ModelRecord, roots: Sequence[Path]) -> list[ModelRecord]:
         """The records for the choices of constants that ``--cinit`` allows.  Raises DiagnosticError."""
@@ -181,7 +176,3 @@ class ModelExplorer:
         if checkpoint and not model.exploration.coverage.out_of_memory:
             checkpoint.remove()
         return ExploredModel(file, model, tuple(outcomes))
-
-
-def _digest(*parts: object) -> str:
-    return sha256(ascii(parts).encode()).hexdigest()

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from tlaverify.api.job import Job, Module
 from tlaverify.check.session.modules.find_model import resources_of
@@ -19,9 +18,6 @@ from tlaverify.search.answers.answer import CheckAnswer, Conclusion, InferReport
 from tlaverify.search.answers.options import InferOptions, Listener
 from tlaverify.search.answers.run import answer_question
 from tlaverify.solvers.schedule.options import REFUTER
-
-if TYPE_CHECKING:
-    pass
 
 
 @dataclass(frozen=True, slots=True)

@@ -65,7 +65,7 @@ class CachedModel:
             records = given, record_of(config), named, module, is_guessed(config), include_folders(module)
             places = Path.cwd(), project_folder(module), state_of(config), state_of(named)
             if program := program_identity():
-                self._key = f"model {_digest((program, records, places, question))}"
+                self._key = f"model {digest_values(program, records, places, question)}"
 
     def find(self) -> ModelReport | None:
         """The stored report, if no module, data file or variable that it has read has changed."""
@@ -91,5 +91,5 @@ def _edited(report: ModelReport) -> tuple[str, ...]:
     return tuple(file for file in report.files if is_edited_translation(Path(file)))
 
 
-def _digest(value: object) -> str:
-    return hashlib.sha256(ascii(value).encode()).hexdigest()
+def digest_values(*values: object) -> str:
+    return hashlib.sha256(ascii(values).encode()).hexdigest()

@@ -82,11 +82,8 @@ class FoundProof:
         A refuted step of its own sketch does not count, because another proof may not need that step.
         """
         is_contradictory = any(d.code == "contradictory" for d in self.diagnostics)
-        return (
-            is_contradictory
-            or self.attempt.draft == _FALSE
-            or bool(self.attempt.open(self.step).get(self.step))
-        )
+        is_false = self.attempt.draft == _FALSE or bool(self.attempt.open(self.step).get(self.step))
+        return is_contradictory or is_false
 
     @property
     def text(self) -> str:
@@ -173,15 +170,8 @@ def prove_project(
         selected = _theorems(module)
         for theorem, step in _failing_leaves(selected, options, pool) if write else selected:
             prover = BudgetedProver(options, pool, BUDGET_S * options.budget, cache)
-            request = ProofRequest(
-                module,
-                step,
-                options,
-                pool,
-                standing,
-                prover=prover,
-                on_step=partial(_status, on_status, prover),
-            )
+            on_step = partial(_status, on_status, prover)
+            request = ProofRequest(module, step, options, pool, standing, prover=prover, on_step=on_step)
             found = request.with_rules(theorem, depth)
             if write and found.confirmed:
                 why = insert_proof(
@@ -381,15 +371,10 @@ def _add_inference(found: FoundProof, attempt: ProofAttempt) -> FoundProof:
         return replace(found, attempt=replace(found.attempt, interrupted=True))
     if attempt.violation is not None and attempt.violation.certain:
         behaviour = "\n".join(trace_lines(attempt.violation.trace))
-        said = Diagnostic(
-            "refuted",
-            "this behaviour violates the theorem",
-            (Annotation(place),),
-            notes=(behaviour,),
-            hints=(f"it {missing}",) if missing.startswith("needs") else (),
-        )
-        sketch = SearchResult(_FALSE)
-        return replace(found, attempt=sketch, diagnostics=(*found.diagnostics, said))
+        hints = (f"it {missing}",) if missing.startswith("needs") else ()
+        message = "this behaviour violates the theorem"
+        said = Diagnostic("refuted", message, (Annotation(place),), notes=(behaviour,), hints=hints)
+        return replace(found, attempt=SearchResult(_FALSE), diagnostics=(*found.diagnostics, said))
     if not missing.startswith("needs"):
         return found
     said = Diagnostic("unproved", f"the proof that was found {missing}", (Annotation(place),), "note")

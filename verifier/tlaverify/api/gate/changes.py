@@ -30,6 +30,7 @@ from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.suggestions import repair_proofs, show_behaviour, write_ledgers
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.files import named_path
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.models.modelcheck.decision import contradiction
@@ -44,14 +45,14 @@ def find_changes(work: GateRun) -> list[Change]:
     for one in work.listed:
         if one.problem is not None:
             where = Place(str(one.file), 1, 1, 1, 1)
-            hints = (one.problem.hint,)
             message = f"the ledger {shown_path(str(one.file))} {one.problem}"
-            out.append(Change("ledger", one.file.stem, message, (), where, hints=hints))
+            out.append(Change("ledger", one.file.stem, message, (), where, hints=(one.problem.hint,)))
     out += work.models.changes()
     if not work.listed and not work.models.ledger_count:
         out = [c for c in out if c.code != "ledger-model"]
         nothing = () if work.project.unreadable or work.models else without_theorems(work.project.modules)
-        out.append(_no_ledger_change(work.folder, tuple(nothing) or (write_ledgers(),)))
+        shown, hints = shown_path(str(work.folder)), tuple(nothing) or (write_ledgers(),)
+        out.append(Change("ledger", shown, f"there is no ledger in {shown}", hints=hints))
     found = list(new_ledgers(work))
     out += _compare_modules(work, found)
     known = {one.file.stem for one in work.listed if one.problem is not None}
@@ -104,8 +105,9 @@ def _compare_modules(work: GateRun, found: Sequence[Recorded]) -> list[Change]:
         if one.ledger is not None and one.module is not None:
             how = "cannot be read" if one.module.exists() else "is gone"
             message = f"module {one.ledger.module} {how}: {shown_path(str(one.module))}"
-            count = len(one.ledger.theorems)
-            notes = (f"{shown_path(str(one.file))} lists {count} theorem{'s' if count != 1 else ''} of it",)
+            notes = (
+                f"{shown_path(str(one.file))} lists {plural(len(one.ledger.theorems), 'theorem')} of it",
+            )
             name_errors = (
                 d for d in work.project.diagnostics if d.code in ("unknown-identifier", "redefinition")
             )
@@ -124,11 +126,6 @@ def _compare_modules(work: GateRun, found: Sequence[Recorded]) -> list[Change]:
             message = f"module {one.ledger.module} was renamed, or has no theorems left"
             out.append(Change("ledger-missing", one.ledger.module, message))
     return out
-
-
-def _no_ledger_change(folder: Path, hints: tuple[str, ...]) -> Change:
-    shown = shown_path(str(folder))
-    return Change("ledger", shown, f"there is no ledger in {shown}", hints=hints)
 
 
 @dataclass

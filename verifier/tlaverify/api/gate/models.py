@@ -10,11 +10,11 @@ from typing import Final
 
 from tlaverify.api.accounting import left_out_models, selection_notes
 from tlaverify.api.configurations import configurations
-from tlaverify.api.exploring import read_model
 from tlaverify.api.gate.inductive import InductiveSelection, check_inductive
 from tlaverify.api.gate.settings import Gate, GateObserver
+from tlaverify.api.model_task import roots_beside
 from tlaverify.check.ledger.compare import ACCEPT, Change
-from tlaverify.check.ledger.coverage import CheckOutcome, models_exit, theorems_of
+from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel, models_exit, theorems_of
 from tlaverify.check.ledger.files import LedgerProblem, model_ledger_files, read_model_ledger
 from tlaverify.check.ledger.model import ModelLedger
 from tlaverify.check.ledger.models import RecordedModel, compare_models, record_model
@@ -91,14 +91,8 @@ class ModelSelection:
         yield from self.inductive.changes()
         for real, problem in self.unreadable.items():
             name, place = shown_path(str(real)), next((a.place for a in problem.annotations), None)
-            yield Change(
-                "ledger-missing",
-                name,
-                f"the model {name} cannot be read",
-                (problem.message,),
-                place,
-                hints=(*problem.hints, SKIP),
-            )
+            message, hints = f"the model {name} cannot be read", (*problem.hints, SKIP)
+            yield Change("ledger-missing", name, message, (problem.message,), place, hints=hints)
         for real, now in self.recorded.items():
             yield from compare_models(self.listed[real][1] if real in self.listed else None, now)
         for file, old in self.gone:
@@ -147,12 +141,8 @@ def select_models(texts: Sequence[str], gate: Gate) -> ModelSelection:
             continue
         real = named_path(folder / ledger.path)
         paths = [*map(Path, texts)]
-        if (
-            not texts
-            or real in selection.files
-            or is_inside(real, paths)
-            or is_inside(module_for(real), paths)
-        ):
+        is_selected = real in selection.files or is_inside(real, paths) or is_inside(module_for(real), paths)
+        if not texts or is_selected:
             selection.listed[real] = file, ledger
             if real.is_file() and not is_inside(real, gate.skip_models):
                 selection.files.setdefault(real, real)
@@ -165,14 +155,11 @@ def check_models(
 ) -> None:
     """Cover and test each check of each model.  Raises KeyboardInterrupt."""
     theorems = theorems_of(project, run) if selection.files else []
+    resources = resources_of(gate.options.jobs, gate.options.memory, gate.options.cluster)
     for real, file in selection.files.items():
         try:
-            model = read_model(
-                file,
-                project,
-                gate.folders.roots,
-                resources_of(gate.options.jobs, gate.options.memory, gate.options.cluster),
-            )
+            roots = roots_beside(file, project, gate.folders.roots)
+            model = ConfiguredModel(project.workspace(), file, roots, resources)
         except DiagnosticError as error:
             selection.unreadable[real] = error.diagnostics[0]
             continue

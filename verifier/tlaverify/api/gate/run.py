@@ -147,8 +147,7 @@ def read_listed(file: Path) -> Listed:
 
 def _is_selected(module: Path, texts: Sequence[str], folders: Folders) -> bool:
     """Whether the paths select the module, even if its file does not exist."""
-    paths = [Path(t).resolve() for t in texts]
-    if any(module == p or p in module.parents for p in paths):
+    if any(module.is_relative_to(Path(text).resolve()) for text in texts):
         return True
     found = find_modules([parse_selector(t) for t in texts], folders)
     return any(module == f.path.resolve() for f in found.files)
@@ -158,12 +157,8 @@ def _all_paths(listed: Sequence[Listed], folders: Folders) -> list[str]:
     """The configured paths, and the modules outside them that the ledgers list."""
     words = [str(p) for p in folders.paths or (Path(),) if p.exists()]
     tops = [Path(w).resolve() for w in words]
-    for one in listed:
-        module = one.module
-        if module is None or not module.exists():
-            continue
-        if not any(t == module or t in module.parents for t in tops):
-            words.append(str(module))
+    modules = (one.module for one in listed if one.module is not None and one.module.exists())
+    words += (str(module) for module in modules if not any(map(module.is_relative_to, tops)))
     return words
 
 

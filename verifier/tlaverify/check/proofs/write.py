@@ -81,11 +81,10 @@ def with_proof_module(module: ModuleInfo, theorem: TheoremUnit, generated: str, 
 
 def _temporal(module: ModuleInfo, statement: Term | Sequent) -> list[str]:
     """The temporal definitions that a statement mentions, such as ``Spec``; its proof must expand them."""
-    parts = (
-        [statement]
-        if isinstance(statement, Term)
-        else [*(part for part in statement.context if isinstance(part, Term)), statement.goal]
-    )
+    if isinstance(statement, Term):
+        parts = [statement]
+    else:
+        parts = [*(part for part in statement.context if isinstance(part, Term)), statement.goal]
     found = symbols_in(builtin("/\\", *parts), module.definitions)
     return [s.name for s in found if s.kind is Kind.DEFINED and s.level is Level.TEMPORAL]
 

@@ -142,11 +142,9 @@ def _select_meanings(module: SelectedModule) -> Meanings:
 
 def _without_link(result: Result) -> Result:
     """A link depends on files that the record's key does not cover, so each run makes it again."""
-    return (
-        replace(result, kind="goal", verdict=Omitted(), attempts=(), rests_on=())
-        if result.kind == LINK
-        else result
-    )
+    if result.kind == LINK:
+        return replace(result, kind="goal", verdict=Omitted(), attempts=(), rests_on=())
+    return result
 
 
 def open_caches(folder: Path | None, options: Options) -> tuple[Caches | None, tuple[str, ...]]:

@@ -107,11 +107,9 @@ def itf_value(value: Value, type_: AnnotatedType | None = None) -> Any:
 
 def _convert_as(value: Value, type_: AnnotatedType) -> Any:
     """None if the type has no parts, or the value has another shape."""
-    kind, parts, fields = (
-        type_.kind,
-        type_.parts,
-        dict[Value, AnnotatedType](zip(type_.labels, type_.parts, strict=False)),
-    )
+    kind = type_.kind
+    parts = type_.parts
+    fields = dict[Value, AnnotatedType](zip(type_.labels, type_.parts, strict=False))
     if isinstance(value, frozenset) and kind == "Set":
         return {"#set": [itf_value(element, *parts) for element in ORDER.sorted(value)]}
     if isinstance(value, tuple) and kind == "Seq":

@@ -23,21 +23,21 @@ _SYMBOLIC_DEPTH: Final = 10
 """As in Apalache."""
 
 
-def option(metavar: str, help: str, *names: str, default: object = None, **more: object) -> Any:
+def option(metavar: str, help: str, names: str = "", *, default: object = None, **more: object) -> Any:
     """Declare a flag that takes a value, without importing typer.  ``more`` is for ``typer.Option``."""
     return field(
         default=default, metadata={"names": names, "typer": {"metavar": metavar, "help": help, **more}}
     )
 
 
-def switch(help: str, *names: str, default: bool | None = False) -> Any:
+def switch(help: str, names: str = "", *, default: bool | None = False) -> Any:
     """Declare a flag that takes no value."""
     return field(default=default, metadata={"names": names, "typer": {"help": help}})
 
 
 def list_names(flag: Field[Any]) -> Sequence[str]:
-    """The declared names, or else the one that is made from the name of the field."""
-    return flag.metadata["names"] or [f"--{flag.name.replace('_', '-')}"]
+    """The declared names, which spaces separate, or else the one that is made from the name of the field."""
+    return flag.metadata["names"].split() or [f"--{flag.name.replace('_', '-')}"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,7 +50,7 @@ class Flags:
     keywords: str | None = option("EXPR", "Select the ids that match, such as 'Inv and not QED'.", "-k")
     roots: list[Path] | None = option("DIR", "Also look for modules here; may be repeated.", "-I")
     json: bool = switch("The same as --output-format json.")
-    quiet: bool | None = switch("Print only failures and the summary.", "--quiet", "-q", default=None)
+    quiet: bool | None = switch("Print only failures and the summary.", "--quiet -q", default=None)
     no_color: bool = switch("No colours (NO_COLOR does the same).")
 
     def settings(self) -> dict[str, Any]:
@@ -75,7 +75,7 @@ class Flags:
 class ProofFlags(Flags):
     """The flags of commands that prove obligations."""
 
-    jobs: int | None = option("N", "Worker processes (default: one for each core).", "--jobs", "-j")
+    jobs: int | None = option("N", "Worker processes (default: one for each core).", "--jobs -j")
     budget: float | None = option("FACTOR", "Multiply the effort of the solvers and searches (default 1).")
     time_limit: float | None = option("SECONDS", "Stop after this time, and report what is known.")
     timeout: float | None = option(
@@ -86,7 +86,7 @@ class ProofFlags(Flags):
     solver: str | None = option("NAMES", "Comma-separated solvers (default z3,cvc5).")
     encoding: str | None = option("NAMES", "Comma-separated encodings (default: all).")
     fail_fast: bool | None = switch(
-        "Stop at the first unproved obligation or violation.", "--fail-fast", "-x", default=None
+        "Stop at the first unproved obligation or violation.", "--fail-fast -x", default=None
     )
     cache_dir: str | None = option("DIR", "Keep the cache here (default: the user's cache folder).")
     no_cache: bool = switch("Do not read or write the cache.")
@@ -172,9 +172,9 @@ class RunFlags(ReportFlags, ModelFlags, ConfirmFlags):
     )
     only: str | None = option("proofs|models", "Check only proofs, or only TLC models.")
     max_states: int | None = option("N", "Explore at most N states of a model (default: all).")
-    verbose: bool = switch("Print how often each action of a model was taken.", "--verbose", "-v")
+    verbose: bool = switch("Print how often each action of a model was taken.", "--verbose -v")
     properties: list[str] | None = option(
-        "NAME", "Check only this in a model; may be repeated.", "--property", "-p", "--invariant", "--inv"
+        "NAME", "Check only this in a model; may be repeated.", "--property -p --invariant --inv"
     )
     writable: list[Path] | None = option(
         "DIR", "Let the model change existing data files here; may be repeated."

@@ -454,11 +454,9 @@ class ModelChecker:
         """
         if self._traversal.reads_run:  # a walk may reach a state later than the shortest path does
             return
-        chance, starts, end = (
-            Random(self._traversal.walked),
-            list(islice(self._graph.queue, _WALK_STARTS if self.needs_states else 0)),
-            self._traversal.walked + steps,
-        )
+        chance = Random(self._traversal.walked)
+        starts = list(islice(self._graph.queue, _WALK_STARTS if self.needs_states else 0))
+        end = self._traversal.walked + steps
         try:
             with self._limited(steps):
                 while (

@@ -70,10 +70,8 @@ class CachedTerm:
         instance, reads = space.instance, space.instance.reads(term)
         self._space, self._term, self._bindings = space, term, bindings
         compiled = instance.steady_predicate if formula else instance.function
-        self._function, self._arguments = (
-            compiled(term, [s for s, _ in bindings]),
-            tuple(v for _, v in bindings),
-        )
+        self._function = compiled(term, [s for s, _ in bindings])
+        self._arguments = tuple(v for _, v in bindings)
         self._now, self._after = space.projection(reads.now), space.projection(reads.after)
         self._is_step, self._split = bool(reads.after), invariant and not reads.after
         self._on_stuttering = is_builtin(term, "[]_") if is_builtin_of(term, ("[]_", "<<>>_")) else None

@@ -108,10 +108,8 @@ class Traversal:
         if self._checks.liveness:  # a cycle of fingerprints need not be a behaviour
             self.ignored = names
         elif names:
-            self._graph.fingerprint, self.reductions = (
-                fingerprints(self._space, model.symmetry, model.view),
-                names,
-            )
+            self._graph.fingerprint = fingerprints(self._space, model.symmetry, model.view)
+            self.reductions = names
 
     @property
     def exhausted(self) -> bool:

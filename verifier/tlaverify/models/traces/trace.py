@@ -94,11 +94,9 @@ def read_trace(goal: Term, instance: Instance, reached: Reached, last: int) -> T
     )
     given = (*conditions(instance), *_tlc_conditions(instance, [states[n] for n in way], goal))
     trace = Trace(instance, goal, tuple(_values(instance, states[n]) for n in way), actions, given)
-    return (
-        TraceSearch(instance, None, reached, doubtful=trace)
-        if given
-        else TraceSearch(instance, trace, reached)
-    )
+    if given:
+        return TraceSearch(instance, None, reached, doubtful=trace)
+    return TraceSearch(instance, trace, reached)
 
 
 def _tlc_conditions(instance: Instance, way: Sequence[State], goal: Term) -> tuple[str, ...]:

@@ -18,11 +18,8 @@ def missing_assumptions(problem: Problem, found: Synthesised) -> list[Term]:
 
     The latter are suggested if S and T have common elements in the counterexample to a proof step.
     """
-    formulas = [
-        *guess_assumptions(problem, [n.formula for n in found.lemmas.values()]),
-        *_apart(problem, found),
-    ]
-    return list(dict.fromkeys(formulas))
+    guessed = guess_assumptions(problem, [lemma.formula for lemma in found.lemmas.values()])
+    return list(dict.fromkeys([*guessed, *_apart(problem, found)]))
 
 
 def _apart(problem: Problem, found: Synthesised) -> Iterator[Term]:

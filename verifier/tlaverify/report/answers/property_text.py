@@ -81,11 +81,10 @@ def step_map_rows(temporal: PropertyOutcome) -> Iterator[tuple[str, str]]:
     proved = temporal.plan.exact if temporal.plan else ()
     for mapped in (a for part in temporal.parts for a in part.mapped):
         call = mapped.action.formula
-        own = (
-            _flat(call)
-            if isinstance(call, Apply) and call.op.name == mapped.action.name
-            else mapped.action.name
-        )
+        if isinstance(call, Apply) and call.op.name == mapped.action.name:
+            own = _flat(call)
+        else:
+            own = mapped.action.name
         exact = mapped.exact in (*proved, mapped.premise)
         yield _flat(mapped.case[0]) if mapped.case else own, _targets(mapped, exact)
 

@@ -226,11 +226,9 @@ def next_step(table: InductionTable) -> NextStep:
             return NextStep(f"correct {names}, the specification or the configuration's replacements")
         return NextStep(f"correct {names} or the specification, or add a missing assumption with --assume")
     cells = [*list_findings(table), *(cell for cell in table.cells if cell.is_open)]
-    return (
-        cell_next_step(table, cells[0])
-        if cells
-        else NextStep("try a larger budget", command(table, "--budget", "4"))
-    )
+    if cells:
+        return cell_next_step(table, cells[0])
+    return NextStep("try a larger budget", command(table, "--budget", "4"))
 
 
 def step_after_writing(table: InductionTable, file: str) -> NextStep:

@@ -219,10 +219,8 @@ class _Entry:
             self._rename(c.name) for c in (proof.target, proof.types, *self._proof.step_goals)
         )
         induction.roots += roots
-        old, new = (
-            induction.stuttering,
-            self._rename_citations(proof.prove_stuttering(proof.graph.conjuncts)),
-        )
+        old = induction.stuttering
+        new = self._rename_citations(proof.prove_stuttering(proof.graph.conjuncts))
         induction.stuttering = ByProof((*old.facts, *new.facts), (*old.definitions, *new.definitions))
         return induction, roots
 

@@ -23,16 +23,14 @@ def write_files(result: ExploredModel, flags: RunFlags, ledgers: Path, console: 
     exploration = result.model.exploration
     for file, problem in save_output(exploration, ledgers).items():
         if problem:
-            console.diagnostics(
-                [Diagnostic("output", f"{file} is not written: {problem}", severity="warning")]
-            )
+            message = f"{file} is not written: {problem}"
+            console.diagnostics([Diagnostic("output", message, severity="warning")])
         else:
             console.text(f"the model has written {shown_path(str(file))}")
     if flags.itf is not None:
         findings = [outcome.finding for outcome in result.outcomes]
-        traces = [f.violation.trace for f in findings if f.violation] + [
-            f.witness for f in findings if f.witness
-        ]
+        traces = [f.violation.trace for f in findings if f.violation]
+        traces += (f.witness for f in findings if f.witness)
         if traces:
             write_trace(traces[0], flags.itf, None)
         console.text(f"the trace is in {flags.itf}" if traces else f"there is no trace for {flags.itf}")

@@ -7,19 +7,17 @@ from dataclasses import replace
 from pathlib import Path
 
 from tlaverify.api.check_request import CheckRequest
-from tlaverify.api.checking import check_project, check_selection, load_caches
-from tlaverify.api.documents.project import selected_ids
+from tlaverify.api.checking import check_selection, load_caches
 from tlaverify.api.selection import select_paths
 from tlaverify.check.session.caching import Caches, user_cache_folder
 from tlaverify.check.session.outcome.results import Run
 from tlaverify.check.session.outcome.transcript import Transcript
-from tlaverify.check.session.selection.project import Project
-from tlaverify.frontends.cli.check.printer import CheckPrinter, ConsoleObserver
+from tlaverify.frontends.cli.check.printer import CheckPrinter
 from tlaverify.frontends.cli.config import Settings, UsageProblem
 from tlaverify.frontends.cli.diagnoses import list_diagnoses
 from tlaverify.frontends.cli.flags import Flags, RunFlags
 from tlaverify.frontends.cli.output.console import Console, make_console
-from tlaverify.frontends.cli.output.reply import asked_for, reply
+from tlaverify.frontends.cli.output.reply import reply
 from tlaverify.frontends.cli.output.reports import formats_of, sequents_of, write_report
 from tlaverify.frontends.cli.output.transcripts import transcript_of
 from tlaverify.frontends.cli.signals import final_exit, reporting, stop_requested
@@ -29,7 +27,6 @@ from tlaverify.report.formats import document
 from tlaverify.report.not_proved import not_proved
 from tlaverify.report.tree import rests_on_lines, result_lines, should_fold
 from tlaverify.solvers.schedule.options import Options
-from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 
 def run_checks(
@@ -63,9 +60,8 @@ def run_checks(
         skip_models=settings.skip_models,
         given=run_flags.record(),
     )
-    outputs = [
-        file.resolve() for file in (run_flags.itf, run_flags.graph, *(run_flags.reports or ())) if file
-    ]
+    files = (run_flags.itf, run_flags.graph, *(run_flags.reports or ()))
+    outputs = [file.resolve() for file in files if file]
     if len(set(outputs)) < len(outputs):
         raise UsageProblem("two of --itf, --graph and --report name the same file")
     if (run_flags.itf or run_flags.graph) and (count := len(selection.models)) != 1:
@@ -111,28 +107,6 @@ def _make_request(flags: RunFlags, settings: Settings, width: int) -> CheckReque
         reuse_models=not (flags.itf or flags.graph),
         width=width,
     )
-
-
-def run_project(
-    project: Project,
-    settings: Settings,
-    console: Console,
-    started: float,
-    caches: Caches | None,
-    *,
-    pool: WorkerPool,
-) -> Run:
-    """Prove the selected steps and show the progress; see ``api.checking.check_project``.
-
-    caches  the caches in which the modules were looked up.
-    pool    workers with the settings' options and these caches.
-    """
-    options = options_of(settings, parts=True)
-    asked_for(selected_ids(project))
-    observer = ConsoleObserver(settings, console, should_fold(project.modules))
-    return check_project(
-        project, options, pool, observer, caches, confirm=settings.confirm, started=started
-    ).run
 
 
 def caches_of(settings: Settings, options: Options, console: Console) -> Caches | None:

@@ -30,16 +30,19 @@ class AuditFlags(ProofFlags):
 
 def verify_audit(selectors: Sequence[str], flags: AuditFlags) -> int:
     """Show what theorems depend on: assumptions, open proofs, trusted facts, solvers."""
-    from tlaverify.api.checking import CheckResult, cached_workers
+    from tlaverify.api.checking import cached_workers, check_project
     from tlaverify.api.documents.audit import audit_document, denials
+    from tlaverify.api.documents.project import selected_ids
     from tlaverify.check.session.exits import Exit, exit_code, first_of
     from tlaverify.check.session.selection.cited import add_cited
     from tlaverify.check.session.selection.project import open_project
-    from tlaverify.frontends.cli.check.run import caches_of, run_project
+    from tlaverify.frontends.cli.check.printer import ConsoleObserver
+    from tlaverify.frontends.cli.check.run import caches_of
     from tlaverify.frontends.cli.config import UsageProblem, read_settings
     from tlaverify.frontends.cli.output.console import make_console
-    from tlaverify.frontends.cli.output.reply import reply
+    from tlaverify.frontends.cli.output.reply import asked_for, reply
     from tlaverify.frontends.cli.solver_options import options_of
+    from tlaverify.report.tree import should_fold
 
     started = time.perf_counter()
     denied = _kinds(flags.deny)
@@ -53,11 +56,15 @@ def verify_audit(selectors: Sequence[str], flags: AuditFlags) -> int:
     console.diagnostics(project.diagnostics)
     options = options_of(settings, parts=True)
     caches = caches_of(settings, options, console)
+    asked_for(selected_ids(project))
+    observer = ConsoleObserver(settings, console, should_fold(project.modules))
     with cached_workers(options, caches) as pool:
-        run = run_project(project, settings, console, started, caches, pool=pool)
-    problems = denials(run, denied)
+        result = check_project(
+            project, options, pool, observer, caches, confirm=settings.confirm, started=started
+        )
+    run, problems = result.run, denials(result.run, denied)
     if console.machine:
-        return reply(audit_document(CheckResult(run, project), problems))
+        return reply(audit_document(result, problems))
     for one in run.theorems:
         console.lines(_lines(one))
     if settings.output_format == "github" and problems:

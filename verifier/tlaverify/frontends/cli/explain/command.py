@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 class ExplainFlags(ProofFlags):
     """The flags of ``verify explain``."""
 
-    verbose: bool = switch("Print more than one screen.", "--verbose", "-v")
+    verbose: bool = switch("Print more than one screen.", "--verbose -v")
     itf: Path | None = option("FILE", "Write the first counterexample as an ITF trace.")
     tla: Path | None = option(
         "FILE", "Write a behaviour that violates the theorem as a module and .cfg for TLC."
@@ -115,14 +115,10 @@ def _write_files(flags: ExplainFlags, explained: Sequence[Explanation], console:
         return
     way = next((e.claim.trace for e in explained if e.claim and e.claim.trace), None)
     one = next((e for e in explained if e.counterexample is not None), None)
-    if way is None and (one is None or one.counterexample is None):
-        console.text("no counterexample was found: no file was written")
-        return
     if way is not None:
         write_trace(way, flags.itf, flags.tla)
-        return
-    if one is None or one.counterexample is None:
-        return
-    if flags.itf is not None:
+    elif one is None or one.counterexample is None:
+        console.text("no counterexample was found: no file was written")
+    elif flags.itf is not None:
         found = itf_object(one.obligation, one.counterexample)
         write_file(flags.itf, json.dumps(found, indent=1, ensure_ascii=False) + "\n")

@@ -17,10 +17,7 @@ class InductiveFlags(ModelFlags, ProofFlags):
     invariant: list[str] | None = option(
         "NAME",
         "A state predicate; may be repeated (default: the configuration's invariants).",
-        "--invariant",
-        "--property",
-        "-p",
-        "--inv",
+        "--invariant --property -p --inv",
     )
     lemma: list[str] | None = option(
         "FORMULA", "A further conjunct, optionally as 'Name == formula'; may be repeated."
@@ -36,7 +33,7 @@ class InductiveFlags(ModelFlags, ProofFlags):
     reports: list[Path] | None = option(
         "FILE", "Write the table as .html or .json too; may be repeated.", "--report"
     )
-    verbose: bool = switch("Explain every open cell, not only the first three.", "--verbose", "-v")
+    verbose: bool = switch("Explain every open cell, not only the first three.", "--verbose -v")
     max_states: int | None = option(
         "N", "Explore this many states (default: 5,000, or a million once all cells are proved)."
     )

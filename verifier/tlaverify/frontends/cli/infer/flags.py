@@ -18,9 +18,7 @@ class InferFlags(ModelFlags, ProofFlags):
         "NAME",
         "A property, or a theorem Spec => P; may be repeated (default: each check "
         "of the configuration, or else the first theorem without a proof).",
-        "--property",
-        "-p",
-        "--invariant",
+        "--property -p --invariant",
     )
     spec: str | None = option("NAME", "The specification (default: detected).")
     types: str | None = option("NAME", "The type invariant (default: detected).")
@@ -38,7 +36,7 @@ class InferFlags(ModelFlags, ProofFlags):
     )
     itf: Path | None = option("FILE", "Write the violating behaviour as an ITF trace.")
     tla: Path | None = option("FILE", "Write this behaviour as a module and .cfg for TLC.")
-    verbose: bool = switch("Print lemmas, coverage, and the states that block a proof.", "--verbose", "-v")
+    verbose: bool = switch("Print lemmas, coverage, and the states that block a proof.", "--verbose -v")
     max_states: int | None = option(
         "N", "Explore this many states, then use random walks (default: a million, within the budget)."
     )

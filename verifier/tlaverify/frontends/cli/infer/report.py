@@ -17,11 +17,9 @@ from tlaverify.frontends.cli.output.console import Console
 from tlaverify.frontends.cli.output.reports import ENDINGS, PICTURE, formats_of, write_report
 from tlaverify.frontends.cli.output.transcripts import circumstances
 from tlaverify.induction.problem.problem import Problem
-from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.modelcheck.results import CheckKind
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.models.traces.trace import Trace
 from tlaverify.report.answers.text import goal_name
 from tlaverify.report.behaviour import behaviour_transcript
 from tlaverify.report.checks import all_diagnostics, checks_json_lines, checks_markdown
@@ -54,112 +52,57 @@ def write_reports(
         if a and a.problem and isinstance(a.outcome, Synthesised) and a.temporal and a.temporal.checked:
             whole = replace(a.outcome, checked=a.temporal.checked)
             proofs.append((replace(a.problem, title=answer.check.name), whole))
-    problems = all_diagnostics([table])
+    problems, made = tuple(all_diagnostics([table])), circumstances(report.seconds, settings, code)
+
+    def add_table(name: str, transcript: Transcript) -> Transcript:
+        """The HTML page begins with the table of all checks."""
+        return replace(transcript, models=(table,)) if name == "html" else transcript
+
     if (violation := report.first_violation) is not None:
-        write_behaviour_reports(
-            every,
-            trace=violation.trace,
-            seconds=report.seconds,
-            settings=settings,
-            code=code,
-            command=command,
-            table=table,
-        )
+        picture, made = picture_of(violation.trace), replace(made, command=command)
+        transcript = behaviour_transcript(violation.trace, picture, made, report.seconds)
+        for name, file in every:
+            write_report(name, file, add_table(name, transcript), dict, picture=picture)
     elif wanted and proofs:
         problem, found = proofs[0]
-        write_infer_reports(
-            wanted, problem, found, report.seconds, settings, code=code, odd=problems, table=table
-        )
-        if len(proofs) > 1:
-            console.text(
-                f"the reports show the proof of {goal_name(proofs[0][0])}; --property selects another"
+        obligations = {o.id: o for t in found.checked.module.theorems.values() for o in t.obligations}
+        run = Run((_build_module_run(found),), problems, wall_s=report.seconds)
+        read = () if (program := found.checked.module.program) is None else program.modules.values()
+        texts = {module.source.path: module.source.text for module in read if not module.library}
+        transcript = transcribe(run, made, lambda name: show(obligations[name].goal), texts)
+        for name, file in wanted:
+            write_report(
+                name, file, add_table(name, transcript), lambda: obligations, graph_of(problem, found)
             )
+        if len(proofs) > 1:
+            console.text(f"the reports show the proof of {goal_name(problem)}; --property selects another")
     elif wanted:
-        made = circumstances(report.seconds, settings, code)
-        transcript = transcribe(Run((), tuple(problems), interrupted=report.interrupted), made)
+        transcript = transcribe(Run((), problems, interrupted=report.interrupted), made)
         for name, file in wanted:
             write_report(name, file, replace(transcript, models=(table,)), dict)
     else:
         console.text("there is no behaviour to draw")
 
 
-def _with_table(transcript: Transcript, name: str, table: CheckTable | None) -> Transcript:
-    """The HTML page begins with the table of all checks."""
-    return replace(transcript, models=(table,)) if name == "html" and table is not None else transcript
-
-
 def checks_document(name: str, tables: Sequence[CheckTable], settings: Settings, code: Exit) -> str:
     """The tables in an output format other than text and JSON."""
     if name == "junit":
         return checks_junit(tables)
-    if name in ("jsonl", "markdown"):
-        return "\n".join(
-            checks_markdown(tables) if name == "markdown" else checks_json_lines(tables, int(code))
-        )
-    return document(
-        name, transcribe(Run((), tuple(all_diagnostics(tables))), circumstances(0.0, settings, code))
-    )
+    if name == "markdown":
+        return "\n".join(checks_markdown(tables))
+    if name == "jsonl":
+        return "\n".join(checks_json_lines(tables, int(code)))
+    run = Run((), tuple(all_diagnostics(tables)))
+    return document(name, transcribe(run, circumstances(0.0, settings, code)))
 
 
-def write_infer_reports(
-    wanted: Sequence[tuple[str, Path]],
-    problem: Problem,
-    found: Synthesised,
-    seconds: float,
-    settings: Settings,
-    code: Exit,
-    odd: Sequence[Diagnostic] = (),
-    table: CheckTable | None = None,
-) -> None:
-    """Write the reports.
-
-    wanted   the formats and files.
-    seconds  the duration of the search.
-    odd      additional diagnostics.
-    table    the answers to all checks.
-
-    Raises UsageProblem if a file cannot be written.
-    """
-    module = found.checked.module
-    obligations = {o.id: o for t in module.theorems.values() for o in t.obligations}
-    results = iter(found.checked.results)
-    path, dependency_graph, theorems = str(module.path), DependencyGraph(), []
+def _build_module_run(found: Synthesised) -> ModuleRun:
+    module, results = found.checked.module, iter(found.checked.results)
+    dependency_graph, theorems = DependencyGraph(), []
     for theorem in module.theorems.values():
         one = TheoremRun(theorem.outline, tuple(next(results) for _ in theorem.obligations))
         theorems.append(replace(one, dependencies=dependency_graph.add(one, module.meanings)))
-    run = Run((ModuleRun(module.path.stem, path, tuple(theorems)),), tuple(odd), wall_s=seconds)
-    read = () if module.program is None else module.program.modules.values()
-    texts = {i.source.path: i.source.text for i in read if not i.library}
-    transcript = transcribe(
-        run, circumstances(seconds, settings, code), lambda name: show(obligations[name].goal), texts
-    )
-    for name, file in wanted:
-        write_report(
-            name,
-            file,
-            run=_with_table(transcript, name, table),
-            sequents=lambda: obligations,
-            graph=graph_of(problem, found),
-        )
-
-
-def write_behaviour_reports(
-    wanted: Sequence[tuple[str, Path]],
-    trace: Trace,
-    seconds: float,
-    settings: Settings,
-    code: Exit,
-    command: str,
-    table: CheckTable | None = None,
-) -> None:
-    """Write reports of a behaviour that violates the property; ``command`` is the command that finds it.
-
-    For the other arguments see ``write_infer_reports``.
-    """
-    picture, made = picture_of(trace), replace(circumstances(seconds, settings, code), command=command)
-    transcript = behaviour_transcript(trace, picture, made, seconds)
-    for name, file in wanted:
-        write_report(name, file, _with_table(transcript, name, table), dict, picture=picture)
+    return ModuleRun(module.path.stem, str(module.path), tuple(theorems))
 
 
 def graph_of(problem: Problem, found: Synthesised) -> LemmaDiagram:

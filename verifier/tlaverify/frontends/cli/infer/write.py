@@ -86,11 +86,9 @@ def with_earlier_checks(question: Question, target: ProofTarget, settings: Setti
     if "--property" in earlier.words:
         proved = [name for name in earlier.values("--property") if name not in earlier.unproved]
         properties = tuple(dict.fromkeys((*proved, *question.properties)))
-        return (
-            question
-            if {*proved} <= {*question.properties}
-            else replace(question, properties=properties, hints=hints)
-        )
+        if {*proved} <= {*question.properties}:
+            return question
+        return replace(question, properties=properties, hints=hints)
     whole = replace(question, properties=(), hints=hints)
     with suppress(DiagnosticError):
         subject = read_subject(whole, Workspace(), whole.list_roots(settings.folders.roots))

@@ -36,7 +36,7 @@ class CheckFlags(ReportFlags, LedgerFlags):
 
     strict: bool | None = switch("Fail if anything is unproved, even if the ledgers allow it.", default=None)
 
-    verbose: bool = switch("Print each broken proof and each change in full.", "--verbose", "-v")
+    verbose: bool = switch("Print each broken proof and each change in full.", "--verbose -v")
 
     def settings(self) -> dict[str, Any]:
         given = LedgerFlags.settings(self) | {"strict": self.strict}

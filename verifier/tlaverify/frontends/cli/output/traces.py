@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING
 from tlaverify.check.session.module_files import check_module_name, require_generated, write_generated
 
 if TYPE_CHECKING:
-    from tlaverify.explain.render.trace_tlc import TlcModule
     from tlaverify.models.traces.trace import Trace
 
 
@@ -34,14 +33,9 @@ def write_trace(trace: Trace, itf: Path | None, tla: Path | None, extended: str 
     if itf is not None:
         write_file(itf, json.dumps(trace_itf(trace), indent=1, ensure_ascii=False) + "\n")
     if tla is not None:
-        _write_module(tla, trace_module(trace, tla.stem, extended))
-
-
-def _write_module(path: Path, module: TlcModule) -> None:
-    """Write a module for TLC with its configuration.  Raises UsageProblem if this would replace another
-    file."""
-    for file, text in ((path, module.module), (path.with_suffix(".cfg"), module.configuration)):
-        write_generated(file, text)
+        module = trace_module(trace, tla.stem, extended)
+        write_generated(tla, module.module)
+        write_generated(tla.with_suffix(".cfg"), module.configuration)
 
 
 def write_file(path: Path, text: str) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import shlex
 import sys
 from collections.abc import Mapping
+from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
@@ -46,14 +47,7 @@ def _texts(project: Project) -> Mapping[str, str]:
             found |= {i.source.path: i.source.text for i in infos}
             continue
         for path in module.record.files if module.record is not None else (str(module.path),):
-            text = _text(Path(path)) if path not in found else None
-            if text is not None:
-                found[path] = text
+            if path not in found:
+                with suppress(DiagnosticError):
+                    found[path] = read_source(Path(path)).text
     return found
-
-
-def _text(path: Path) -> str | None:
-    try:
-        return read_source(path).text
-    except DiagnosticError:
-        return None

@@ -84,10 +84,8 @@ class SynthesisSpace:
         """The grammar, whose table evaluates the atoms in the oracles' samples and in the held samples."""
         if self._grammar is None:
             rules, sizes = self.strategy.grammar, self.strategy.sizes
-            searched, held = (
-                [o.sample for o in oracles],
-                [*self.deferred, *sizes.take_samples(sizes.held, instances)],
-            )
+            searched = [o.sample for o in oracles]
+            held = [*self.deferred, *sizes.take_samples(sizes.held, instances)]
             trials = [draw_trial_states(o) if rules.first else [] for o in oracles]
             table = AtomTable([*searched, *held], trials + [[] for _ in held], rules.max_instances)
             self._grammar = Grammar(
