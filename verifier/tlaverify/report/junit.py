@@ -6,7 +6,7 @@ Source: the schema that Jenkins and others use for JUnit's reports (junit-10.xsd
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Sequence
 from xml.etree import ElementTree as ET
 
 from tlaverify.check.session.files import shown_path
@@ -179,19 +179,20 @@ def _errors(suite: ET.Element, owner: str, diagnostics: Sequence[Diagnostic], na
 
 def _end(suite: ET.Element, diagnostics: Sequence[Diagnostic]) -> None:
     """Add the warnings as the suite's error output, and the number of cases of each kind."""
-    cases = suite.findall("testcase")
-    suite.set("tests", str(len(cases)))
-    for name, tag in (("failures", "failure"), ("errors", "error"), ("skipped", "skipped")):
-        suite.set(name, str(sum(case.find(tag) is not None for case in cases)))
-    suite.set("time", f"{sum(_times(cases)):.3f}")
+    _count_cases(suite)
+    seconds = sum(float(case.get("time", "0")) for case in suite.findall("testcase"))
+    suite.set("time", f"{seconds:.3f}")
     warnings = [d for d in diagnostics if d.severity != "error"]
     if warnings:
         element = ET.SubElement(suite, "system-err")
         element.text = xml_text("\n\n".join(render_diagnostic(d) for d in warnings))
 
 
-def _times(cases: Iterable[ET.Element]) -> Iterable[float]:
-    return (float(case.get("time", "0")) for case in cases)
+def _count_cases(suite: ET.Element) -> None:
+    cases = suite.findall("testcase")
+    suite.set("tests", str(len(cases)))
+    for name, tag in (("failures", "failure"), ("errors", "error"), ("skipped", "skipped")):
+        suite.set(name, str(sum(case.find(tag) is not None for case in cases)))
 
 
 def xml_text(text: str) -> str:
@@ -221,6 +222,4 @@ def _model_suite(root: ET.Element, table: CheckTable) -> None:
             ET.SubElement(case, "failure", message=xml_text(row.summary)).text = xml_text(row.trace)
         elif row.effect != "holds":
             ET.SubElement(case, "skipped", message=xml_text(row.summary))
-    suite.set("tests", str(len(suite)))
-    for name, tag in (("failures", "failure"), ("errors", "error"), ("skipped", "skipped")):
-        suite.set(name, str(len(suite.findall(f"testcase/{tag}"))))
+    _count_cases(suite)

@@ -31,10 +31,7 @@ def _lines(run: Transcript) -> Iterator[str]:
     problems = [_item(d) for d in run.diagnostics if d not in violated]
     for title, items in (("Not proved", [*failed, *omitted]), ("Errors and warnings", problems)):
         if items:
-            yield f"### {title}"
-            yield ""
-            yield from items
-            yield ""
+            yield from (f"### {title}", "", *items, "")
     yield from checks_markdown(run.models)
     if run.theorems:
         yield "| module | theorem | verdict | obligations | rests on |"

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
-from types import TracebackType
 from typing import TYPE_CHECKING, Protocol, Self
 
 from tlaverify.check.session.outcome.results import VERDICTS, ModuleRun, TheoremRun
@@ -30,26 +29,12 @@ Details = Callable[[TheoremRun], Sequence[str]]
 """Returns the lines to print below a theorem's tree."""
 
 
-def _nothing(_: TheoremRun) -> Sequence[str]:
-    return ()
-
-
-def _nowhere(_: Result) -> None:
-    return None
-
-
-def _alone(_: ModuleRun, theorem: TheoremRun) -> TheoremRun:
-    return theorem
-
-
 class Progress(Protocol):
     """Displays a run.  Use it as a context manager, and call it with each result."""
 
     def __enter__(self) -> Self: ...
 
-    def __exit__(
-        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
-    ) -> None: ...
+    def __exit__(self, *_: object) -> None: ...
 
     def __call__(self, result: Result) -> None: ...
 
@@ -70,9 +55,9 @@ class View:
     colour: bool = False
     failing_only: bool = False
     folded: bool = False
-    details: Details = _nothing
-    stream: Callable[[Result], None] = _nowhere
-    judged: AddDependencies = _alone
+    details: Details = lambda _: ()
+    stream: Callable[[Result], None] = lambda _: None
+    judged: AddDependencies = lambda _, theorem: theorem
 
 
 class PlainProgress:
@@ -95,9 +80,7 @@ class PlainProgress:
     def __enter__(self) -> Self:
         return self
 
-    def __exit__(
-        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
-    ) -> None:
+    def __exit__(self, *_: object) -> None:
         return None
 
     def __call__(self, result: Result) -> None:
@@ -181,13 +164,11 @@ class LiveProgress:
         )
 
     def __enter__(self) -> Self:
-        self._live.__enter__()
+        self._live.start()
         return self
 
-    def __exit__(
-        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
-    ) -> None:
-        self._live.__exit__(kind, error, trace)
+    def __exit__(self, *_: object) -> None:
+        self._live.stop()
 
     def __call__(self, result: Result) -> None:
         self._counts[word(result.verdict)] += 1

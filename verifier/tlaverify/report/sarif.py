@@ -18,7 +18,6 @@ from tlaverify.report.document import to_json
 from tlaverify.report.failures import failures
 
 _SCHEMA = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/os/schemas/sarif-schema-2.1.0.json"
-_LEVELS = {"error": "error", "warning": "warning", "note": "note"}
 
 
 def to_sarif(run: Transcript) -> str:
@@ -66,7 +65,7 @@ def _result(diagnostic: Diagnostic, rule: int) -> dict[str, Any]:
     out: dict[str, Any] = {
         "ruleId": diagnostic.code,
         "ruleIndex": rule,
-        "level": _LEVELS[diagnostic.severity],
+        "level": diagnostic.severity,
         "message": {"text": text},
         "partialFingerprints": {"statement/v1": _fingerprint(diagnostic)},
     }

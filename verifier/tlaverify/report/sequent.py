@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from itertools import groupby
 
 from tlaverify.check.session.files import shown_path
 from tlaverify.kernel.sequent import Obligation
@@ -61,18 +62,8 @@ def sequent_formula(obligation: Obligation) -> str | None:
 
 def _declarations(symbols: Iterable[Symbol]) -> Iterator[tuple[str, list[str]]]:
     """The declared names in order. Adjacent declarations of the same kind are merged."""
-    last: tuple[str, list[str]] | None = None
-    for symbol in symbols:
-        keyword = _KEYWORDS.get(symbol.kind, f"NEW {symbol.level.name}")
-        name = declared((symbol,), (symbol.name,))[0]
-        if last is not None and last[0] == keyword:
-            last[1].append(name)
-        else:
-            if last is not None:
-                yield last
-            last = (keyword, [name])
-    if last is not None:
-        yield last
+    for keyword, group in groupby(symbols, lambda s: _KEYWORDS.get(s.kind, f"NEW {s.level.name}")):
+        yield keyword, [declared((symbol,), (symbol.name,))[0] for symbol in group]
 
 
 def _fact(text: str, name: str) -> Iterator[str]:

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from tlaverify.api.induction import InductiveResult
 from tlaverify.models.modelcheck.results import MODEL
 from tlaverify.report.document import INTERRUPTED, Document, unanswered_document
-from tlaverify.report.inductive.json_types import as_suggestion, describe_table
+from tlaverify.report.inductive.json_types import describe_table
 from tlaverify.report.inductive.words import next_step, step_after_writing
 
 
@@ -27,7 +27,7 @@ def inductive_document(result: InductiveResult, asked: Sequence[str], written: s
     if table is None:
         word = "interrupted" if result.interrupted else "error"
         return unanswered_document("inductive", code, result.diagnostics, asked, _NoTable(word))
-    suggestion = as_suggestion(next_step(table) if written is None else step_after_writing(table, written))
+    suggestion = next_step(table) if written is None else step_after_writing(table, written)
     cells = (cell for cell in table.cells if cell.was_skipped or (cell.is_open and table.interrupted))
     left = tuple((cell.name, INTERRUPTED if table.interrupted else cell.reason) for cell in cells)
     left += ((MODEL.name, table.in_model.failure),) if table.in_model.failure else ()

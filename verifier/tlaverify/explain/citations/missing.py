@@ -264,9 +264,8 @@ def _by_name(pool: Iterable[Addition]) -> list[list[Addition]]:
     """The additions that are cited together: a definition, or all facts with the same name."""
     groups: dict[Addition | str, list[Addition]] = {}
     for addition in pool:
-        groups.setdefault(addition.name if isinstance(addition, Hypothesis) else addition, []).append(
-            addition
-        )
+        key = addition.name if isinstance(addition, Hypothesis) else addition
+        groups.setdefault(key, []).append(addition)
     return list(groups.values())
 
 

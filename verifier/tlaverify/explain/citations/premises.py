@@ -48,12 +48,8 @@ def missing_premises(obligation: Obligation, proved: Prover) -> MissingPremises 
     for name, premises in islice(_candidates(step), _MAX_CANDIDATES):
         if not proved([_assuming(step, premises)])[0]:
             continue
-        *known, absurd = proved(
-            [
-                *(replace(step, goal=p) for p in premises),
-                replace(_assuming(step, premises), goal=builtin("FALSE")),
-            ]
-        )
+        contradiction = replace(_assuming(step, premises), goal=builtin("FALSE"))
+        *known, absurd = proved([*(replace(step, goal=p) for p in premises), contradiction])
         missing = [premise for premise, holds in zip(premises, known, strict=True) if not holds]
         texts = tuple(" ".join(show(premise, names=step.names).split()) for premise in missing)
         if missing and not absurd and step.goal not in missing and "$" not in "".join(texts):

@@ -6,9 +6,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 
+from tlaverify.explain.citations.additions import Prover
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.hypotheses import restate
 from tlaverify.kernel.mentions import reached
@@ -38,9 +39,7 @@ class Stuttering:
         )
 
 
-def left_out_stuttering(
-    obligation: Obligation, proved: Callable[[Sequence[Obligation]], Sequence[bool]]
-) -> Stuttering | None:
+def left_out_stuttering(obligation: Obligation, proved: Prover) -> Stuttering | None:
     """Find the facts that would prove the temporal obligation if they covered stuttering steps; or None.
 
     proved  returns whether each obligation is proved. The extended facts must be provable too.

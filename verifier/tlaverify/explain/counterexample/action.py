@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.explain.counterexample.blame import rows
@@ -18,79 +19,59 @@ STUTTERING: Final = "a stuttering step"
 
 def action_taken(machine: Machine, facts: Sequence[Term], frame: Frame) -> ActionTaken | None:
     """The innermost named action that is TRUE of the step; None if there is none."""
-    for fact in facts:
-        found = _find_action(machine, term=fact, env={}, frame=frame, best=None, depth=0)
-        if found is not None:
-            return found
-    return None
+    return _Step(machine, frame).find_in_any(facts, {}, None, depth=0)
 
 
-def _find_action(
-    machine: Machine, term: Term, env: Env, frame: Frame, best: ActionTaken | None, depth: int
-) -> ActionTaken | None:
-    """Follow the disjuncts, witnesses and definitions that are TRUE."""
-    if depth > 30 or machine.truth(term, env, frame) is not True:
-        return None
-    if isinstance(term, Bind) and term.binder is Binder.EXISTS:
-        return _instance(machine, term, env, frame, best, depth=depth)
-    if isinstance(term, Let):
-        return _find_action(
-            machine, term=term.body, env=machine.opened(term, env), frame=frame, best=best, depth=depth + 1
-        )
-    if not isinstance(term, Apply):
-        return best
-    if term.op.kind is Kind.DEFINED and term.op in machine.definitions:
-        definition = machine.definitions[term.op]
-        if not mentions_next(definition.body, machine.definitions):
+@dataclass(frozen=True, slots=True)
+class _Step:
+    """The search in one step.  ``best`` is always the named action around the term, if there is one."""
+
+    machine: Machine
+    frame: Frame
+
+    def find_in_any(
+        self, terms: Sequence[Term], env: Env, best: ActionTaken | None, depth: int
+    ) -> ActionTaken | None:
+        return next(filter(None, (self._find(term, env, best, depth) for term in terms)), best)
+
+    def _find(self, term: Term, env: Env, best: ActionTaken | None, depth: int) -> ActionTaken | None:
+        """Follow the disjuncts, witnesses and definitions that are TRUE."""
+        machine = self.machine
+        if depth > 30 or machine.truth(term, env, self.frame) is not True:
             return None
-        own = _name_action(machine, term, env, frame)
-        opened = machine.arguments(definition.params, term.args, env)
-        return (
-            _find_action(machine, term=definition.body, env=opened, frame=frame, best=own, depth=depth + 1)
-            or own
-        )
-    if is_builtin(term, "\\/"):
-        for part in term.args:
-            found = _find_action(machine, term=part, env=env, frame=frame, best=best, depth=depth + 1)
-            if found is not None:
-                return found
+        if isinstance(term, Bind) and term.binder is Binder.EXISTS:
+            return self._find_in_instance(term, env, best, depth + 1)
+        if isinstance(term, Let):
+            return self._find(term.body, machine.opened(term, env), best, depth + 1)
+        if not isinstance(term, Apply):
+            return best
+        if term.op.kind is Kind.DEFINED and term.op in machine.definitions:
+            definition = machine.definitions[term.op]
+            if not mentions_next(definition.body, machine.definitions):
+                return None
+            values = (machine.value(argument, env, self.frame) for argument in term.args)
+            own = ActionTaken(term.op.name, tuple(None if isinstance(v, Undefined) else v for v in values))
+            opened = machine.arguments(definition.params, term.args, env)
+            return self._find(definition.body, opened, own, depth + 1) or own
+        if is_builtin(term, "[]_"):
+            return self._find(term.args[0], env, None, depth + 1) or ActionTaken(STUTTERING)
+        if is_builtin(term, "\\/") or (is_builtin(term, "/\\") and best is None):
+            return self.find_in_any(term.args, env, best, depth + 1)
+        if is_builtin(term, "/\\"):  # inside a named action, conjuncts only add witnesses
+            for part in term.args:
+                if isinstance(part, Bind) and part.binder is Binder.EXISTS:
+                    best = self._find(part, env, best, depth + 1) or best
         return best
-    if is_builtin(term, "/\\") and term.args:
-        return _conjunction(machine, term, env, frame, best, depth=depth)
-    if is_builtin(term, "[]_"):
-        return _find_action(
-            machine, term=term.args[0], env=env, frame=frame, best=None, depth=depth + 1
-        ) or ActionTaken(STUTTERING)
-    return best
 
-
-def _conjunction(
-    machine: Machine, term: Apply, env: Env, frame: Frame, best: ActionTaken | None, depth: int
-) -> ActionTaken | None:
-    """Inside a named action, conjuncts only add witnesses.  Otherwise one of them may be a named action."""
-    for part in term.args:
-        if best is None:
-            found = _find_action(machine, term=part, env=env, frame=frame, best=None, depth=depth + 1)
-            if found is not None:
-                return found
-        elif isinstance(part, Bind) and part.binder is Binder.EXISTS:
-            best = _find_action(machine, term=part, env=env, frame=frame, best=best, depth=depth + 1) or best
-    return best
-
-
-def _instance(
-    machine: Machine, term: Bind, env: Env, frame: Frame, best: ActionTaken | None, depth: int
-) -> ActionTaken | None:
-    for inner in rows(machine, term, env, frame):
-        if machine.truth(term.body, inner, frame) is not True:
-            continue
-        if best is not None and mentions_next(term, machine.definitions):
-            chosen = tuple((b.symbol.name, v) for b in term.bounds if isinstance(v := inner[b.symbol], Value))
-            best = ActionTaken(best.name, best.arguments, (*best.witnesses, *chosen))
-        return _find_action(machine, term=term.body, env=inner, frame=frame, best=best, depth=depth + 1)
-    return best
-
-
-def _name_action(machine: Machine, term: Apply, env: Env, frame: Frame) -> ActionTaken:
-    found = [machine.value(a, env, frame) for a in term.args]
-    return ActionTaken(term.op.name, tuple(None if isinstance(v, Undefined) else v for v in found))
+    def _find_in_instance(
+        self, term: Bind, env: Env, best: ActionTaken | None, depth: int
+    ) -> ActionTaken | None:
+        for inner in rows(self.machine, term, env, self.frame):
+            if self.machine.truth(term.body, inner, self.frame) is not True:
+                continue
+            if best is not None and mentions_next(term, self.machine.definitions):
+                values = ((b.symbol.name, inner[b.symbol]) for b in term.bounds)
+                chosen = ((name, value) for name, value in values if isinstance(value, Value))
+                best = ActionTaken(best.name, best.arguments, (*best.witnesses, *chosen))
+            return self._find(term.body, inner, best, depth)
+        return best

@@ -135,15 +135,8 @@ class _Trace:
         parts = () if isinstance(term, Bind) else tuple(self._parts(term, env, frame))
         each: tuple[tuple[Term, Blame], ...] = ()
         if is_builtin(term, "\\/") and not here.holds and depth <= _MAX_DEPTH:
-            each = tuple(
-                (
-                    t,
-                    list(
-                        self.follow(t, env=env, frame=frame, primed=here.primed, holds=False, depth=depth + 1)
-                    )[-1],
-                )
-                for t in term.args
-            )
+            paths = (self.follow(t, env, frame, here.primed, holds=False, depth=depth + 1) for t in term.args)
+            each = tuple((t, last) for t, (*_, last) in zip(term.args, paths, strict=True))
         return replace(here, note=note, culprit=culprit, parts=parts, each=each)
 
     def _note(self, term: Term, env: Env, frame: Frame) -> tuple[Value | None, str]:
@@ -196,12 +189,11 @@ def rows(machine: Machine, term: Bind, env: Env, frame: Frame) -> Iterator[Env]:
             continue
         domain = machine.value(bound.domain, env, frame)
         listed = domain if isinstance(domain, Undefined) else compare.elements(domain, machine.work)
-        if isinstance(listed, Undefined):
-            # this records the value for which an infinite quantifier is false
-            machine.truth(term, env, frame)
         if not isinstance(listed, Undefined):
             columns.append(listed)
-        elif not isinstance(domain, LazySet):
+            continue
+        machine.truth(term, env, frame)  # this records the value for which an infinite quantifier is false
+        if not isinstance(domain, LazySet):
             columns.append(())
         elif len(term.bounds) == 1:
             columns.append(

@@ -392,10 +392,7 @@ def statements(obligation: Obligation) -> list[Term] | None:
     library = {fact.place for fact in obligation.rests_on if fact.kind == "trusted-library"}
     out: list[Term] = []
     for h in obligation.hypotheses:
-        if isinstance(h.statement, Term):
-            out.append(h.statement)
-            continue
-        closed = _close_sequent(h.statement)
+        closed = h.statement if isinstance(h.statement, Term) else _close_sequent(h.statement)
         if closed is not None:
             out.append(closed)
         elif h.place not in library:

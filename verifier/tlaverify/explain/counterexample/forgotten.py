@@ -12,6 +12,7 @@ from dataclasses import dataclass, replace
 
 from tlaverify.encodings.finite.type_facts import TypeFacts
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of, statements
+from tlaverify.explain.layout import enumerated
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.sequent import Obligation
@@ -32,9 +33,12 @@ class UnconstrainedVariables:
 
     def text(self, action: str) -> str:
         """``Up says nothing of b' (add UNCHANGED b)``."""
-        *most, last = (f"{v}'" for v in self.variables)
-        primed = f"{', '.join(most)} and {last}" if most else last
-        add = f"UNCHANGED <<{', '.join(self.variables)}>>" if most else f"UNCHANGED {self.variables[0]}"
+        primed = enumerated([f"{v}'" for v in self.variables])
+        add = (
+            f"UNCHANGED <<{', '.join(self.variables)}>>"
+            if self.variables[1:]
+            else f"UNCHANGED {self.variables[0]}"
+        )
         where = " in one of its cases" if self.partly else ""
         return f"{action} says nothing of {primed}{where} (add {add}{' there' if self.partly else ''})"
 

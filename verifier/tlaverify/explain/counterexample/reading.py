@@ -183,8 +183,6 @@ def _renamed_apart(reason: Blame, declared: set[str]) -> Blame:
     clashing = [s for s in reason.term.free if s.name in declared and not s.arity]
     other = {s: placeholder(f"{s.name}_1") for s in clashing}
     each = tuple((_with_names(t, other), _renamed_apart(r, declared)) for t, r in reason.each)
-    if not other:
-        return replace(reason, each=each)
     new = {s.name: o.name for s, o in other.items()}
     return replace(
         reason,

@@ -26,16 +26,14 @@ def itf_object(obligation: Obligation, found: Counterexample) -> dict[str, Any]:
     The constants are the trace's parameters; the initial state contains their values.  The format has no
     place for the values of declared operators; they are in ``#meta``.
     """
-    return reading_itf(read_counterexample(obligation, found), f"{obligation.id}: ")
+    reading = read_counterexample(obligation, found)
+    return reading_itf(reading, f"{obligation.id}: {headline(reading)}")
 
 
-def reading_itf(reading: Reading, prefix: str = "") -> dict[str, Any]:
-    """Like ``itf_object``, for a counterexample that was read already; ``prefix`` begins the description."""
-    constants, variables = dict(reading.constants), [name for name, _ in reading.before]
-    states: list[Mapping[str, Value]] = [dict(reading.before)]
-    if reading.stepwise:
-        states.append(dict(reading.after))
-    out = itf_states(prefix + headline(reading), constants, variables, states)
+def reading_itf(reading: Reading, description: str, module: ModuleInfo | None = None) -> dict[str, Any]:
+    """Like ``itf_object``, for a counterexample that was read already.  For ``module`` see ``itf_states``."""
+    states = [dict(reading.before), dict(reading.after)] if reading.stepwise else [dict(reading.before)]
+    out = itf_states(description, dict(reading.constants), states, module)
     if reading.table:
         out["#meta"]["operators"] = {name: itf_value(v) for name, v in reading.table}
     return out
@@ -44,7 +42,6 @@ def reading_itf(reading: Reading, prefix: str = "") -> dict[str, Any]:
 def itf_states(
     description: str,
     constants: Mapping[str, Value],
-    variables: Sequence[str],
     states: Sequence[Mapping[str, Value]],
     module: ModuleInfo | None = None,
 ) -> dict[str, Any]:
@@ -54,7 +51,7 @@ def itf_states(
     """
     first, *others = states
     types = {} if module is None else Annotations(module).types
-    named = {name: str(types[name]) for name in (*constants, *variables) if name in types}
+    named = {name: str(types[name]) for name in (*constants, *first) if name in types}
     return {
         "#meta": {
             "format": "ITF",
@@ -63,7 +60,7 @@ def itf_states(
             **({"varTypes": named} if named else {}),
         },
         "params": list(constants),
-        "vars": list(variables),
+        "vars": list(first),
         "states": [
             {"#meta": {"index": i}, **{name: itf_value(v, types.get(name)) for name, v in state.items()}}
             for i, state in enumerate(({**constants, **first}, *others))

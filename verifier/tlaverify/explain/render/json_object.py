@@ -49,5 +49,5 @@ def counterexample_object(reading: Reading) -> CounterexampleObject:
         "changed": [name for name, _ in reading.changed()],
         "false": [reason(r) for r in reading.reasons],
         "undecided_assumptions": list(reading.undecided),
-        "itf": reading_itf(reading),
+        "itf": reading_itf(reading, headline(reading)),
     }

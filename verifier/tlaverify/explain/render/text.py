@@ -135,11 +135,7 @@ def _step(layout: Layout, reading: Reading) -> Iterator[str]:
     if action is None or action.name == STUTTERING:
         return
     telling = [(n, v) for n, v in action.witnesses if constants.get(n) != v]
-    if telling:
-        yield ""
-        yield f"  {action_text(action)} with"
-        for name, value in telling:
-            yield from layout.assigned(f"{name} = ", value, 4)
+    yield from section(layout, f"{action_text(action)} with", tuple(telling))
 
 
 def changes(layout: Layout, before: Values, after: Values) -> Iterator[str]:

@@ -126,9 +126,7 @@ def trace_itf(trace: Trace) -> dict[str, Any]:
     states = [dict(named(s)) for s in trace.states]
     if trace.loop is not None:  # the format does not repeat the loop's first state
         del states[max(trace.loop + 1, len(states) - 1) :]
-    found = itf_states(
-        trace_headline(trace), constants, list(states[0]), states, trace.instance.system.module
-    )
+    found = itf_states(trace_headline(trace), constants, states, trace.instance.system.module)
     return found if trace.loop is None else {**found, "loop": trace.loop}
 
 

@@ -14,7 +14,7 @@ from tlaverify.check.session.outcome.transcript import Transcript
 from tlaverify.explain.render.picture import Message, Picture, Row
 from tlaverify.report.html.checks import checks_section
 from tlaverify.report.html.frame import footer, resource, whole_page
-from tlaverify.report.html.markup import Html, tag
+from tlaverify.report.html.markup import Html, arrowhead, tag
 from tlaverify.report.html.words import badge
 
 _CHAR_WIDTH_PX: Final = 7.85
@@ -100,22 +100,11 @@ def behaviour_picture(picture: Picture) -> Html:
         tag("rect", x=_GAP_PX, y=end, width=columns.end - 2 * _GAP_PX, height=28, rx=6, class_="end"),
         tag("text", name, x=columns.end // 2, y=end + 19, class_="false"),
     ]
-    arrow = tag(
-        "marker",
-        tag("path", d="M0 0 8 4 0 8z"),
-        id="message",
-        viewBox="0 0 8 8",
-        refX=7,
-        refY=4,
-        markerWidth=7,
-        markerHeight=7,
-        orient="auto",
-    )
     width, height = columns.end, end + 40
     return tag(
         "svg",
         tag("style", resource("behaviour.css")),
-        tag("defs", arrow),
+        arrowhead("message"),
         tag("rect", width=width, height=height, rx=8, class_="paper"),
         *lives,
         *heads,

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from typing import Final
 
 from tlaverify.check.session.outcome.transcript import ActionRow, CheckRow, CheckTable
-from tlaverify.report.html.markup import Html, join, tag
+from tlaverify.report.html.markup import Html, data_table, join, tag
 from tlaverify.report.html.words import badge
 
 _BADGES: Final = {
@@ -24,16 +24,11 @@ def checks_section(tables: Sequence[CheckTable]) -> Html | None:
 
 
 def _table(table: CheckTable) -> Html:
-    parts = [tag("h2", table.title), _grid(("check", "result", "details"), map(_row, table.rows))]
+    parts = [tag("h2", table.title), data_table(("check", "result", "details"), map(_row, table.rows))]
     if table.coverage:
-        counts = _grid(("action", "line", "taken", "new states"), map(_action_row, table.coverage))
+        counts = data_table(("action", "line", "taken", "new states"), map(_action_row, table.coverage))
         parts.append(tag("details", tag("summary", "coverage"), counts))
     return join(parts)
-
-
-def _grid(columns: Sequence[str], rows: Iterable[Html]) -> Html:
-    head = tag("thead", tag("tr", *(tag("th", word, scope="col") for word in columns)))
-    return tag("div", tag("table", head, tag("tbody", *rows)), class_="wide")
 
 
 def _action_row(row: ActionRow) -> Html:

@@ -52,3 +52,22 @@ def tag(name: str, /, *children: str | None, **attributes: Attribute) -> Html:
         words.append(key if value is True else f'{key}="{text(str(value))}"')
     opening = f"<{' '.join(words)}>"
     return Html(opening if name in _VOID else f"{opening}{join(children)}</{name}>")
+
+
+def data_table(columns: Iterable[str], rows: Iterable[Html], class_: str | None = None) -> Html:
+    """A table with a heading for each column.  It scrolls sideways if it is too wide."""
+    head = tag("thead", tag("tr", *(tag("th", word, scope="col") for word in columns)))
+    return tag("div", tag("table", head, tag("tbody", *rows), class_=class_), class_="wide")
+
+
+def arrowhead(name: str) -> Html:
+    """The SVG definition of a marker, which a line uses with ``marker_end="url(#name)"``."""
+    shape = tag("path", d="M0 0 8 4 0 8z")
+    geometry: dict[str, Attribute] = {
+        "viewBox": "0 0 8 8",
+        "refX": 7,
+        "refY": 4,
+        "markerWidth": 7,
+        "markerHeight": 7,
+    }
+    return tag("defs", tag("marker", shape, id=name, **geometry, orient="auto"))

@@ -14,7 +14,7 @@ from tlaverify.report.failures import FAILED, conditional_diagnostic
 from tlaverify.report.html.checks import checks_section
 from tlaverify.report.html.frame import footer, resource, whole_page
 from tlaverify.report.html.listing import listing
-from tlaverify.report.html.markup import Html, tag
+from tlaverify.report.html.markup import Html, data_table, tag
 from tlaverify.report.html.proof_graph import graph_section
 from tlaverify.report.html.tree import anchors_of, proof_tree
 from tlaverify.report.html.words import badge, duration
@@ -94,23 +94,13 @@ def _header(run: Transcript, headline: str) -> Html:
     if run.models and worst in ("", "proved"):
         worst, word = ("unknown", "open") if _has_open_check(run) else ("proved", "passed")
     errors = run.interrupted or any(d.severity == "error" for d in run.diagnostics)
-    counts = run.summary.verdicts
+    counts = _count_verdicts(run)
     total = max(1, run.summary.obligations)
     parts = [
-        tag(
-            "span",
-            class_=f"part v-{verdict}",
-            style=f"width:{100 * counts.get(verdict, 0) / total:.3f}%",
-            title=f"{counts[verdict]} {verdict}",
-        )
-        for verdict in VERDICTS
-        if counts.get(verdict)
+        tag("span", class_=f"part v-{verdict}", style=f"width:{100 * n / total:.3f}%", title=f"{n} {verdict}")
+        for verdict, n in counts
     ]
-    legend = [
-        tag("li", badge(verdict), tag("strong", str(counts[verdict])))
-        for verdict in VERDICTS
-        if counts.get(verdict)
-    ]
+    legend = [tag("li", badge(verdict), tag("strong", str(n))) for verdict, n in counts]
     return tag(
         "header",
         tag("p", tag("code", run.made.command), class_="eyebrow"),
@@ -120,6 +110,10 @@ def _header(run: Transcript, headline: str) -> Html:
         tag("ul", *legend, class_="legend", aria_label="Obligations by verdict"),
         class_="top",
     )
+
+
+def _count_verdicts(run: Transcript) -> list[tuple[str, int]]:
+    return [(verdict, n) for verdict in VERDICTS if (n := run.summary.verdicts.get(verdict))]
 
 
 def _problems(run: Transcript, failing: Sequence[Html]) -> Html | None:
@@ -195,13 +189,7 @@ def _overview(run: Transcript) -> Html | None:
                 tag("td", duration(sum(o.seconds for o in obligations)) or "–"),
             )
         )
-    table = tag(
-        "table",
-        tag("thead", tag("tr", *(tag("th", w, scope="col") for w in words))),
-        tag("tbody", *rows),
-        class_="modules",
-    )
-    return tag("section", tag("h2", "Modules"), tag("div", table, class_="wide"), id="modules")
+    return tag("section", tag("h2", "Modules"), data_table(words, rows, "modules"), id="modules")
 
 
 def _worst(module: CheckedModule) -> str:
@@ -223,16 +211,14 @@ def _share(verdicts: list[str]) -> str:
 
 def _filters(run: Transcript) -> Html:
     """The filters.  They need a script, which also makes them visible."""
-    counts = run.summary.verdicts
     boxes = [
         tag(
             "label",
             tag("input", type="checkbox", name="verdict", value=verdict, checked=True),
             badge(verdict),
-            str(counts[verdict]),
+            str(n),
         )
-        for verdict in VERDICTS
-        if counts.get(verdict)
+        for verdict, n in _count_verdicts(run)
     ]
     times = (("0", "any time"), ("0.01", "10 ms or more"), ("0.1", "0.1 s or more"), ("1", "1 s or more"))
     return tag(

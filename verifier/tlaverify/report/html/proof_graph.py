@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from tlaverify.kernel.words import plural
-from tlaverify.report.html.markup import Html, tag
+from tlaverify.report.html.markup import Html, arrowhead, tag
 from tlaverify.report.proof_graph import LemmaDiagram, Need
 
 _ROW_HEIGHT_PX: Final = 46
@@ -47,17 +47,6 @@ def _picture(graph: LemmaDiagram) -> Html:
     actions = {name: _name_excluded_actions(graph, name) for name in row}
     widest = max(widest, *(round(0.87 * (len(text) + 6)) for text in actions.values()))
     width, height = round(gutter + 22 + _CHAR_WIDTH_PX * widest), _ROW_HEIGHT_PX * len(row)
-    arrow = tag(
-        "marker",
-        tag("path", d="M0 0 8 4 0 8z"),
-        id="arrow",
-        viewBox="0 0 8 8",
-        refX=7,
-        refY=4,
-        markerWidth=7,
-        markerHeight=7,
-        orient="auto",
-    )
     arcs = [_arc(n, row, gutter) for n in needs]
     nodes = []
     for i, (name, y) in enumerate(row.items()):
@@ -70,7 +59,7 @@ def _picture(graph: LemmaDiagram) -> Html:
     words = f"Proof graph: {'; '.join(map(_words, needs)) or 'no lemma is needed'}"
     return tag(
         "svg",
-        tag("defs", arrow),
+        arrowhead("arrow"),
         *arcs,
         *nodes,
         viewBox=f"0 0 {width} {height}",

@@ -12,7 +12,7 @@ from tlaverify.check.session.outcome.transcript import (
     CheckedTheorem,
 )
 from tlaverify.kernel.words import plural
-from tlaverify.report.html.markup import Html, tag
+from tlaverify.report.html.markup import Html, data_table, tag
 from tlaverify.report.html.words import badge, duration
 from tlaverify.report.tree import rests_on
 
@@ -138,9 +138,6 @@ class _Tree:
             label = "obligation" if obligation.id in self.sequents else "goal"
             yield _collapsible(label, tag("pre", sequent))
         if len(obligation.tried) > 1 or (obligation.tried and obligation.verdict != "proved"):
-            head = tag(
-                "tr", *(tag("th", w, scope="col") for w in ("pass", "solver", "answer", "time", "note"))
-            )
             rows = [
                 tag(
                     "tr",
@@ -152,9 +149,9 @@ class _Tree:
                 )
                 for t in obligation.tried
             ]
-            table = tag("table", tag("thead", head), tag("tbody", *rows))
+            table = data_table(("pass", "solver", "answer", "time", "note"), rows)
             queries = "query" if len(rows) == 1 else "queries"
-            yield _collapsible(f"{len(rows)} {queries} tried", tag("div", table, class_="wide"))
+            yield _collapsible(f"{len(rows)} {queries} tried", table)
 
 
 def _collapsible(label: str, body: Html) -> Html:

@@ -6,13 +6,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Annotated, Any, Literal
 
-from tlaverify.explain.render.itf import itf_states, itf_value
+from tlaverify.explain.render.itf import itf_value, reading_itf
 from tlaverify.explain.render.json_types import Itf
 from tlaverify.explain.render.text import WIDTH
 from tlaverify.explain.render.trace_text import trace_itf
 from tlaverify.induction.table.table import Cell, CellStatus, ConjunctRow, InductionTable, Inductiveness
 from tlaverify.models.evaluate.action_taken import ActionTaken
 from tlaverify.models.modelcheck.decision import ModelAnswer
+from tlaverify.report.answers.violations import violation_lines
 from tlaverify.report.document import Suggestion
 from tlaverify.report.inductive import words
 from tlaverify.report.serialise import ANSWERED, JsonObject, if_unanswered
@@ -173,10 +174,6 @@ def describe_table(table: InductionTable, written: str | None = None) -> TableJs
     )
 
 
-def as_suggestion(step: words.NextStep) -> Suggestion:
-    return Suggestion(step.advice, step.command or None)
-
-
 def _describe_trace(violated: ModelAnswer | None) -> TraceJson | None:
     if violated is None or (violation := violated.violation) is None:
         return None
@@ -184,7 +181,7 @@ def _describe_trace(violated: ModelAnswer | None) -> TraceJson | None:
         itf=trace_itf(violation.trace),
         actions=[_describe_action(action) for action in violation.trace.actions],
         conditions=violation.trace.given,
-        text="\n".join(words.violation_details(violated, WIDTH)),
+        text="\n".join(violation_lines(violated, WIDTH)),
     )
 
 
@@ -208,7 +205,7 @@ def _describe_cell(table: InductionTable, cell: Cell) -> CellJson:
         parts=cell.parts,
         bounds=cell.bounds,
         counterexample=_describe_counterexample(table, cell),
-        next=as_suggestion(words.cell_next_step(table, cell)) if cell.is_open or cell.refutation else None,
+        next=words.cell_next_step(table, cell) if cell.is_open or cell.refutation else None,
     )
 
 
@@ -216,12 +213,8 @@ def _describe_counterexample(table: InductionTable, cell: Cell) -> Counterexampl
     if cell.refutation is None:
         return None
     reading, headline = cell.refutation.reading, words.cell_headline(cell)
-    states = [dict(reading.before), dict(reading.after)] if reading.stepwise else [dict(reading.before)]
-    itf = itf_states(headline, dict(reading.constants), list(states[0]), states, table.subject.system.module)
-    if reading.table:
-        itf["#meta"]["operators"] = {name: itf_value(value) for name, value in reading.table}
     return CounterexampleJson(
-        itf=itf,
+        itf=reading_itf(reading, headline, table.subject.system.module),
         action=_describe_action(reading.action) if reading.action else None,
         changed=[name for name, _ in reading.changed()],
         new=cell.is_new,

@@ -8,7 +8,9 @@ from typing import Final
 from tlaverify.explain.render.picture import picture_of
 from tlaverify.induction.table.table import Cell, CellStatus, ConjunctRow, InductionTable, Inductiveness
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.report.answers.violations import violation_lines
 from tlaverify.report.diagnostics import render_diagnostic
+from tlaverify.report.document import Suggestion
 from tlaverify.report.html.behaviour import behaviour_picture
 from tlaverify.report.html.frame import whole_page
 from tlaverify.report.html.markup import Html, tag
@@ -83,9 +85,9 @@ def _sentence(text: str) -> str:
     return f"{first}{text[1:]}." if text else ""
 
 
-def _next(step: words.NextStep) -> Html:
+def _next(step: Suggestion) -> Html:
     command = tag("code", step.command) if step.command else None
-    return tag("p", tag("b", "Next: "), step.advice, ": " if command else ".", command, class_="next")
+    return tag("p", tag("b", "Next: "), step.text, ": " if command else ".", command, class_="next")
 
 
 def _mark(verdict: str, label: str) -> Html:
@@ -127,28 +129,23 @@ def _findings(table: InductionTable) -> Iterator[Html]:
     for number, answer in enumerate((*(row.violated for row in table.rows), *table.in_model.violated)):
         if answer is not None and answer.violation is not None:
             picture = behaviour_picture(picture_of(answer.violation.trace))
+            headline = answer.violation.trace.fault or f"{answer.check.name} is false in a reachable state"
             yield tag(
                 "section",
-                tag(
-                    "h3", answer.violation.trace.fault or f"{answer.check.name} is false in a reachable state"
-                ),
+                tag("h3", headline),
                 tag("div", picture, class_="wide", tabindex=0),
-                tag("pre", "\n".join(words.violation_details(answer, _WIDTH))),
+                tag("pre", "\n".join(violation_lines(answer, _WIDTH))),
                 id=f"t{number}",
                 class_="finding v-refuted",
             )
     for number, row in enumerate(table.rows):
         for column, cell in enumerate(row.cells):
             if _is_explained(cell):
+                details = words.cell_details(cell, _WIDTH, words.describe_constants(table))
                 yield tag(
                     "section",
                     tag("h3", words.cell_headline(cell)),
-                    tag(
-                        "pre",
-                        "\n".join(words.cell_details(cell, _WIDTH, words.describe_constants(table))).strip(
-                            "\n"
-                        ),
-                    ),
+                    tag("pre", "\n".join(details).strip("\n")),
                     _next(words.cell_next_step(table, cell)),
                     id=f"c{number}-{column}",
                     class_=f"finding v-{_VERDICTS[cell.status]}",

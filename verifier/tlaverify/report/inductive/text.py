@@ -20,6 +20,7 @@ from tlaverify.induction.table.table import (
     LiveCells,
 )
 from tlaverify.kernel.words import plural
+from tlaverify.report.answers.violations import violation_lines
 from tlaverify.report.inductive import words
 
 _WORDS: Final = {
@@ -99,7 +100,7 @@ def written_lines(table: InductionTable, file: Path, width: int) -> Iterator[str
 
 def next_step_lines(table: InductionTable, width: int, written: str | None = None) -> Iterator[str]:
     step = words.next_step(table) if written is None else words.step_after_writing(table, written)
-    advice = f"{step.advice}:" if step.command else step.advice
+    advice = f"{step.text}:" if step.command else step.text
     yield from textwrap.wrap(f"next: {advice}", width, subsequent_indent="  ")
     if step.command:
         yield f"  {step.command}"
@@ -172,7 +173,7 @@ def _details(table: InductionTable, width: int, verbose: bool, printed: Collecti
     """Traces first, because a false conjunct makes its counterexamples to induction uninteresting."""
     false = {row.name for row in table.rows if row.violated is not None}
     violated = (*(row.violated for row in table.rows if row.violated), *table.in_model.violated)
-    parts = [words.violation_details(answer, width) for answer in violated]
+    parts = [list(violation_lines(answer, width)) for answer in violated]
     full = min(len(parts), MAX_DETAILS)
     for cell in words.list_findings(table):
         is_wanted = (verbose or cell.conjunct not in false) and not (table.interrupted and cell.is_open)

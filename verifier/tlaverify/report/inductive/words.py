@@ -6,7 +6,7 @@ import shlex
 import textwrap
 from collections import Counter
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
@@ -23,8 +23,7 @@ from tlaverify.induction.table.table import (
     InductionTable,
     Inductiveness,
 )
-from tlaverify.models.modelcheck.decision import ModelAnswer
-from tlaverify.report.answers.violations import violation_lines
+from tlaverify.report.document import Suggestion
 from tlaverify.report.sizes import describe_sizes
 
 _COUNTED: Final = {
@@ -34,14 +33,6 @@ _COUNTED: Final = {
     CellStatus.COUNTEREXAMPLE: "with a counterexample",
     CellStatus.UNKNOWN: "unknown",
 }
-
-
-@dataclass(frozen=True, slots=True)
-class NextStep:
-    """What to do next: a sentence, and a command line if one helps."""
-
-    advice: str
-    command: str = ""
 
 
 def title(table: InductionTable) -> str:
@@ -194,46 +185,41 @@ def types_note(table: InductionTable) -> str:
     )
 
 
-def next_step(table: InductionTable) -> NextStep:
+def next_step(table: InductionTable) -> Suggestion:
     """The most useful thing to do after this table."""
     conclusion = table.conclusion
     if conclusion is Inductiveness.INDUCTIVE:
-        return NextStep("write the proof module", command(table, "--write"))
+        return Suggestion("write the proof module", command(table, "--write"))
     if conclusion is Inductiveness.HOLDS:
-        return NextStep("go on to a proof", command(replace(table, only_model=False)))
-    if (
-        table.initialisers
-        and not table.constants.is_given
-        and not table.is_answered
-        and not table.interrupted
-    ):
-        return NextStep("assume the module's constants", command(table, "--cinit", table.initialisers[0]))
+        return Suggestion("go on to a proof", command(replace(table, only_model=False)))
+    is_open = not table.is_answered and not table.interrupted
+    if is_open and table.initialisers and not table.constants.is_given:
+        return Suggestion("assume the module's constants", command(table, "--cinit", table.initialisers[0]))
     if conclusion is Inductiveness.STEP_ONLY:
-        return NextStep("define the real initial predicate as Init, or name it with --init")
+        return Suggestion("define the real initial predicate as Init, or name it with --init")
     if conclusion is Inductiveness.VACUOUS:
-        return NextStep("check that some behaviour satisfies the specification")
+        return Suggestion("check that some behaviour satisfies the specification")
     if conclusion is Inductiveness.MODEL_NOT_CHECKED:
-        return NextStep("correct the specification or the TLC configuration, or name another with --config")
+        return Suggestion("correct the specification or the TLC configuration, or name another with --config")
     if conclusion is Inductiveness.INTERRUPTED:
-        return NextStep("check the invariant again, with more time", command(table))
+        return Suggestion("check the invariant again, with more time", command(table))
     if conclusion is Inductiveness.FALSE:
-        names = enumerated(table.false_names) if table.false_names else ""
         if not table.false_names:
-            return NextStep(
-                "correct the specification" + (" or the TLC configuration" if table.subject.model else "")
-            )
+            other = " or the TLC configuration" if table.subject.model else ""
+            return Suggestion(f"correct the specification{other}")
+        names = enumerated(table.false_names)
         if table.in_model.violated and table.subject.model is not None:
-            return NextStep(f"correct {names}, the specification or the configuration's replacements")
-        return NextStep(f"correct {names} or the specification, or add a missing assumption with --assume")
+            return Suggestion(f"correct {names}, the specification or the configuration's replacements")
+        return Suggestion(f"correct {names} or the specification, or add a missing assumption with --assume")
     cells = [*list_findings(table), *(cell for cell in table.cells if cell.is_open)]
     if cells:
         return cell_next_step(table, cells[0])
-    return NextStep("try a larger budget", command(table, "--budget", "4"))
+    return Suggestion("try a larger budget", command(table, "--budget", "4"))
 
 
-def step_after_writing(table: InductionTable, file: str) -> NextStep:
+def step_after_writing(table: InductionTable, file: str) -> Suggestion:
     if table.proof is not None:
-        return NextStep("check the proof", shlex.join(["verify", "all", file]))
+        return Suggestion("check the proof", shlex.join(["verify", "all", file]))
     open_ = [cell.lemma for cell in table.cells if cell.lemma and not cell.was_skipped]
     if not open_ or not (table.passes or table.conclusion is Inductiveness.UNKNOWN):
         return next_step(table)
@@ -241,7 +227,7 @@ def step_after_writing(table: InductionTable, file: str) -> NextStep:
     # Unlike an id, a line also selects a theorem outside the project's paths.
     lines = enumerate((table.draft or "").split("\n"), 1)
     places = (f"{file}:{number}" for number, line in lines if line.split()[1:3] == [open_[0], "=="])
-    return NextStep(advice, shlex.join(["verify", "prove", next(places, file)]))
+    return Suggestion(advice, shlex.join(["verify", "prove", next(places, file)]))
 
 
 def list_findings(table: InductionTable) -> list[Cell]:
@@ -251,36 +237,38 @@ def list_findings(table: InductionTable) -> list[Cell]:
     return [*refuted, *(cell for cell in open_ if not table.only_model or cell.status is CellStatus.UNKNOWN)]
 
 
-def cell_next_step(table: InductionTable, cell: Cell) -> NextStep:
+def cell_next_step(table: InductionTable, cell: Cell) -> Suggestion:
     """What to do about an open cell."""
     if cell.reason == NOT_TRIED:
-        return NextStep("check all cells, once none has a counterexample", command(table))
+        return Suggestion("check all cells, once none has a counterexample", command(table))
     if cell.is_open and table.only_model:
         if not table.constants.is_given:
-            return NextStep("give the constants values, in a TLC configuration or with --set NAME=VALUE")
-        return NextStep(
+            return Suggestion("give the constants values, in a TLC configuration or with --set NAME=VALUE")
+        return Suggestion(
             "prove it for all constants, without bounds", command(replace(table, only_model=False))
         )
     if cell.is_open:
         if cell.reason.startswith(UNREADABLE):
-            return NextStep("rename the definition or the lemma that conflicts with a name in the proof")
+            return Suggestion("rename the definition or the lemma that conflicts with a name in the proof")
         if table.unsaid:
             flags = (word for formula in table.unsaid for word in ("--assume", formula))
-            return NextStep("the proof may need an assumption that the module lacks", command(table, *flags))
+            return Suggestion(
+                "the proof may need an assumption that the module lacks", command(table, *flags)
+            )
         advice = f"write the proof with this cell as LEMMA {cell.lemma}, and prove it there"
-        return NextStep(advice, command(table, "--write"))
+        return Suggestion(advice, command(table, "--write"))
     if cell.column.kind == "init":
-        return NextStep(f"correct {cell.conjunct} or Init, or add a missing assumption with --assume")
+        return Suggestion(f"correct {cell.conjunct} or Init, or add a missing assumption with --assume")
     if cell.column.kind == "stuttering":
-        return NextStep(f"add the variables of {cell.conjunct} to the subscript of the specification")
+        return Suggestion(f"add the variables of {cell.conjunct} to the subscript of the specification")
     if cell.refutation is not None and cell.refutation.reading.forgotten is not None:
-        return NextStep(f"give every variable a next value in {cell.column.name}")
+        return Suggestion(f"give every variable a next value in {cell.column.name}")
     if any(row.is_false for row in table.rows if row.name == cell.conjunct):
-        return NextStep(f"correct {cell.conjunct} or the specification")
+        return Suggestion(f"correct {cell.conjunct} or the specification")
     advice = "exclude the counterexample's first state with --lemma FORMULA"
     if not table.invariants:
-        return NextStep(advice)
-    return NextStep(f"{advice}, or search for lemmas", command(table, infer=True))
+        return Suggestion(advice)
+    return Suggestion(f"{advice}, or search for lemmas", command(table, infer=True))
 
 
 def command(table: InductionTable, *more: str, infer: bool = False) -> str:
@@ -339,10 +327,9 @@ def cell_details(cell: Cell, width: int, constants: str = "", whole: bool = Fals
         if cell.status is CellStatus.HOLDS:
             yield from wrap_text(f"it holds {constants}", width, 2)
         elif cell.status is CellStatus.BOUNDED:
+            bounds = "; ".join(cell.bounds)
             yield from wrap_text(
-                f"it has no counterexample {constants} within these bounds: {'; '.join(cell.bounds)}",
-                width,
-                2,
+                f"it has no counterexample {constants} within these bounds: {bounds}", width, 2
             )
         return
     reading = cell.refutation.reading
@@ -356,8 +343,3 @@ def cell_details(cell: Cell, width: int, constants: str = "", whole: bool = Fals
     if reading.forgotten is not None:
         yield from wrap_text(headline(reading), width, 2)
     yield from lines[lines.index("") :] if "" in lines else ()
-
-
-def violation_details(violated: ModelAnswer, width: int) -> list[str]:
-    """The headline and the trace of a formula that is false in a reachable state."""
-    return list(violation_lines(violated, width))
