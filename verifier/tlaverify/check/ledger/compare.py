@@ -146,11 +146,10 @@ class _Comparison:
                 continue
             if line.role:  # the ledger of the model says whether its check is still covered
                 message = f"the generated theorem {name} is gone"
-                yield (
-                    self._bad("ledger-statement", name, message)
-                    if line.role == "generated"
-                    else Change("", name, message)
-                )
+                if line.role == "generated":
+                    yield self._bad("ledger-statement", name, message)
+                else:
+                    yield Change("", name, message)
                 continue
             fresh = (t for t in after.values() if t.theorem not in before)
             same = [t.theorem for t in fresh if t.statement == line.statement != ""]
@@ -227,12 +226,8 @@ class _Comparison:
         listed = {o.step for o in self.old.obligations}
         for line in self.new.obligations:
             if line.step not in listed and not _is_proved(line):
-                yield self._bad(
-                    "ledger-new",
-                    line.step,
-                    f"{line.step} is {line.verdict}, and no ledger lists it",
-                    self._why(line.step),
-                )
+                message = f"{line.step} is {line.verdict}, and no ledger lists it"
+                yield self._bad("ledger-new", line.step, message, self._why(line.step))
 
     def unconfirmed(self) -> Iterator[Change]:
         """Proofs without the requested confirmation, unless the ledger lists them as unconfirmed."""
@@ -297,8 +292,13 @@ class _Comparison:
         names = self._changed if among is None else [n for n in self._changed if n in set(among)]
         if not names:
             return ()
-        more = f" and {len(names) - MAX_NAMED} more" if len(names) > MAX_NAMED else ""
-        return (f"changed definitions: {', '.join(names[:MAX_NAMED])}{more}",)
+        return (f"changed definitions: {name_some(names)}",)
+
+
+def name_some(names: Sequence[str]) -> str:
+    """The first names, and the number of the others."""
+    more = f" and {len(names) - MAX_NAMED} more" if len(names) > MAX_NAMED else ""
+    return ", ".join(names[:MAX_NAMED]) + more
 
 
 def changed_definitions(old: Ledger | ModelLedger, new: Ledger | ModelLedger) -> list[str]:

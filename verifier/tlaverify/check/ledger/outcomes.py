@@ -11,7 +11,7 @@ from dataclasses import replace
 from itertools import islice
 from typing import Final
 
-from tlaverify.check.ledger.compare import ACCEPT, MAX_NAMED, Change, theorem_of
+from tlaverify.check.ledger.compare import ACCEPT, MAX_NAMED, Change, name_some, theorem_of
 from tlaverify.check.ledger.coverage import CheckOutcome
 from tlaverify.check.ledger.violations import first_line
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
@@ -103,9 +103,9 @@ def _describe_broken_theorem(
     )
     first, last = steps[0], list(steps[0].notes[1:])
     if others := [c.name.removeprefix(f"{name}!").partition("/")[0] for c in steps[1:]]:
-        last.append(f"also not proved: {_some(list(dict.fromkeys(others)))}")
+        last.append(f"also not proved: {name_some(list(dict.fromkeys(others)))}")
     if following:
-        more = f"; so do {_some([c.name for c in following[1:]])}" if following[1:] else ""
+        more = f"; so do {name_some([c.name for c in following[1:]])}" if following[1:] else ""
         last.append(f"{following[0].message}, {following[0].notes[0]}{more}")
     last += [c.message for c in group if c.code == "ledger-assumption" and c.message.endswith(_ASSUMED)][:1]
     why = [line for note in first.notes[:1] for line in note.split("\n") if line.strip()]
@@ -150,10 +150,5 @@ def unfinished_diagnostic(name: str, outcomes: Sequence[CheckOutcome], place: An
     ]
     message = f"the test of {name} is not finished"
     if uncovered:
-        message += f", and no theorem covers {_some(uncovered)}"
+        message += f", and no theorem covers {name_some(uncovered)}"
     return Diagnostic("unfinished", message, (place,), notes=tuple(notes), hints=tuple(hints))
-
-
-def _some(names: Sequence[str]) -> str:
-    more = f" and {len(names) - MAX_NAMED} more" if len(names) > MAX_NAMED else ""
-    return ", ".join(names[:MAX_NAMED]) + more

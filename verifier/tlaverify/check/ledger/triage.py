@@ -51,5 +51,6 @@ def triage(suspects: Iterable[Obligation], prover: Prover) -> dict[str, Result]:
             results[obligation.id] = result_for(obligation, NOT_TRIED)
             continue
         ((_, results[obligation.id]),) = prover.results([Goal(obligation)])
-        broken |= set() if results[obligation.id].proved else {theorem_of(obligation.id)}
+        if not results[obligation.id].proved:
+            broken.add(theorem_of(obligation.id))
     return results

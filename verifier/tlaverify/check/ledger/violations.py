@@ -239,9 +239,8 @@ def _trace_lines(trace: Trace) -> Iterator[str]:
     steps = [f"{number}. {action_text(action)}" for number, action in enumerate(trace.actions, 1)]
     if len(steps) > _MAX_STEP_LINES:
         lines = textwrap.wrap("  ".join(s.replace(" ", "\0") for s in steps), _WIDTH, break_long_words=False)
-        lines[_MAX_STEP_LINES - 3 : -2] = (
-            ["..."] if len(lines) > _MAX_STEP_LINES else lines[_MAX_STEP_LINES - 3 : -2]
-        )
+        if len(lines) > _MAX_STEP_LINES:
+            lines[_MAX_STEP_LINES - 3 : -2] = ["..."]
         yield from (line.replace("\0", " ") for line in lines)
         return
     for step, before, after in zip(steps, trace.states, trace.states[1:], strict=False):

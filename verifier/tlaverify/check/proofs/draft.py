@@ -85,7 +85,7 @@ def lines(draft: Draft, level: int = 1, indent: int = 0) -> list[str]:
         return [f"{pad}  {line}" for line in _by(draft, _WIDTH - indent - 2)]
     out: list[str] = []
     for step in draft.steps:
-        head = f"{pad}<{level}>{step.label}{'' if step.label else ' '}{'. ' if step.label else ''}"
+        head = f"{pad}<{level}>{step.label}. " if step.label else f"{pad}<{level}> "
         first, *rest = wrapped(step.statement, WIDTH - len(head))
         if step.comment:
             out.append(rf"{pad}\* {step.comment}")

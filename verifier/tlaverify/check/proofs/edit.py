@@ -160,11 +160,8 @@ class ModuleEditor:
             return Edit(self.start(node), self.start(node), f"{_indent_lines(text, pad).lstrip()}\n{pad}")
         for start, end in reversed(self._comments):
             line = self.text.rfind("\n", 0, start) + 1
-            if (
-                end <= at
-                and re.fullmatch(r"[ \t]*\n", self.text[end:at])
-                and not self.code[line:start].strip()
-            ):
+            is_alone = not self.code[line:start].strip()
+            if is_alone and end <= at and re.fullmatch(r"[ \t]*\n", self.text[end:at]):
                 at = line
         return Edit(at, at, f"{_indent_lines(text, pad)}\n")
 

@@ -153,9 +153,8 @@ def _written(body: ast.Expr, source: Source) -> tuple[ast.Expr, ModuleEditor]:
     from tlaverify.language.syntax.pluscal.insert import translated_source
 
     editor = ModuleEditor(translated_source(source).text)
-    return next(
-        (u.body for u in editor.tree.units if isinstance(u, ast.OpDef) and u.body == body), body
-    ), editor
+    same = (u.body for u in editor.tree.units if isinstance(u, ast.OpDef) and u.body == body)
+    return next(same, body), editor
 
 
 def _phrases(node: ast.Expr, scope: Scope, editor: ModuleEditor) -> Iterator[Phrase]:

@@ -25,12 +25,10 @@ def read_units(editor: ModuleEditor) -> Iterator[ModuleUnit]:
 
 def _draft(editor: ModuleEditor, proof: ast.Proof | None) -> Draft | None:
     if isinstance(proof, ast.Steps):
-        return StepsProof(
-            tuple(
-                DraftStep(s.id.label or "", _statement(editor, s), _draft(editor, s.proof))
-                for s in proof.steps
-            )
+        steps = (
+            DraftStep(s.id.label or "", _statement(editor, s), _draft(editor, s.proof)) for s in proof.steps
         )
+        return StepsProof(tuple(steps))
     if isinstance(proof, ast.By):
         return ByProof(tuple(map(editor.source, proof.facts)), tuple(map(editor.source, proof.defs)))
     return None if proof is None else OBVIOUS

@@ -79,10 +79,11 @@ def offers(ls: Server, state: ModuleState, uri: str, where: types.Range) -> Iter
         yield types.Command("Stop checking", STOP)
     given = [{"uri": uri, "version": state.version}, where]
     repair = types.Command(_REPAIR_TITLE, REPAIR, arguments=given)
-    fixes = [types.CodeAction(_REPAIR_TITLE, types.CodeActionKind.QuickFix, command=repair)]
+    fix = types.CodeAction(_REPAIR_TITLE, types.CodeActionKind.QuickFix, command=repair)
+    fixes = [fix] if can_repair(state, first) else []
     theorem = theorem_at(state, first)
     if theorem is None or step is None:
-        yield from fixes * can_repair(state, first)
+        yield from fixes
         for candidate in candidates_at(state, first):
             title = "Check whether {} is inductive".format(" /\\ ".join(candidate))
             yield types.Command(title, INDUCTIVE, arguments=[*given, [*candidate], {}])
@@ -96,7 +97,7 @@ def offers(ls: Server, state: ModuleState, uri: str, where: types.Range) -> Iter
     ):
         edit = edit_of(ls, uri, state.version, edits)
         yield types.CodeAction(title, kind, is_preferred=preferred, edit=edit)
-    yield from fixes * can_repair(state, first)
+    yield from fixes
     yield from _searches(state, theorem, step, first, given)
     proof = next((s for s in _steps(state, theorem.id) if first in _lines(s) and s.children), None)
     names = renumber_steps(text, proof.outline) if proof is not None else {}

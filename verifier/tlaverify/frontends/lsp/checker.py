@@ -35,7 +35,7 @@ from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 _LOG: Final = logging.getLogger(__name__)
 
-Task = Callable[[Prover, Cancellation], None]
+Task = Callable[[Prover, Cancellation], object]
 """Work that needs solvers.  Cancelling the token ends its queries."""
 
 
@@ -310,10 +310,7 @@ class DocumentChecker:
         with self._changed:
             self._ungrounded += proved
             if proved and self._run is None and self._next is None:
-                self._hand_over(ModuleTask(path), lambda *given: self._look(path, *given))
-
-    def _look(self, path: Path, prover: Prover, token: Cancellation) -> None:
-        self._end(prover, path, token, [])
+                self._hand_over(ModuleTask(path), lambda prover, token: self._end(prover, path, token, []))
 
     def _place(
         self,

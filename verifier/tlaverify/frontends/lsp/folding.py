@@ -11,9 +11,5 @@ from tlaverify.obligations.step_outline import StepOutline
 
 def folding_ranges(theorems: Iterable[StepOutline]) -> list[types.FoldingRange]:
     """A range for each theorem and step with more than one line."""
-    out = []
-    for theorem in theorems:
-        for step in theorem.walk():
-            if step.last_line > step.place.line:
-                out.append(types.FoldingRange(step.place.line - 1, step.last_line - 1))
-    return out
+    steps = (step for theorem in theorems for step in theorem.walk() if step.last_line > step.place.line)
+    return [types.FoldingRange(step.place.line - 1, step.last_line - 1) for step in steps]

@@ -82,12 +82,8 @@ def _open(
 def _with(step: StepState, others: Iterable[EditorStatus]) -> StepState:
     """Adjust the status of a proved theorem to the theorems on which it depends; see
     ``state.ModuleState``."""
-    states = {EditorStatus.OMITTED if s is EditorStatus.MISSING else s for s in others} - {
-        EditorStatus.PROVED
-    }
-    if step.status is not EditorStatus.PROVED or not states:
+    states = {EditorStatus.OMITTED if s is EditorStatus.MISSING else s for s in others}
+    if step.status is not EditorStatus.PROVED or states <= {EditorStatus.PROVED}:
         return step
-    named = next(
-        (s for s in (EditorStatus.FAILED, EditorStatus.OMITTED) if s in states), EditorStatus.PENDING
-    )
-    return StepState(step.outline, named, (), step.children)
+    final = (status for status in (EditorStatus.FAILED, EditorStatus.OMITTED) if status in states)
+    return StepState(step.outline, next(final, EditorStatus.PENDING), (), step.children)

@@ -114,8 +114,7 @@ class Server(LanguageServer):
         _LOG.error("%s", error, exc_info=error)
 
     def _news(self, path: Path) -> None:
-        if self._loop is not None and not self._loop.is_closed():
-            self._loop.call_soon_threadsafe(self._tell_soon, path)
+        self.later(lambda: self._tell_soon(path))
 
     def _tell_soon(self, path: Path) -> None:
         """Send an update at once, but at most one for each pause; later changes are sent together."""

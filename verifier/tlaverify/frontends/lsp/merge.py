@@ -13,11 +13,9 @@ Part = tuple[int, int, list[str]]
 
 def changed_parts(old: Sequence[str], new: Sequence[str]) -> Iterator[Part]:
     """The changes that turn the lines ``old`` into ``new``, in the order of the text."""
-    head, tail = _alike(old, new)
-    matcher = SequenceMatcher(None, old[head : len(old) - tail], new[head : len(new) - tail], False)
-    for kind, first, last, start, end in matcher.get_opcodes():
+    for kind, first, last, start, end in _compare(old, new):
         if kind != "equal":
-            yield head + first, head + last, [*new[head + start : head + end]]
+            yield first, last, [*new[start:end]]
 
 
 def merge_changes(read: TextLines, wanted: str, now: TextLines, theorem: range) -> str | None:
@@ -46,13 +44,10 @@ def merge_changes(read: TextLines, wanted: str, now: TextLines, theorem: range) 
 
 def places(old: Sequence[str], new: Sequence[str], changed: bool = False) -> dict[int, int]:
     """The new number of each unchanged line; with ``changed``, also of lines that were replaced by others."""
-    head, tail = _alike(old, new)
-    found = {n: n for n in range(head)}
-    found.update((len(old) - n, len(new) - n) for n in range(1, tail + 1))
-    matcher = SequenceMatcher(None, old[head : len(old) - tail], new[head : len(new) - tail], False)
-    for kind, first, end, start, last in matcher.get_opcodes():
+    found: dict[int, int] = {}
+    for kind, first, end, start, last in _compare(old, new):
         if kind == "equal" or changed:
-            found.update((head + first + n, head + start + n) for n in range(min(end - first, last - start)))
+            found.update(zip(range(first, end), range(start, last), strict=False))
     return found
 
 
@@ -62,12 +57,17 @@ def together(places: dict[int, int], lines: range) -> bool:
     return first is not None and all(places.get(n) == first + n - lines.start for n in lines)
 
 
-def _alike(old: Sequence[str], new: Sequence[str]) -> tuple[int, int]:
-    """The numbers of equal lines at the beginning and at the end."""
+def _compare(old: Sequence[str], new: Sequence[str]) -> Iterator[tuple[str, int, int, int, int]]:
+    """The opcodes of ``difflib``.  It gets only the lines between the equal ends, because it is slow."""
     head = 0
     while head < min(len(old), len(new)) and old[head] == new[head]:
         head += 1
     tail = 0
     while tail < min(len(old), len(new)) - head and old[-1 - tail] == new[-1 - tail]:
         tail += 1
-    return head, tail
+    old_end, new_end = len(old) - tail, len(new) - tail
+    yield "equal", 0, head, 0, head
+    matcher = SequenceMatcher(None, old[head:old_end], new[head:new_end], autojunk=False)
+    for kind, first, end, start, last in matcher.get_opcodes():
+        yield kind, head + first, head + end, head + start, head + last
+    yield "equal", old_end, len(old), new_end, len(new)

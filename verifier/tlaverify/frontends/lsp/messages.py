@@ -183,14 +183,8 @@ def details(state: ModuleState, uri: str, line: int) -> dict[str, Any] | None:
         if not state.theorems:
             return None
         start = types.Position(0, 0)
-        return _details(
-            "module",
-            status=state.status,
-            uri=uri,
-            where=types.Range(start, start),
-            obligations=[],
-            below=state.theorems,
-        )
+        where = types.Range(start, start)
+        return _details("module", state.status, uri, where, obligations=[], below=state.theorems)
     kind = "struct" if step.children else "leaf"
     bare = all(one.obligation.omitted for one in step.obligations)
     if step.status in (EditorStatus.OMITTED, EditorStatus.MISSING) and bare and not step.children:

@@ -192,19 +192,16 @@ def _repair(module: Module, job: api.Job, folder: ServedFolder, **rest: Any) -> 
     from tlaverify.models.modelcheck.exploration import MAX_STATES
 
     others = [file.path for file in find_modules([], Folders(folder.paths or (folder.path,), ())).files]
-    return repair_document(
-        [
-            api.repair(
-                module,
-                max_states=folder.max_states or MAX_STATES,
-                ledgers=folder.ledgers,
-                others=others,
-                skip_models=folder.skip_models,
-                job=job,
-                **rest,
-            )
-        ]
+    result = api.repair(
+        module,
+        max_states=folder.max_states or MAX_STATES,
+        ledgers=folder.ledgers,
+        others=others,
+        skip_models=folder.skip_models,
+        job=job,
+        **rest,
     )
+    return repair_document([result])
 
 
 _TOOLS: Final[dict[str, Callable[..., Document]]] = {

@@ -5,7 +5,7 @@ from __future__ import annotations
 import inspect
 import json
 import math
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from itertools import count
 from typing import Annotated, Any, Final, Literal
 
@@ -77,21 +77,7 @@ class _Tools:
 
         open_steps has each unproved step as a formula, with a counterexample if there is one.
         """
-        return await self._call(
-            "check",
-            context,
-            time_limit,
-            verbose=verbose,
-            path=path,
-            text=text,
-            selector=selector,
-            only=only,
-            properties=properties,
-            init=init,
-            next=next,
-            cinit=cinit,
-            symbolic_depth=symbolic_depth,
-        )
+        return await self._call("check", locals())
 
     async def show_obligation(
         self,
@@ -103,9 +89,7 @@ class _Tools:
         time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """Show what a step must prove: its usable facts, its expanded definitions, and its goal."""
-        return await self._call(
-            "show", context, time_limit, verbose=verbose, path=path, text=text, selector=selector
-        )
+        return await self._call("show", locals())
 
     async def explain(
         self,
@@ -117,9 +101,7 @@ class _Tools:
         time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """Explain why steps fail: a counterexample, missing citations, or a trace to a violation."""
-        return await self._call(
-            "explain", context, time_limit, verbose=verbose, path=path, text=text, selector=selector
-        )
+        return await self._call("explain", locals())
 
     async def try_proofs(
         self,
@@ -137,9 +119,7 @@ class _Tools:
         leave its steps OMITTED. A step may use earlier steps even if these are unproved, so check the whole
         theorem at the end.
         """
-        return await self._call(
-            "try-proofs", context, time_limit, verbose=verbose, path=path, text=text, step=step, proofs=proofs
-        )
+        return await self._call("try-proofs", locals())
 
     async def prove(
         self,
@@ -152,16 +132,7 @@ class _Tools:
         time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """Search for a proof of a theorem or step. If none is found, return a skeleton with open steps."""
-        return await self._call(
-            "prove",
-            context,
-            time_limit,
-            verbose=verbose,
-            path=path,
-            text=text,
-            selector=selector,
-            depth=depth,
-        )
+        return await self._call("prove", locals())
 
     async def try_invariant(
         self,
@@ -190,26 +161,7 @@ class _Tools:
         With proof_file, the result has a proof, or a draft with a LEMMA for each open cell. Save it in that
         file. The next call uses the theorems that you have proved there, and keeps your text.
         """
-        return await self._call(
-            "inductive",
-            context,
-            time_limit,
-            path=path,
-            text=text,
-            invariants=invariants,
-            lemmas=lemmas,
-            only=only,
-            fail_fast=fail_fast,
-            fixed_constants=fixed_constants,
-            proof_file=proof_file,
-            assume=assume,
-            specification=specification,
-            init=init,
-            next=next,
-            cinit=cinit,
-            configuration=configuration,
-            verbose=verbose,
-        )
+        return await self._call("inductive", locals())
 
     async def infer(
         self,
@@ -231,22 +183,7 @@ class _Tools:
 
         Each check gets a shortest violating trace, or a proof for constants of every size, or stays open.
         """
-        return await self._call(
-            "infer",
-            context,
-            time_limit,
-            path=path,
-            text=text,
-            properties=properties,
-            hints=hints,
-            assume=assume,
-            specification=specification,
-            types=types,
-            init=init,
-            next=next,
-            configuration=configuration,
-            verbose=verbose,
-        )
+        return await self._call("infer", locals())
 
     async def repair(
         self,
@@ -259,9 +196,7 @@ class _Tools:
         time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """Repair a module's proofs after a change of the specification. Returns a diff, or a violation."""
-        return await self._call(
-            "repair", context, time_limit, verbose=verbose, path=path, text=text, rename=rename, assume=assume
-        )
+        return await self._call("repair", locals())
 
     async def audit(
         self,
@@ -273,13 +208,12 @@ class _Tools:
         time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """List what each theorem rests on: assumptions, axioms, library facts and unproved theorems."""
-        return await self._call(
-            "audit", context, time_limit, verbose=verbose, path=path, text=text, selector=selector
-        )
+        return await self._call("audit", locals())
 
-    async def _call(
-        self, schema: str, context: Context, seconds: float, *, verbose: bool = False, **arguments: Any
-    ) -> CallToolResult:
+    async def _call(self, schema: str, parameters: Mapping[str, Any]) -> CallToolResult:
+        """``parameters`` are all those of the tool's method, so that none can be forgotten here."""
+        arguments = {name: value for name, value in parameters.items() if name != "self"}
+        context, seconds, verbose = map(arguments.pop, ("context", "time_limit", "verbose"))
         numbers = count(1)
 
         async def report(line: str) -> None:
