@@ -218,12 +218,14 @@ LEMMA SetTyped == \A S \in SUBSET Elements, a \in Starts : IsFiniteSet(S) => Typ
     <2>1. CASE q = {}
       BY <2>1, Starting, EmptySet, EmptySetFits DEF Typed
     <2>2. CASE q # {}
-      <3>1. PICK x \in q : Fold(a, q) = Unfolded(a, x, q \ {x})
-        BY <2>2, SetRecursion, FS_Subset
-      <3>2. Typed(Before(x, a), q \ {x})
+      <3>1. q \in SUBSET Elements /\ IsFiniteSet(q)
+        BY FS_Subset
+      <3>2. PICK x \in q : Fold(a, q) = Unfolded(a, x, q \ {x})
+        BY <2>2, <3>1, SetRecursion
+      <3>3. Typed(Before(x, a), q \ {x})
         BY <1>1, Starting
       <3> QED
-        BY <3>1, <3>2, Closed, SetFits DEF Typed, Unfolded
+        BY <3>2, <3>3, Closed, SetFits DEF Typed, Unfolded
     <2> QED
       BY <2>1, <2>2
   <1> HIDE DEF P
@@ -244,33 +246,35 @@ LEMMA SetRemoved == \A S \in SUBSET Elements : IsFiniteSet(S) => \A x \in S : Re
   <1>1. ASSUME NEW q \in SUBSET S, \A T \in (SUBSET q) \ {q} : P(T) PROVE P(q)
     <2> SUFFICES ASSUME NEW a \in Starts, q # {} PROVE \A x \in q : Removes(a, x, q)
       OBVIOUS
-    <2>1. PICK x \in q : Fold(a, q) = Unfolded(a, x, q \ {x})
-      BY SetRecursion, FS_Subset
+    <2>1. q \in SUBSET Elements /\ IsFiniteSet(q)
+      BY FS_Subset
+    <2>2. PICK x \in q : Fold(a, q) = Unfolded(a, x, q \ {x})
+      BY <2>1, SetRecursion
     <2> HIDE DEF P
-    <2>2. ASSUME NEW y \in q, y # x PROVE Removes(a, x, q) /\ Removes(a, y, q)
+    <2>3. ASSUME NEW y \in q, y # x PROVE Removes(a, x, q) /\ Removes(a, y, q)
       <3>1. P(q \ {x}) /\ P(q \ {y}) /\ Before(x, a) \in Starts /\ Before(y, a) \in Starts
         BY <1>1, Starting
       <3>2. /\ Removes(a, y, q \ {x}) /\ Removes(Before(x, a), y, q \ {x})
             /\ Removes(a, x, q \ {y}) /\ Removes(Before(y, a), x, q \ {y})
-        BY <2>2, <3>1 DEF P
+        BY <2>3, <3>1 DEF P
       <3> DEFINE T == (q \ {x}) \ {y}
       <3>3. (q \ {y}) \ {x} = T
         OBVIOUS
       <3>4. /\ After(x, Other(y, Fold(Before(x, a), T))) = Other(y, Unfolded(a, x, T))
             /\ After(y, Other(x, Fold(Before(y, a), T))) = Other(x, Unfolded(a, y, T))
             /\ Other(y, Other(x, Fold(a, T))) = Other(x, Other(y, Fold(a, T)))
-        BY <2>2, <3>2, <3>3, ElementsCommute DEF Removes, Unfolded
+        BY <2>3, <3>2, <3>3, ElementsCommute DEF Removes, Unfolded
       <3>5. Fold(a, q \ {x}) \in Results /\ Fold(a, q \ {y}) \in Results
         BY <3>2, Closed DEF Removes, Unfolded
       <3> QED
-        BY <2>1, <3>2, <3>3, <3>4, <3>5 DEF Removes, Unfolded
-    <2>3. CASE q \ {x} = {}
+        BY <2>2, <3>2, <3>3, <3>4, <3>5 DEF Removes, Unfolded
+    <2>4. CASE q \ {x} = {}
       <3>1. Removes(a, x, q)
-        BY <2>1, <2>3, Starting, Single, EmptySet DEF Removes, Unfolded
+        BY <2>2, <2>4, Starting, Single, EmptySet DEF Removes, Unfolded
       <3> QED
-        BY <2>3, <3>1
+        BY <2>4, <3>1
     <2> QED
-      BY <2>2, <2>3
+      BY <2>3, <2>4
   <1> HIDE DEF P
   <1>2. P(S)
     BY <1>1, FS_WFInduction
