@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
@@ -21,9 +20,6 @@ from tlaverify.search.answers.answer import CheckAnswer, Conclusion, InferReport
 from tlaverify.search.answers.options import InferOptions, Listener
 from tlaverify.search.answers.run import answer_question
 from tlaverify.solvers.schedule.options import REFUTER
-
-if TYPE_CHECKING:
-    pass
 
 
 class InferResult(Struct, frozen=True):

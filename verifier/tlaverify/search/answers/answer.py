@@ -49,7 +49,6 @@ class ProofAttempt(Struct, frozen=True):
     violation: Violation | None = None
     refused: tuple[Diagnostic, ...] = ()
     interrupted: bool = False
-    seconds: float = 0.0
     partial: str | None = None
     temporal: PropertyOutcome | None = None
     proved_for: tuple[Term, ...] = ()

@@ -90,9 +90,7 @@ def prove_property(
         invariants = InvariantSearch(context, quick=quick)
         budget = prover.options.budget
         if check.kind is CheckKind.INVARIANT:
-            search = partial(
-                invariants.attempt, check.name, check.formula, budget, lambda: False, progress=on_status
-            )
+            search = partial(invariants.attempt, check.name, check.formula, budget, progress=on_status)
             attempt = _run_within_budget(search, budget)
         else:
             attempt = PropertySearch(
@@ -103,10 +101,8 @@ def prove_property(
     found = attempt.temporal
     if not attempt.proved:
         # For an invariant, the strategies have left a skeleton with a counterexample to induction.
-        is_doubtful = _may_be_unfair(attempt, system) or _may_be_excluded(
-            attempt, theorem.module, program.main
-        )
-        is_useful = check.kind is CheckKind.PROPERTY and not is_doubtful
+        is_useful = check.kind is CheckKind.PROPERTY and not _may_be_unfair(attempt, system)
+        is_useful = is_useful and not _may_be_excluded(attempt, theorem.module, program.main)
         return PropertyProof(attempt) if is_useful or attempt.interrupted else None
     if quick and not attempt.checked.proof.lemmas and not attempt.checked.proof.outline.above:
         return None  # the strategies find such a proof at once, and theirs is shorter
@@ -116,7 +112,7 @@ def prove_property(
         module = attempt.checked.proof.write_module()
     extends = tuple(name for name in module.extends[1:] if _adds_names(name, theorem))
     instances = tuple(unit.instance_of for unit in module.units if unit.instance_of)
-    return PropertyProof(attempt, numbered(as_one_proof(module)), extends, instances)
+    return PropertyProof(attempt, numbered(as_one_proof(module.units)), extends, instances)
 
 
 def _drop_other_variables(system: TransitionSystem, formula: Term) -> TransitionSystem:

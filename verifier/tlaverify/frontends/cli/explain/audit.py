@@ -6,11 +6,9 @@ from __future__ import annotations
 import time
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING
 
-import typer
-
-from tlaverify.frontends.cli.flags import ProofFlags, with_flags
+from tlaverify.frontends.cli.flags import ProofFlags, option, with_flags
 from tlaverify.kernel.structs import replace
 
 if TYPE_CHECKING:
@@ -24,28 +22,28 @@ class AuditFlags(ProofFlags):
 
     UNLISTED = ("fail_fast",)
 
-    deny: Annotated[
-        str | None,
-        typer.Option(
-            metavar="KINDS",
-            help="Exit with 11 if a theorem depends on one of these: assume, axiom, trusted-library, omitted "
-            "(or unchecked), unproved, unchecked, link, ptl; comma-separated.",
-        ),
-    ] = None
+    deny: str | None = option(
+        "KINDS",
+        "Exit with 11 if a theorem depends on one of these: assume, axiom, trusted-library, omitted "
+        "(or unchecked), unproved, unchecked, link, ptl; comma-separated.",
+    )
 
 
 def verify_audit(selectors: Sequence[str], flags: AuditFlags) -> int:
     """Show what theorems depend on: assumptions, open proofs, trusted facts, solvers."""
-    from tlaverify.api.checking import CheckResult, cached_workers
+    from tlaverify.api.checking import cached_workers, check_project
     from tlaverify.api.documents.audit import audit_document, denials
+    from tlaverify.api.documents.project import selected_ids
     from tlaverify.check.session.exits import Exit, exit_code, first_of
     from tlaverify.check.session.selection.cited import add_cited
     from tlaverify.check.session.selection.project import open_project
-    from tlaverify.frontends.cli.check.run import caches_of, run_project
+    from tlaverify.frontends.cli.check.printer import ConsoleObserver
+    from tlaverify.frontends.cli.check.run import caches_of
     from tlaverify.frontends.cli.config import UsageProblem, read_settings
     from tlaverify.frontends.cli.output.console import make_console
-    from tlaverify.frontends.cli.output.reply import reply
+    from tlaverify.frontends.cli.output.reply import asked_for, reply
     from tlaverify.frontends.cli.solver_options import options_of
+    from tlaverify.report.tree import should_fold
 
     started = time.perf_counter()
     denied = _kinds(flags.deny)
@@ -59,11 +57,15 @@ def verify_audit(selectors: Sequence[str], flags: AuditFlags) -> int:
     console.diagnostics(project.diagnostics)
     options = options_of(settings, parts=True)
     caches = caches_of(settings, options, console)
+    asked_for(selected_ids(project))
+    observer = ConsoleObserver(settings, console, should_fold(project.modules))
     with cached_workers(options, caches) as pool:
-        run = run_project(project, settings, console, started, caches, pool=pool)
-    problems = denials(run, denied)
+        result = check_project(
+            project, options, pool, observer, caches, confirm=settings.confirm, started=started
+        )
+    run, problems = result.run, denials(result.run, denied)
     if console.machine:
-        return reply(audit_document(CheckResult(run, project), problems))
+        return reply(audit_document(result, problems))
     for one in run.theorems:
         console.lines(_lines(one))
     if settings.output_format == "github" and problems:

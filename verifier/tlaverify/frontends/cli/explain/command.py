@@ -6,12 +6,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Final
-
-import typer
+from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.session.exits import Exit
-from tlaverify.frontends.cli.flags import ProofFlags, with_flags
+from tlaverify.frontends.cli.flags import ProofFlags, option, switch, with_flags
 from tlaverify.frontends.cli.output.traces import check_module_file, write_file, write_trace
 from tlaverify.frontends.cli.signals import final_exit
 from tlaverify.kernel.structs import replace
@@ -27,19 +25,11 @@ if TYPE_CHECKING:
 class ExplainFlags(ProofFlags):
     """The flags of ``verify explain``."""
 
-    verbose: Annotated[bool, typer.Option("--verbose", "-v", help="Print more than one screen.")] = False
-    itf: Annotated[
-        Path | None,
-        typer.Option("--itf", metavar="FILE", help="Write the first counterexample as an ITF trace."),
-    ] = None
-    tla: Annotated[
-        Path | None,
-        typer.Option(
-            "--tla",
-            metavar="FILE",
-            help="Write a behaviour that violates the theorem as a module and .cfg for TLC.",
-        ),
-    ] = None
+    verbose: bool = switch("Print more than one screen.", "--verbose -v")
+    itf: Path | None = option("FILE", "Write the first counterexample as an ITF trace.")
+    tla: Path | None = option(
+        "FILE", "Write a behaviour that violates the theorem as a module and .cfg for TLC."
+    )
 
 
 _WIDTH: Final = 80
@@ -126,14 +116,10 @@ def _write_files(flags: ExplainFlags, explained: Sequence[Explanation], console:
         return
     way = next((e.claim.trace for e in explained if e.claim and e.claim.trace), None)
     one = next((e for e in explained if e.counterexample is not None), None)
-    if way is None and (one is None or one.counterexample is None):
-        console.text("no counterexample was found: no file was written")
-        return
     if way is not None:
         write_trace(way, flags.itf, flags.tla)
-        return
-    if one is None or one.counterexample is None:
-        return
-    if flags.itf is not None:
+    elif one is None or one.counterexample is None:
+        console.text("no counterexample was found: no file was written")
+    elif flags.itf is not None:
         found = itf_object(one.obligation, one.counterexample)
         write_file(flags.itf, json.dumps(found, indent=1, ensure_ascii=False) + "\n")

@@ -7,12 +7,10 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
-
-import typer
+from typing import TYPE_CHECKING
 
 from tlaverify.check.session.exits import exit_for
-from tlaverify.frontends.cli.flags import ProofFlags, with_flags
+from tlaverify.frontends.cli.flags import ProofFlags, switch, with_flags
 from tlaverify.kernel.structs import replace
 
 if TYPE_CHECKING:
@@ -28,9 +26,7 @@ class MinimiseFlags(ProofFlags):
 
     UNLISTED = ("fail_fast",)
 
-    write: Annotated[
-        bool, typer.Option("--write", help="Remove unneeded citations from the BY lists in the files.")
-    ] = False
+    write: bool = switch("Remove unneeded citations from the BY lists in the files.")
 
 
 def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
