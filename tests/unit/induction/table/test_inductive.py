@@ -238,6 +238,8 @@ def test_small_constants_are_found_for_a_high_threshold(capsys: Capture) -> None
 EXTENDS Integers, FiniteSets
 CONSTANTS N, T, F, Correct, Faulty, Rounds
 ASSUME N > 5 * T /\ Cardinality(Correct) = N - F /\ Cardinality(Faulty) = F
+ASSUME Named == N > 5 * T /\ Cardinality(Correct) = N - F /\ Cardinality(Faulty) = F
+ASSUME Resilient == N > 5 * T
 ASSUME Correct \cap Faulty = {} /\ IsFiniteSet(Correct) /\ IsFiniteSet(Faulty)
 ASSUME 0 <= F /\ F <= T /\ 0 <= T /\ N \in Nat /\ T \in Nat /\ F \in Nat
 ASSUME 1 \in Rounds /\ Rounds = (0..3) \cap (Nat \ {0})
