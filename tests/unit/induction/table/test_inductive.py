@@ -215,22 +215,34 @@ def test_a_model_with_replacements_is_explored(capsys: Capture, replacement: str
     assert [one["id"] for one in found["not_checked"]] == ["the model"] * (code == 11)
 
 
-@pytest.mark.parametrize(("last_arm", "assumed"), [("", True), ("[] OTHER -> 0", False)])
-def test_a_case_without_other_fixes_the_mode(capsys: Capture, last_arm: str, assumed: bool) -> None:
+@pytest.mark.parametrize(
+    ("arms", "code", "assumed"),
+    [
+        ('Fast -> 1 [] Mode = "slow" -> 2', 0, ['Mode \\in {"fast", "slow"}']),
+        ("Fast -> 1 [] OTHER -> 2", 0, []),
+        ('Fast -> 1 [] Mode = "slow" -> 7', 10, None),
+        ('Fast -> 1 [] Mode # "fast" -> 7', 10, None),
+        ('Mode = "odd" -> 7 [] OTHER -> (CASE Fast -> 1 [] Mode = "slow" -> 2)', 10, None),
+        ('Fast -> Weight("fast") [] OTHER -> 7', 10, None),
+    ],
+)
+def test_a_case_lists_the_modes(capsys: Capture, arms: str, code: int, assumed: list[str] | None) -> None:
     module = rf"""---- MODULE Modes ----
 EXTENDS Naturals
 CONSTANT Mode
 VARIABLE x
+Fast == Mode = "fast"
+Weight(m) == CASE m = "fast" -> 1 [] m = "slow" -> 2
 Init == x = 0
-Next == x' = CASE Mode = "slow" -> (x + 1) % 3 [] Mode = "fast" -> (x + 2) % 3 {last_arm}
+Next == x' = CASE {arms}
 Inv == x \in 0..2
 ====
 """
     Path("Modes.tla").write_text(module, encoding="utf-8")
     Path("Modes.cfg").write_text('INIT Init NEXT Next CONSTANT Mode = "fast" INVARIANT Inv', encoding="utf-8")
     found = asked(capsys, "Modes.tla")
-    assert found["exit"] == 0 and not open_cells(found)
-    assert [one["formula"] for one in found["assumptions"]] == ['Mode = "fast"'] * assumed
+    assert found["exit"] == code
+    assert assumed is None or [one["formula"] for one in found["assumptions"]] == assumed
 
 
 def test_small_constants_are_found_for_a_high_threshold(capsys: Capture) -> None:

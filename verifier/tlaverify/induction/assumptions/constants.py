@@ -20,10 +20,10 @@ from tlaverify.induction.assumptions.restrictions import AssumptionFilter
 from tlaverify.induction.problem.additions import as_parsed
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.kernel.mentions import reached, symbols_in, variables_in
+from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.kernel.term import Apply, Num, Str, Symbol, Term, builtin, conjunction, is_builtin, ref
+from tlaverify.kernel.term import Apply, Num, Str, Symbol, Term, builtin, conjunction, ref
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.evaluate.values import Boolean, Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
@@ -80,7 +80,7 @@ class ModelConstants:
     def propose_types(self, with_switches: bool) -> tuple[Term, ...]:
         """The assumptions with which every search begins.  Raises NotExplored.
 
-        with_switches  whether to fix the Booleans, too, and the strings that are listed as modes.
+        with_switches  whether to fix the Booleans, too, and the strings that an ASSUME lists as modes.
         """
         if not isinstance(self._system, SystemWithExamples):
             return ()
@@ -156,24 +156,13 @@ class ModelConstants:
         return self._select(self.admit(self._fix_values()))
 
     def _fix_values(self, with_names: bool = True) -> Iterator[Term]:
-        listed = set(self._list_modes())
+        assumed = reached(self._system.assumed, self._system.definitions)
+        listed = {term for formula in assumed for term in subterms(formula)}
         for constant, value in self._values.items():
             if isinstance(value, str) and (with_names or Str(value) in listed):
                 yield builtin("=", ref(constant), Str(value))
             elif isinstance(value, Boolean):
                 yield builtin("=", ref(constant), builtin("TRUE" if value.value else "FALSE"))
-
-    def _list_modes(self) -> Iterator[Term]:
-        """The terms in the ASSUMEs, and in the guards of a CASE that has no value for any other mode."""
-        system = self._system
-        for formula in reached(system.assumed, system.definitions):
-            yield from subterms(formula)
-        for formula in reached([system.init, system.next], system.definitions):
-            for case in subterms(formula):
-                if is_builtin(case, "CASE") and len(case.args) % 2 == 0:  # without OTHER
-                    for guard in case.args[::2]:
-                        if not variables_in(guard, system.definitions):
-                            yield from subterms(guard)
 
     def _list_sets(self) -> list[Term]:
         return [ref(constant) for constant, value in self._values.items() if isinstance(value, frozenset)]

@@ -158,7 +158,8 @@ class FactWriter:
             value,
             ModuleUnit("THEOREM", names["Change"], both, proof),
         )
-        counts = not {"IsFiniteSet", "Cardinality"}.isdisjoint(words_in(value.text()))
+        scopes = {symbol.scope for symbol in symbols_in(statement)}  # the user may have an own Cardinality
+        counts = "FiniteSets" in scopes or "IsFiniteSet" in words_in(value.text())
         extends = ("Integers", "FiniteSets") if counts else ("Integers",)
         return OperatorFacts(
             self.site, units, names["Value"], names["Change"], helpers, folded=folded, extends=extends
