@@ -40,9 +40,9 @@ Inv == CALL = CALL
 """
 
 
-def find_proved_facts(call: str, folder: Path) -> str:
+def find_proved_facts(call: str, folder: Path, module: str = MODULE) -> str:
     file = folder / "Folded.tla"
-    file.write_text(MODULE.replace("CALL", call), encoding="utf-8")
+    file.write_text(module.replace("CALL", call), encoding="utf-8")
     problem = read_problem(load_module(file).main, "Inv")
     with Prover(Options(jobs=1)) as prover:
         trials = CellTrials(Checker(prover), Workspace(), folder / "Proof.tla", (folder,))
@@ -63,6 +63,11 @@ def find_proved_facts(call: str, folder: Path) -> str:
 )
 def test_the_law_is_proved(call: str, law: str, tmp_path: Path) -> None:
     assert law in find_proved_facts(call, tmp_path)
+
+
+def test_a_fold_may_be_called_cardinality(tmp_path: Path) -> None:
+    module = MODULE.replace(", FiniteSets", "").replace("OfHead", "Cardinality")
+    assert "Cardinality(Append(q, e))" in find_proved_facts("Cardinality(q)", tmp_path, module)
 
 
 def test_a_law_that_only_fits_the_reachable_states_is_not(tmp_path: Path) -> None:
