@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
+
 from msgspec import Struct
 
 from tlaverify.kernel.sequent import Cited, Obligation, Place
@@ -11,7 +13,8 @@ HORIZONS = ("untyped-horizon", "typed-horizon", "untyped-wide")
 """The encodings that state only some instances of the facts with quantifier alternation."""
 
 
-class Attempt(Struct, frozen=True):
+@dataclass(frozen=True, slots=True)  # a test replaces its constructor, which a Struct does not allow
+class Attempt:
     """One query given to one solver, or a pass that did not apply: ``outcome`` is None, ``note`` says why.
 
     name      the pass's name in the portfolio.
