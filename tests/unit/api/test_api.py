@@ -54,7 +54,7 @@ def test_check_takes_a_path_or_a_text() -> None:
         }
     )
     assert "Sums!Wrong/goal: refuted" in lines
-    with pytest.raises(AttributeError, match="immutable"):
+    with pytest.raises(AttributeError, match="cannot assign"):
         of_text.run = of_text.run  # type: ignore[misc]
 
 

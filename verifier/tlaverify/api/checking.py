@@ -5,10 +5,9 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
+from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
-
-from msgspec import Struct
 
 from tlaverify.api.accounting import left_out_models, selection_notes, unchecked_arguments
 from tlaverify.api.advice import Advice
@@ -43,7 +42,8 @@ if TYPE_CHECKING:
     from tlaverify.api.model_cache import ModelReport
 
 
-class CheckResult(Struct, frozen=True):
+@dataclass(frozen=True)  # the signature of a Struct needs the types that are imported late
+class CheckResult:
     """``run`` has the result of each selected obligation of ``project``, by module and theorem.
 
     advice  hints about missing citations and false theorems, if they were requested.
