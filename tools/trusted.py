@@ -23,7 +23,6 @@ ROOTS = ("language.semantics.load", "obligations.generate", "obligations.tempora
 CHECKED = {
     "kernel.rules": (
         "encodings.built",
-        "encodings.horizon",
         "encodings.instances",
         "encodings.matching",
         "encodings.witnesses",

@@ -10,7 +10,7 @@ Source: V. Le, M. Afshari and Z. Su, "Compiler validation via equivalence modulo
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import lru_cache, partial
 from itertools import chain, count
 from pathlib import Path
@@ -18,10 +18,7 @@ from typing import Any, Final
 
 import pytest
 from loaded_modules import read_theorems
-from random_sequents import C, D, S, Sequents, U
 
-from tlaverify.encodings.horizon import within_horizon
-from tlaverify.encodings.sequent import Splitting, split
 from tlaverify.kernel.declarations import map_terms
 from tlaverify.kernel.hypotheses import restate
 from tlaverify.kernel.mentions import symbols_in
@@ -194,20 +191,13 @@ def corpus(name: str) -> Iterator[Obligation]:
         yield from found[:: 1 + len(found) // PER_SPECIFICATION] if name == "specs" else found
 
 
-def check_horizon(hypotheses: Sequence[Term]) -> bool:
-    """Assert that names do not affect the instances within the horizon.  Return whether there are any."""
-    apart, alike = (normal(within_horizon([renamed(h, n) for h in hypotheses])) for n in (None, "x"))
-    assert apart == alike, hypotheses
-    return apart != normal(hypotheses)
-
-
 @pytest.mark.parametrize("name", CORPUS)
-def test_the_first_order_form_and_its_instances_stay(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_first_order_form_stays(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     differ = []
     for obligation in corpus(name):
         # A cached result would generate no names.  Nothing is cached for a copy of the definitions.
         uncached = replace(obligation, definitions=dict(obligation.definitions))
-        given, generated = prepare_and_list_names(uncached, monkeypatch)
+        _, generated = prepare_and_list_names(uncached, monkeypatch)
         variants = {n: changed(obligation, partial(renamed, first=n)) for n in ("x", *generated[:3])}
         variants |= {"definitions added": with_definitions(obligation), "inlined": inlined(obligation)}
         reference = changed(obligation, partial(renamed, first=None))
@@ -217,13 +207,4 @@ def test_the_first_order_form_and_its_instances_stay(name: str, monkeypatch: pyt
                 seen.append(_content(other))
                 if first_order(other) != expected:
                     differ.append((obligation.id, how))
-        for sequent in split(given.hypotheses, given.goal, Splitting())[:1]:
-            check_horizon(sequent.hypotheses)
     assert differ == []
-
-
-def test_the_instances_of_random_hypotheses_stay() -> None:
-    made = Sequents(0)
-    members = [builtin("\\in", ref(c), ref(s)) for c, s in ((C, S), (D, U))]
-    drawn = [[*members[: n % 2 + 1], made.chain(Binder.FORALL, 2)] for n in range(2_000)]
-    assert sum(map(check_horizon, drawn)) > 100

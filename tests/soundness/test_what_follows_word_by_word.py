@@ -77,7 +77,7 @@ def test_what_is_added_follows() -> None:
         if said is False:
             assert [h for h in denials if truth(h, meaning) is False] == [], (hypotheses, goal, meaning)
         for by_case in (False, True):
-            how = Splitting(by_case=by_case, instances=True, horizon=not by_case)
+            how = Splitting(by_case=by_case, instances=True)
             parts = split(tuple(hypotheses), goal, how)
             assert _closed([t for part in parts for t in (*part.hypotheses, part.goal)]), (hypotheses, goal)
             if said is False and all(len(part.constants) <= 4 for part in parts):

@@ -21,7 +21,6 @@ from tlaverify.encodings.equations import rewritten
 from tlaverify.encodings.extrema import extremum_facts
 from tlaverify.encodings.frame import is_preserved, without_preserved
 from tlaverify.encodings.function_sets import function_set_facts
-from tlaverify.encodings.horizon import within_horizon
 from tlaverify.encodings.instances import instances
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.matching import lemma_instances
@@ -78,8 +77,6 @@ class Splitting(Struct, frozen=True):
     instances    add instances of lemmas for the sets in the sequent, and of lemmas that conclude the goal;
                  use equations as rewrite rules.
     sizes        with ``instances``: add facts about the cardinalities of finite sets.
-    horizon      instantiate facts with quantifier alternation only for the constants of the sequent.
-    wide         with ``horizon``: leave some of their variables bound (see ``within_horizon``).
     sliced       leave out the variables that nothing reads.
     closed       keep the quantifiers of the goal, so that their witnesses get marks (see ``twins``).
     built        add instances for sets and functions that no term names (see ``built``).
@@ -91,8 +88,6 @@ class Splitting(Struct, frozen=True):
     by_case: bool = False
     instances: bool = False
     sizes: bool = False
-    horizon: bool = False
-    wide: bool = False
     sliced: bool = False
     closed: bool = False
     built: bool = False
@@ -147,11 +142,7 @@ def split(
                     known = tuple(sorted(known, key=_is_type, reverse=True))
                 if how.sliced:
                     known = without_unread_variables(known, last)
-                out.append(
-                    OpenSequent(
-                        _within_horizon(known, how.wide) if how.horizon else known, last, s2.constants
-                    )
-                )
+                out.append(OpenSequent(known, last, s2.constants))
     return out or [_VALID]
 
 
@@ -183,11 +174,6 @@ def _is_type(hypothesis: Term) -> bool:
 def _conclusion(goal: Term) -> Term:
     """C for the goal ``A => (B => C)``."""
     return _conclusion(goal.args[1]) if is_builtin(goal, "=>") else goal
-
-
-def _within_horizon(hypotheses: tuple[Term, ...], wide: bool) -> tuple[Term, ...]:
-    given = frozenset(hypotheses)
-    return tuple(rules.consequence(fact, given) for fact in within_horizon(hypotheses, wide))
 
 
 def _elaborate(state: Branch, goal: Term, how: Splitting) -> Term:

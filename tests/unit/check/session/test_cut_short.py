@@ -23,12 +23,11 @@ OBVIOUS
 """
 
 
-def test_a_model_of_a_few_instances_is_no_model_of_the_context(tmp_path: Path) -> None:
+def test_endless_instances_are_no_model_of_the_context(tmp_path: Path) -> None:
     (tmp_path / "Endless.tla").write_text(MODULE, encoding="utf-8")
     program = load_module(tmp_path / "Endless.tla")
     contexts = [o for theorem in obligations_of(program.main, program) for o in theorem.obligations]
     (result,) = ask_quickly(contexts, Options(jobs=1), None).values()
-    assert any(a.name == "horizon" and a.outcome and a.outcome.answer is Answer.SAT for a in result.attempts)
     assert isinstance(result.verdict, Unknown) and "counterexample" not in result.verdict.reason
     (grounds,) = check_consistency(contexts, Options(jobs=1), None).values()
     assert "budget" in grounds.cut_short

@@ -9,6 +9,7 @@ from typing import Final, TypeAlias
 
 from msgspec import Struct
 
+from tlaverify.encodings.encode import INSTANTIATED
 from tlaverify.induction.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, NEXT, CellKey, CellPlan, deduplicate
@@ -23,15 +24,13 @@ from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import conjunction, is_builtin
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.solvers.schedule.result import HORIZONS
 
 _ACTION_FACTOR: Final = 1.5
 """A single action gets more than a row, because it cannot be split if it fails."""
 LONGER: Final = Effort("first", 4.75, ("typed-def",))
 """Just below what the first pass has in the whole portfolio, so that ``verify check`` succeeds, too."""
 UNTYPED: Final = Effort("", 0.1, ("untyped",))
-HORIZON: Final = Effort("", 0.95, HORIZONS)
-"""This pass has a small budget, so it gets nearly all."""
+FROM_MODELS: Final = Effort("", 0.4, (INSTANTIATED,))
 MOST_PASSES: Final = Effort("", 0.3)
 """A failure with this effort takes about one turn of a search."""
 
@@ -137,9 +136,9 @@ def _try_other_encodings(cell: OpenCell) -> Iterator[CellPlan]:
     will_be_split = builder.sizes.matter and builder.can_split(cell.key)
     if not (cell.is_cut_short or plan.quorums or will_be_split):
         yield replace(plan, effort=UNTYPED)
-    # Theorems about quorums yield new members without end, unless the encoding has a horizon.
+    # Theorems about quorums yield new members without end, unless models choose the instances.
     if plan.quorums and cell.is_cut_short:
-        yield replace(plan, effort=HORIZON)
+        yield replace(plan, effort=FROM_MODELS)
 
 
 def cite_triggered_facts(cell: OpenCell) -> Iterator[CellPlan]:

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from contextlib import suppress
 from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
 from msgspec import Struct, field
 
-from tlaverify.encodings.horizon import needs_skolem_function
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, CellKey, CellPlan
 from tlaverify.induction.graph.graph import ProofGraph
@@ -20,6 +19,7 @@ from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.rounds import Round
 from tlaverify.induction.table.written.theorems import UserTheorems
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import Bind, Binder, Term, is_builtin, is_builtin_of
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import unfold_head
@@ -71,9 +71,7 @@ class OpenTable(Struct, dict=True):
     def universal(self) -> list[str]:
         r"""The conjuncts whose instances create no witness, as ``\A x : \E y : P`` would."""
         unfold = partial(unfold_head, definitions=self.graph.system.own)
-        return [
-            n for n, row in self.graph.rows.items() if not needs_skolem_function(row.formula, True, unfold)
-        ]
+        return [n for n, row in self.graph.rows.items() if not _needs_witness(row.formula, True, unfold)]
 
     @cached_property
     def has_queues(self) -> bool:
@@ -99,3 +97,22 @@ class OpenTable(Struct, dict=True):
         )
 
         return StructuredSearch(self.builder, self.prover.trials, self.fixed, self.typed)
+
+
+def _needs_witness(formula: Term, positive: bool, unfold: Callable[[Term], Term]) -> bool:
+    """Whether a solver needs a Skolem function to assert the formula, or its negation.
+
+    unfold  expands the definitions at the top of a term.
+    """
+    formula, needs = unfold(formula), partial(_needs_witness, unfold=unfold)
+    if isinstance(formula, Bind) and formula.binder in (Binder.FORALL, Binder.EXISTS):
+        return (formula.binder is Binder.EXISTS) is positive or needs(formula.body, positive)
+    if is_builtin(formula, "~"):
+        return needs(formula.args[0], not positive)
+    if is_builtin(formula, "=>"):
+        premise, conclusion = formula.args
+        return needs(premise, not positive) or needs(conclusion, positive)
+    if is_builtin_of(formula, ("/\\", "\\/")):
+        return any(needs(part, positive) for part in formula.args)
+    differs = is_builtin(formula, "=") and any(is_builtin(side, "{}") for side in formula.args)
+    return not positive and (differs or is_builtin(formula, "\\subseteq"))

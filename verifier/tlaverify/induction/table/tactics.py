@@ -9,10 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
-from tlaverify.encodings.encode import INSTANTIATED
 from tlaverify.induction.engine.effort import FIRST_PASSES, Effort
 from tlaverify.induction.graph import attempts
-from tlaverify.induction.graph.attempts import MOST_PASSES, OpenCell, add_assumptions
+from tlaverify.induction.graph.attempts import FROM_MODELS, MOST_PASSES, OpenCell, add_assumptions
 from tlaverify.induction.graph.cells import INIT, WHOLE, CellKey, CellPlan
 from tlaverify.induction.table.open_table import OpenTable
 from tlaverify.kernel.mentions import symbols_in
@@ -31,8 +30,7 @@ _UNTYPED_MARKS: Final = Effort("", 0.6, ("untyped-marks",))
 _MARKS: Final = Effort("", 0.95, ("typed-marks",))
 _SORTED: Final = Effort("", 0.95, ("sorted",))
 _BUILT: Final = Effort("", 0.95, ("typed-built",))
-_SHORT_SEARCH: Final = Effort("", 0.4, (INSTANTIATED,))
-_LONG_SEARCH: Final = replace(_SHORT_SEARCH, factor=0.95)
+_LONG_SEARCH: Final = replace(FROM_MODELS, factor=0.95)
 """Each effort is below the budget of its pass, so that ``verify check`` succeeds, too."""
 
 
@@ -102,7 +100,6 @@ def assume_core(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     plan = replace(_make_core_plan(table, key), quorums=table.has_quorums)
     if _open_cell(table, key, plan).quorum_facts:
         yield plan
-        yield replace(plan, effort=attempts.HORIZON)  # these facts yield new members without end
 
 
 def instantiate_from_models(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
@@ -112,7 +109,7 @@ def instantiate_from_models(table: OpenTable, key: CellKey) -> Iterator[CellPlan
     if not (has_counts or table.has_queues):  # for these, the next tactics fail sooner and prove more
         # Without an answer for fixed constants, nothing tells which conjuncts the cell needs.
         for names in (core.premises, ()) if table.fixed.is_unrefuted(key) else ((), table.graph.rows):
-            yield _make_plain_plan(table, key, [*names], _SHORT_SEARCH)
+            yield _make_plain_plan(table, key, [*names], FROM_MODELS)
 
 
 def derive_in_one_state(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
@@ -138,8 +135,7 @@ def cite_theorems(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
 
 def keep_quantifiers(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """An argument about quorums follows a chain of messages, whose numbers no trigger matches."""
-    yield replace(_make_core_plan(table, key), effort=attempts.HORIZON)  # that is cheaper than a lemma
-    yield from table.structured.keep_quantifiers(key)
+    return table.structured.keep_quantifiers(key)
 
 
 def assume_next_state(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:

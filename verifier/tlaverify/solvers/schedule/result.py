@@ -9,9 +9,6 @@ from msgspec import Struct
 from tlaverify.kernel.sequent import Cited, Obligation, Place
 from tlaverify.kernel.verdict import Cause, Outcome, Proved, Verdict, verdict_on
 
-HORIZONS = ("untyped-horizon", "typed-horizon", "untyped-wide")
-"""The encodings that state only some instances of the facts with quantifier alternation."""
-
 
 @dataclass(frozen=True, slots=True)  # a test replaces its constructor, which a Struct does not allow
 class Attempt:
@@ -43,7 +40,7 @@ class Attempt:
     @property
     def weakened(self) -> bool:
         """Whether the encoding drops facts, so that a model of the query is not a model of the obligation."""
-        return self.encoding.partition("/")[0] in (*HORIZONS, "numeric", "uninterpreted", "sorted")
+        return self.encoding.partition("/")[0] in ("numeric", "uninterpreted", "sorted")
 
 
 class Confirmation(Struct, frozen=True):

@@ -10,7 +10,7 @@ from tlaverify.check.proofs.draft import ByProof
 from tlaverify.induction.engine.effort import Effort
 from tlaverify.induction.engine.turns import suspend_checkpoints
 from tlaverify.induction.finite.cells import FiniteResult
-from tlaverify.induction.graph.attempts import HORIZON, LONGER, UNTYPED
+from tlaverify.induction.graph.attempts import LONGER, UNTYPED
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, NEXT, CellKey, CellPlan
 from tlaverify.induction.graph.graph import Role
@@ -26,7 +26,7 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol
 
 _QUICK: Final = (Effort("first", 1.5, ("typed-def",)),)
-_PATIENT: Final = (*_QUICK, UNTYPED, HORIZON, LONGER)
+_PATIENT: Final = (*_QUICK, UNTYPED, LONGER)
 
 _FRAME: Final = Tactic(InstanceReach.OWN, Breadth.GROWTH, _QUICK, hides_numbering=True)
 _INSTANCES: Final = Tactic(InstanceReach.CONSTANTS, Breadth.GROWTH, _QUICK, hides_numbering=True)
