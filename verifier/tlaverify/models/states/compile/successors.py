@@ -24,8 +24,9 @@ from tlaverify.models.states.compile.branches import has_branches, in_all_branch
 from tlaverify.models.states.compile.facts import is_constructor
 from tlaverify.models.states.compile.loop_caches import cache_by_inputs
 from tlaverify.models.states.compile.membership import element_of
+from tlaverify.models.states.compile.pointwise import find_only_value
 from tlaverify.models.states.compile.views import CodeScope, StateView, Var
-from tlaverify.models.states.problems import LEVEL_DOMAIN, REORDERED, NotExplored
+from tlaverify.models.states.problems import INFINITE, LEVEL_DOMAIN, REORDERED, NotExplored
 from tlaverify.models.systems.unfold import components, unfold_head
 
 if TYPE_CHECKING:
@@ -361,6 +362,12 @@ class _Writer:
             return False
         if is_builtin(item.term, "\\subseteq"):
             right = builtin("SUBSET", right)
+        if rest and self.w.facts.infinite(right):  # the next conjunct may leave a single function
+            value = find_only_value(left, right, rest[0].term, self.w.facts.definitions)
+            if value is not None and not self._missing(value, state):
+                self.w.departures[INFINITE] = None
+                self.emit((rest[0].part(builtin("=", left, value)), item, *rest), state, depth)
+                return True
         through, _ = binders.items(self.w, right, self._here(item, state), True)
         name = self._names[variable]
         self.line(depth, f"for {name} in {through}:", item.term)
