@@ -42,6 +42,8 @@ from tlaverify.models.evaluate.values import LazySet, Value
 
 _MAX_INTEGER: Final = 2**31 - 1
 """TLC reports an overflow beyond it."""
+_LARGEST_INCREMENT: Final = 100
+"""A counter that begins small overflows only after millions of such steps, which no brief run takes."""
 _UNSUPPORTED: Final = ("ENABLED", "UNCHANGED", "[]_", "<<>>_")
 _COMPARING: Final = ("=", "\\in", "\\subseteq", "\\cap", "\\cup", "\\", "{}")
 
@@ -55,6 +57,13 @@ class TermDefinedness:
         self.grounder: Final = grounder
         self._circuit: Final = grounder.circuit
         self._known: Final[dict[Hashable, Lit]] = {}
+        self._is_excused = FALSE
+
+    def excuse_counters(self) -> None:
+        """Ignore an overflow, but no other error, in the states whose numbers are already near the limit."""
+        limit, unknowns = _MAX_INTEGER - _LARGEST_INCREMENT, map(SymbolicInt, self._circuit.integer_inputs)
+        have_room = [is_between(self.grounder.combine, number, -limit, limit) for number in unknowns]
+        self._is_excused = -self._circuit.and_(have_room)
 
     def check_formula(self, term: Term, env: Env, frame: SymbolicFrame, is_guard: bool = False) -> Lit:
         """That the formula is TRUE or FALSE.  In a guard of an action, TLC evaluates every disjunct."""
@@ -150,7 +159,8 @@ class TermDefinedness:
         if isinstance(value, Choice | Cases):
             return circuit.any_case([circuit.and_((g, self._check_value(case))) for g, case in split(value)])
         if isinstance(value, SymbolicInt):
-            return is_between(self.grounder.combine, value, -_MAX_INTEGER, _MAX_INTEGER)
+            fits = is_between(self.grounder.combine, value, -_MAX_INTEGER, _MAX_INTEGER)
+            return circuit.or_((fits, self._is_excused))
         if isinstance(value, Space):
             parts = list_fields(value).values() if value.op == "RECSET" else value.parts
             return circuit.and_([self._is_set(part) for part in parts])

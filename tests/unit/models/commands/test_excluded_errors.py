@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from pathlib import Path
 from random import Random
 
 import pytest
@@ -146,3 +147,28 @@ def test_a_lemma_about_a_replaced_definition_excludes_nothing(folder) -> None:
     )
     assert folder.verify("infer Grid.tla") == 10
     assert "Inv is proved" in folder.output
+
+
+CLOCK = r"""VARIABLES best, n
+Init == best = BEST /\ n = 0
+Next == GUARD /\ n' = n + 1 /\ UNCHANGED best
+Spec == Init /\ [][Next]_<<best, n>> /\ WF_n(Next)
+Inv == best \in Nat /\ n \in Nat /\ best >= BEST"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("best", ["1", "2147483647", "2 * (2^30 - 1) + 1"])
+def test_an_unbounded_counter_hides_no_error(folder, best: str) -> None:
+    body = CLOCK.replace("BEST", best).replace("GUARD", r"10 \div (IF n = 40000 THEN 0 ELSE 1) # 77")
+    folder.module("Clock", body, "SPECIFICATION Spec INVARIANT Inv")
+    assert folder.verify("infer Clock.tla") == 10
+
+
+@pytest.mark.parametrize(("increment", "is_excluded"), [("n + 1", True), ("2 * n + 1", False)])
+def test_only_a_slow_counter_is_excused(folder, increment: str, is_excluded: bool) -> None:
+    body = CLOCK.replace("BEST", "1").replace("GUARD", "TRUE").replace("n + 1", increment)
+    folder.module("Clock", body, "SPECIFICATION Spec")
+    exploration = ConfiguredModel(Workspace(), Path("Clock.cfg"), ()).exploration
+    (proved,) = (ref(s) for s in exploration.checker.model.instance.definitions if s.name == "Inv")
+    with WorkerPool(Options(jobs=1)) as pool:
+        assert excludes_errors(exploration, [proved], [], pool) == is_excluded

@@ -10,8 +10,10 @@ from tlaverify.encodings.finite.environment import SymbolicFrame, Unassigned
 from tlaverify.encodings.finite.ground import Limits, Precision
 from tlaverify.induction.finite.problem import TOO_LARGE, FixedSystem
 from tlaverify.induction.finite.states import make_state
-from tlaverify.kernel.term import Term, conjunction
+from tlaverify.kernel.mentions import reached_subterms
+from tlaverify.kernel.term import Num, Term, conjunction
 from tlaverify.models.modelcheck.exploration import Exploration
+from tlaverify.models.modelcheck.machine_closure import looks_machine_closed
 from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.overrides.table import override_of
@@ -23,6 +25,8 @@ from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 _LIMITS: Final = Options(budget=0.03, memory=100)
 """About a second each for the solver and the circuit.  The exploration that they may save takes ten."""
+_LARGE_NUMBER: Final = 2**30
+"""From such a number, a counter may soon reach TLC's limit."""
 _PLAIN_OVERRIDES: Final = ("Cardinality", "IsFiniteSet", ":>", "@@")
 """TLC's code for other operators may fail where their definitions have a value."""
 
@@ -33,6 +37,8 @@ def excludes_errors(
     """Whether Init, Next and the checks can be evaluated in all states of ``proved``.  False if unknown."""
     assert exploration.checker is not None
     model = exploration.checker.model
+    if not looks_machine_closed(model.instance):  # only the whole graph shows that no behaviour is fair
+        return False
     # A lemma about Nat is false in a model that replaces Nat, even if the specification does not use it.
     proved = [f for f in proved if not exploration.proof(Check(CheckKind.INVARIANT, "", f), ()).gap]
     system, constraint = model.instance.system, conjunction([*model.constraints.values()])
@@ -49,11 +55,14 @@ def excludes_errors(
 def _decide(task: tuple[FixedSystem, list[Term]]) -> Iterator[bool]:
     fixed, (init, next_, constraint, checks, *proved) = task
     grounder = fixed.make_grounder(Precision.INTEGERS, Limits())
+    numerals = (term for term in reached_subterms([init, next_], fixed.definitions) if isinstance(term, Num))
     terms, circuit = TermDefinedness(grounder), grounder.circuit
     try:
         guard, state = make_state(fixed, grounder, proved)
         if grounder.cuts:
             return
+        if all(numeral.value < _LARGE_NUMBER for numeral in numerals):
+            terms.excuse_counters()
         frame = SymbolicFrame(state, None, is_open=True)
         # A proved formula may be true in a state in which the grounder finds no value for it.
         known = [-guard.fails, *(-grounder.formula(formula, {}, frame).fails for formula in proved)]

@@ -162,8 +162,7 @@ class _Session:
         known = self._known
         checks = [check for check in known.checks if check != DEADLOCK]
         covered = [c for c, proof in known.proofs.items() if c.kind is CheckKind.INVARIANT and not proof.gap]
-        # Only the whole graph shows that no behaviour is fair.
-        if not covered or set(checks) != set(covered) or self._subject.system.fairness:
+        if not covered or set(checks) != set(covered):
             return False
         known.explore(known.max_states, _SMALL_MODEL_SECONDS)
         if known.exploration is None or not known.paced.is_unfinished():
