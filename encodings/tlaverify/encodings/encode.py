@@ -106,8 +106,10 @@ def encode(
               The callback may raise an exception to save the work on the others.  It must not encode.
 
     Raises NotApplicable if the strategy cannot encode the obligation, or if the hint names a hypothesis that
-    it does not have.  Raises KeyError if ``strategy`` is not one of STRATEGIES.
+    it does not have, or if ``strategy`` is not one of STRATEGIES.  A user's portfolio may name a former one.
     """
+    if strategy not in _STRATEGIES:
+        raise NotApplicable(f"there is no encoding {strategy}")
     name, parts = f"{strategy}/{VERSION}", count()
     if not _STRATEGIES[strategy].lemmas and any(h.is_lemma for h in obligation.hypotheses):
         bare = replace(obligation, hypotheses=tuple(h for h in obligation.hypotheses if not h.is_lemma))

@@ -86,3 +86,12 @@ def test_a_numeric_goal_is_proved_beside_a_fact_that_is_too_large(tmp_path: Path
     (theorem,) = obligations_of(program.main, program)
     (result,) = run(theorem.obligations, Options(jobs=1)).results
     assert isinstance(result.verdict, Proved)
+
+
+def test_an_encoding_that_no_longer_exists_does_not_apply(tmp_path: Path) -> None:
+    """A user's portfolio may still name it."""
+    (file := tmp_path / "M.tla").write_text("---- MODULE M ----\nTHEOREM T == TRUE\nOBVIOUS\n====\n")
+    program = load_module(file)
+    (theorem,) = obligations_of(program.main, program)
+    with pytest.raises(NotApplicable, match="no encoding untyped-horizon"):
+        encode(theorem.obligations[0], "untyped-horizon")
