@@ -12,6 +12,7 @@ import pytest
 
 from tlaverify import api
 from tlaverify.frontends.cli.start import run
+from tlaverify.search.invariance import stages
 from tlaverify.solvers.schedule.options import Options
 
 pytestmark = pytest.mark.slow
@@ -58,10 +59,14 @@ def replace_in(file: str, old: str, new: str) -> None:
 @pytest.mark.parametrize(
     ("module", "name", "needed"),
     [
-        ("Relay", "TypeOK", "q = <<>>"),
+        ("Relay", "TypeOK", "busy => 0 < Len(q)"),
+        ("CrashReports", "TypeOK", "unread <= Cardinality("),
+        ("Invoices", "PaidWithinLimit", "\\in open"),
+        ("ReleaseBallot", "SingleRelease", "MajoritiesOverlap"),
+        ("WitnessFailover", "OnePrimary", "QuorumsOverlap"),
         pytest.param("Lookup", "TypeOK", '"blank"', marks=pytest.mark.slow),
         pytest.param("Shelf", "StillThere", "mark", marks=pytest.mark.slow),
-        ("Calls", "Alone", 'stack[p][1].pc = "work"'),
+        ("Calls", "Alone", '].pc = "work"'),
         pytest.param("Plain2", "Right", "defaultInitValue", marks=pytest.mark.slow),
         ("Boxes", "Rest", "0 < Size"),
         ("Newest", "TypeOK", "CHOOSE"),
@@ -221,3 +226,39 @@ def test_invariants_that_are_proved_alone_are_proved_together(
 @pytest.mark.slow
 def test_a_hint_gets_more_than_the_first_passes(capsys: pytest.CaptureFixture[str]) -> None:
     assert statuses(infer(capsys, "Parity", "-p", "Good", "--hint", "Even")) == {"Good": "proved"}
+
+
+@pytest.mark.parametrize(
+    ("module", "name", "old", "new"),
+    [
+        ("CrashReports", "TypeOK", '![p] = "reported"]', '![p] = "up"]'),
+        ("WitnessFailover", "OnePrimary", "Cardinality(S) * 2 >", "Cardinality(S) * 2 >="),
+    ],
+)
+def test_a_false_twin_is_refuted(
+    capsys: pytest.CaptureFixture[str], module: str, name: str, old: str, new: str
+) -> None:
+    replace_in(f"{module}.tla", old, new)
+    assert statuses(infer(capsys, module, "-p", name)) == {name: "violated"}
+
+
+def test_the_table_keeps_the_rows_that_need_each_other(
+    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """One row is false with five trains.  No stage that searches for lemmas runs."""
+    monkeypatch.setattr(stages, "STAGES", [s for s in stages.STAGES if s.name in ("no-lemmas", "table")])
+    monkeypatch.setattr(stages, "LAST_STAGES", [])
+    few = "Few == running # {} => Cardinality(Trains) < 5"
+    replace_in("SingleTrack.tla", "CONSTANT Trains", "EXTENDS FiniteSets, Naturals\nCONSTANT Trains")
+    replace_in("SingleTrack.tla", "BoxConsistent ==", f"{few}\nBoxConsistent ==")
+    replace_in("SingleTrack.cfg", "INVARIANT OneOffer", "INVARIANT OneOffer Few")
+    found = statuses(infer(capsys, "SingleTrack"))
+    assert found.pop("Few") != "proved"
+    assert set(found.values()) == {"proved"}
+
+
+def test_a_set_that_is_empty_in_the_model_gets_elements(capsys: pytest.CaptureFixture[str]) -> None:
+    """A witness may vote twice, but the model has none."""
+    replace_in("WitnessFailover.tla", 'votedFor[m] = "none"', '(votedFor[m] = "none" \\/ m \\in Witnesses)')
+    replace_in("WitnessFailover.cfg", "{w1}", "{}")
+    assert statuses(infer(capsys, "WitnessFailover", "-p", "OnePrimary")) == {"OnePrimary": "violated"}

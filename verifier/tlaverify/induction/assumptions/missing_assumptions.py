@@ -23,6 +23,7 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.models.states.constants.sorts import sorts_of
+from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 
 _NUMBERS: Final = (builtin("Nat"), builtin("Int"))
@@ -42,7 +43,7 @@ def guess_assumptions(problem: Problem, lemmas: Iterable[Term] = ()) -> list[Ter
     assumed = {part for s in problem.system.assumed for part in subterms(s)}
     types = reached(problem.typing.types.values(), problem.system.definitions)  # as PlusCal's ProcSet
     found = dict.fromkeys(
-        pair for type_ in types for term in subterms(type_) for pair in _find_outsiders(term)
+        pair for type_ in types for term in subterms(type_) for pair in _find_outsiders(term, problem.system)
     )
     apart: list[Term] = [
         builtin("\\notin", *pair)
@@ -102,11 +103,11 @@ def _find_initial_constants(problem: Problem) -> Iterator[tuple[Term, Term]]:
                     yield value, type_
 
 
-def _find_outsiders(term: Term) -> Iterator[tuple[Term, Term]]:
+def _find_outsiders(term: Term, system: TransitionSystem) -> Iterator[tuple[Term, Term]]:
     r"""The elements e and the declared sets or sets of structures S of a union ``S \cup {e}``."""
     if not is_builtin(term, "\\cup") or term.free:
         return
-    parts = list(_split_union(term))
+    parts = list(_split_union(term, system))
     declared = [p for p in parts if isinstance(p, Apply) and (p.op.kind is Kind.CONSTANT or p in _NUMBERS)]
     for part in parts:
         if is_builtin(part, "{}"):
@@ -120,9 +121,11 @@ def _is_numeral(term: Term) -> bool:
     return isinstance(term, Num) or (is_builtin(term, "-.") and isinstance(term.args[0], Num))
 
 
-def _split_union(term: Term) -> Iterator[Term]:
-    if is_builtin(term, "\\cup"):
-        for part in term.args:
-            yield from _split_union(part)
+def _split_union(term: Term, system: TransitionSystem) -> Iterator[Term]:
+    r"""The parts of a union, also behind a definition such as ``Node == Leaders \cup Followers``."""
+    head = unfold_head(term, system.own)
+    if is_builtin(head, "\\cup"):
+        for part in head.args:
+            yield from _split_union(part, system)
     else:
-        yield term
+        yield head if isinstance(head, Apply) and head.op.kind is Kind.CONSTANT else term

@@ -14,11 +14,12 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import partial, reduce
+from operator import le
 from typing import Final, TypeAlias
 
 from tlaverify.induction.problem.types import Typing, extract_typing
 from tlaverify.kernel.binders import bind, fresh
-from tlaverify.kernel.mentions import reached
+from tlaverify.kernel.mentions import reached, reached_subterms
 from tlaverify.kernel.meter import METER, SECOND
 from tlaverify.kernel.rewrite import children, subterms
 from tlaverify.kernel.term import (
@@ -165,6 +166,9 @@ class ConstantSets:
         self.whole: Final = whole
         self.of_constant = False
         self.subtracts = _subtracts(system)
+        terms = [*reached_subterms([system.init, system.next], system.own)]
+        self._literals: Final = {term.value for term in terms if isinstance(term, Str)}
+        self._builds_strings: Final = any(map(_builds_string, terms))
         self.fixed: Final = not any(isinstance(v, int) for i in instances for v in i.constants.values())
         self.known: Final[list[tuple[Term, tuple[frozenset[Value], ...]]]] = []
         self.single: Final[list[tuple[Term, tuple[Value, ...]]]] = []
@@ -190,10 +194,15 @@ class ConstantSets:
         wanted = list(seen)
         return next((t for t, sets in self.known if all(sets[i] == v for i, v in wanted)), None)
 
+    def list_supersets(self, subset: Term | None) -> list[Term]:
+        """The constant sets that contain this one in each instance."""
+        own = [sets for term, sets in self.known if term == subset][:1]
+        return [term for term, sets in self.known for parts in own if all(map(le, parts, sets))]
+
     def cover(self, atoms: Iterable[Seen]) -> list[Term] | None:
         """Sets that together contain all the given model values and strings.
 
-        None if the module has no name for one of the model values.
+        None if the module has no name for one of the model values, or if it computes one of the strings.
         """
         left = dict.fromkeys(atoms)
         out: list[Term] = []
@@ -209,7 +218,14 @@ class ConstantSets:
         names = sorted({v for _, v in left if isinstance(v, str)})
         if any(not isinstance(v, str) for _, v in left):
             return None
+        if self._builds_strings and not self._literals.issuperset(names):  # there are always further ones
+            return None
         return [*out, builtin("{}", *map(Str, names))] if names else out
+
+
+def _builds_string(term: Term) -> bool:
+    is_joined = is_builtin(term, "\\o") and any(isinstance(part, Str) for part in term.args)
+    return is_joined or (isinstance(term, Apply) and term.op.name == "ToString")
 
 
 def _evaluate_constant(instance: Instance, term: Term) -> Value:

@@ -119,6 +119,13 @@ def _toggle_operator_facts(cell: OpenCell) -> Iterator[CellPlan]:
         yield replace(cell.plan, facts=(*facts, OPERATORS))
 
 
+def _toggle_quorum_facts(cell: OpenCell) -> Iterator[CellPlan]:
+    """Their theorems show that two quorums meet, but only the definition shows that a set becomes one."""
+    with_facts = replace(cell, plan=replace(cell.plan, quorums=True))
+    if with_facts.quorum_facts and not (cell.plan.quorums and cell.is_cut_short):
+        yield replace(cell.plan, quorums=not cell.plan.quorums, effort=FIRST_PASSES)
+
+
 def _cite_other_facts(cell: OpenCell) -> Iterator[CellPlan]:
     yield from _toggle_operator_facts(cell)
     # The pass for cardinalities also finds extrema, and instantiates the equations of helpers.
@@ -136,9 +143,6 @@ def _try_other_encodings(cell: OpenCell) -> Iterator[CellPlan]:
     will_be_split = builder.sizes.matter and builder.can_split(cell.key)
     if not (cell.is_cut_short or plan.quorums or will_be_split):
         yield replace(plan, effort=UNTYPED)
-    # Theorems about quorums yield new members without end, unless models choose the instances.
-    if plan.quorums and cell.is_cut_short:
-        yield replace(plan, effort=FROM_MODELS)
 
 
 def cite_triggered_facts(cell: OpenCell) -> Iterator[CellPlan]:
@@ -186,8 +190,12 @@ def try_harder(cell: OpenCell) -> Iterator[CellPlan]:
 
 def vary_plan(cell: OpenCell, depth: Depth) -> Iterator[CellPlan]:
     """The attempts of a search, which knows the premises of its lemmas and has its own counterexamples."""
+    # Theorems about quorums yield new members without end, unless models choose the instances.
+    if depth >= Depth.BRIEF and cell.plan.quorums and cell.is_cut_short:
+        yield replace(cell.plan, effort=FROM_MODELS)
     yield from _cite_other_facts(cell)
     if depth >= Depth.BRIEF:
+        yield from _toggle_quorum_facts(cell)
         yield from _try_other_encodings(cell)
         yield from _count_under_quantifiers(cell)
     if depth >= Depth.PATIENT:

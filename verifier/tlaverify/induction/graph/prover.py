@@ -136,9 +136,8 @@ class CellProver(Struct, dict=True):
                 name = scope.add_family_fact(preferred, fact)
                 if self.prove_fact(builder, name):
                     facts[preferred], obligation = fact, self._read_fact(builder, name)[-1]
-                    needed = find_needed_assumptions(
-                        obligation, scope.optional, ALL_PASSES_BRIEFLY, self.trials
-                    )
+                    effort = narrow_effort(ALL_PASSES_BRIEFLY, *self.trials.check([obligation], ALL_PASSES))
+                    needed = find_needed_assumptions(obligation, scope.optional, effort, self.trials)
                     graph.premises_of_facts.setdefault(fact, needed)
             if facts:
                 graph.families.setdefault(family, facts)
@@ -243,7 +242,8 @@ class _Rounds:
             # Other premises in the next state might close a cycle.
             is_acyclic = set(plan.primed) <= set(suggested.primed)
             has_premises = is_acyclic and set(plan.premises) <= self._graph.rows.keys()
-            if has_premises and plan.implied == suggested.implied and plan.quorums <= suggested.quorums:
+            has_facts = bool(self._graph.families) or not plan.quorums
+            if has_premises and has_facts and plan.implied == suggested.implied:
                 return plan
         return None
 

@@ -23,6 +23,7 @@ from tlaverify.induction.graph.facts.selections import SELECT_SEQ, write_selecti
 from tlaverify.induction.graph.graph import ProofGraph
 from tlaverify.induction.graph.operator_theorems import OperatorTheorems
 from tlaverify.induction.graph.outline import Outline, SystemText
+from tlaverify.induction.graph.sizes import mentions_sizes
 from tlaverify.induction.problem.finiteness import find_cardinality
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.fresh_names import pick_unused_name
@@ -112,13 +113,20 @@ class ProofScope:
         has_enabled = any(s.name == "ENABLED" for term in terms for s in _list_symbols(term, self._system))
         facts += (pragma for pragma in self._pragmas if has_enabled or not terms or pragma != "ExpandENABLED")
 
-        hidden = set(self.list_definitions(families))
+        hidden = self._list_hidden_definitions(families)
         expanded = [*(name for name in definitions if name not in hidden), *self._assumed_predicates]
         if not plan.expanded:
             facts += (self._add_equation(s) for s in self.large_helpers if called(s, self._names) in expanded)
         symbols = () if plan.expanded else self.name_symbols(self.large_helpers)
         proof = ByProof(deduplicate(facts), deduplicate(name for name in expanded if name not in symbols))
         return self._cite_operator_facts(proof, terms, is_action) if OPERATORS in plan.facts else proof
+
+    def _list_hidden_definitions(self, families: Sequence[Term]) -> tuple[str, ...]:
+        """Theorems replace the definitions of a family.  The step may still need that of its base set."""
+        used = (symbol for family in families for symbol in _list_symbols(family, self._system))
+        return self.name_definitions(
+            s for s in used if s.arity or ref(s) in families or mentions_sizes(ref(s), self._system)
+        )
 
     def cite_for_stuttering(self, definitions: Iterable[str]) -> ByProof:
         """A proof that formulas of unchanged variables are unchanged.  Only folds need facts for that."""
@@ -146,7 +154,10 @@ class ProofScope:
 
     def add_family_fact(self, preferred: str, fact: Term) -> str:
         """Add a theorem about a family of sets, and return its name."""
-        assumed = self.list_assumed(self._graph.premises_of_facts.get(fact, self.optional))
+        # The encoder compares only a few finite sets, so unrelated ones must not take their places.
+        own = {s for s in _list_symbols(fact, self._system) if s.kind is Kind.CONSTANT}
+        related = [formula for formula in self.optional if not own.isdisjoint(symbols_in(formula))]
+        assumed = self.list_assumed(self._graph.premises_of_facts.get(fact, related))
         proof = ByProof(
             tuple(assumed), deduplicate((*self.list_definitions([fact]), *self._assumed_predicates))
         )

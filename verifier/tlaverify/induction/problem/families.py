@@ -142,7 +142,8 @@ def guess_family_facts(
             continue  # the module's assumptions say what is known of it
         one, name = Bound(_MEMBER_SET, family), choose_noun(family) or "Family"
         facts = {f"{name}Overlap": state_pairwise_intersection(instance.system, family)}
-        for whole in sets:
+        defined = (s for s in symbols_in(family, instance.system.own) if s in instance.system.own)
+        for whole in (*sets, *(ref(symbol) for symbol in defined if not symbol.arity)):
             if _evaluates_to(instance, whole, members):
                 within = builtin("\\subseteq", ref(one.symbol), whole)
                 facts[f"{name}Within{choose_noun(whole)}"] = bind(Binder.FORALL, (one,), within)
@@ -152,6 +153,15 @@ def guess_family_facts(
             facts[f"{name}Members"] = membership
         out[family] = {n: f for n, f in facts.items() if _holds_in_all(f, instances)}
     return out
+
+
+def guess_facts_for_lemmas(
+    instances: Sequence[Instance], lemmas: Sequence[Term]
+) -> dict[Term, dict[str, Term]]:
+    """Like ``guess_family_facts``, only for the families that the lemmas mention."""
+    terms = set(reached_subterms(lemmas, instances[0].system.own))
+    guesses = guess_family_facts(instances, lemmas) if lemmas else {}
+    return {family: facts for family, facts in guesses.items() if family in terms}
 
 
 def _holds_in_all(fact: Term, instances: Sequence[Instance]) -> bool:

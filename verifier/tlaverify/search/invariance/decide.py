@@ -38,7 +38,7 @@ def decide_proposals(model: GraphView, source: Proposals[object]) -> Synthesised
             except (NotExplored, NotSearched) as error:  # the source may have another way
                 proposal = _resume(source.throw, error)
                 continue
-            if feedback.result is not None and not is_open(feedback.result):
+            if feedback.result is not None and not is_open(feedback.result) and proposal.aim is not Aim.TABLE:
                 return feedback.result
             proposal = _resume(source.send, feedback)
     return None
@@ -56,7 +56,7 @@ def _answer(model: GraphView, proposal: Proposal) -> Feedback:
     proof = proposal.continues or _enter(model, proposal)
     if failed := _prove_cells(proof, proposal):
         return Feedback(proposal, proof, failed, _list_rejected(model, proof, proposal, failed))
-    if proposal.aim not in (Aim.PROOF, Aim.REPORT, Aim.SEARCH):
+    if proposal.aim not in (Aim.PROOF, Aim.REPORT, Aim.SEARCH, Aim.TABLE):
         return Feedback(proposal, proof, None)
     checked = check_module(proof, proof.write_module(), proof.prover.trials)
     lemmas = {} if proposal.is_reported else proof.lemmas
@@ -70,6 +70,8 @@ def _enter(model: GraphView, proposal: Proposal) -> InvariantProof:
         return model.propose(problem, lemmas, proposal.aim is Aim.IMPLICATION, restate=proposal.restate)
     if proposal.aim is Aim.TYPES:
         return model.propose(_make_types_the_goal(problem, lemmas))
+    if proposal.aim is Aim.TABLE:
+        problem = replace(problem, goal=problem.typing.formula, plain=None)
     return model.propose_predicates(problem, lemmas, implied=proposal.aim is Aim.IMPLICATION)
 
 

@@ -30,6 +30,7 @@ class ModelGraph:
     lemmas     the proved conjuncts that are no types or consequences, as a learner assumes them.
     statements  the formulas of these lemmas.
     listeners  are called when the graph has grown.
+    has_table  whether the open invariants have been tried together.  Further assumptions seldom change that.
     conjuncts  by the canonical forms of their formulas, and of the statements of their lemmas.
     """
 
@@ -40,6 +41,7 @@ class ModelGraph:
         self.conjuncts: Final[dict[Term, Conjunct]] = {}
         self.taken: Final = {*system.module.scope.names, *THEOREMS}
         self.listeners: Final[list[Callable[[], None]]] = []
+        self.has_table = False
         self._common: Final = frozenset(common)
         self._needs: Final[dict[str, frozenset[Condition]]] = {}
         """The other conditions of each row, including those of the rows that it depends on."""

@@ -98,7 +98,8 @@ class InvariantProof(CellBuilder):
             key = CellKey(name, NEXT)
             if implied and name == target != types:
                 others = tuple(other for other in self.graph.conjuncts if other != name)
-                plans[key] = CellPlan(primed=others, implied=True, facts=self.sizes.choose_first(key))
+                facts, quorums = self.sizes.choose_first(key), bool(proposal.families)
+                plans[key] = CellPlan(primed=others, implied=True, facts=facts, quorums=quorums)
             elif proposal.by_action and not self.is_step_goal(key):
                 for column in range(1, self.graph.stuttering_column):
                     self._suggest_consecution(CellKey(name, column), proposal, implied)
@@ -144,7 +145,7 @@ class InvariantProof(CellBuilder):
         if is_builtin(self.types.formula, "TRUE") and not self.lemmas:  # the theorems would need types
             return plan
         is_learned = proposal.without_goal is None
-        if proposal.families and (key.column != NEXT or not is_learned):
+        if proposal.families and (not is_learned or (proposal.by_action and key.column != NEXT)):
             return replace(plan, quorums=True)
         return replace(plan, facts=self.sizes.choose_first(key, plan.premises))
 

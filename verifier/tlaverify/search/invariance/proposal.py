@@ -39,6 +39,8 @@ class Aim(Enum):
     """Only prove the cells."""
     IMPLICATION = auto()
     """Only prove that the lemmas imply the goal, which then needs no induction of its own."""
+    TABLE = auto()
+    """Like PROOF, for the types and the lemmas without the goal."""
     TYPES = auto()
     """Only prove that the lemmas, taken as the type invariant, are inductive without the goal."""
 

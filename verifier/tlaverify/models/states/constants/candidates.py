@@ -131,6 +131,8 @@ class Candidates:
             yield from (frozenset(range(least, least + n)) for n in self._set_sizes(symbol))
             yield example
         else:
+            if example == frozenset() and self._sizes.get(symbol) and symbol not in self._computed:
+                yield from self._by_use(symbol, chosen)  # an empty set says nothing about its elements
             if symbol in self._computed:
                 found = self._assumed.value(self._computed[symbol], chosen)
                 if found is not None:

@@ -19,6 +19,7 @@ from tlaverify.induction.problem.choices import find_choices
 from tlaverify.kernel.binders import exists, forall
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import Operation, charge
+from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.rewrite import map_children, substitute, subterms
 from tlaverify.kernel.term import (
     Apply,
@@ -66,7 +67,7 @@ class Conjectures:
         """The numbers of the state, each plus a constant such as a timeout."""
         scopes = dict.fromkeys(path.scope for path in self._paths if len(path.scope) <= _MAX_VARIABLES)
         self._scopes = [
-            _ScopeConjectures(tables[scope], tables.paths, tables.units, self.shifted)
+            _ScopeConjectures(tables[scope], tables.paths, tables.units, tables.written)
             for scope in sorted(scopes, key=len)
             if tables[scope].rows
         ]
@@ -130,11 +131,12 @@ def _state_labels(term: Term, labels: Sequence[str]) -> Apply:
 
 
 class _ScopeConjectures:
-    """The conjectures that quantify over one scope.  ``shifted`` are terms such as ``askedAt[c] + Term``."""
+    """The conjectures that quantify over one scope.  ``written`` is as in ``ScopeTables``."""
 
-    def __init__(self, table: ScopeTable, paths: Paths, units: TermUnits, shifted: Sequence[Term]) -> None:
+    def __init__(self, table: ScopeTable, paths: Paths, units: TermUnits, written: Sequence[Term]) -> None:
         self._table, self._paths, self._units = table, paths, units
-        self._shifted = [term for term in shifted if term.free <= {bound.symbol for bound in table.scope}]
+        self._written = [term for term in written if term.free <= {bound.symbol for bound in table.scope}]
+        self._shifted = [term for term in self._written if is_builtin(term, "+")]
         self._numbers = table.select(int)[:_MAX_NUMBERS]
         self._labels = [
             term
@@ -179,6 +181,7 @@ class _ScopeConjectures:
                 yield close(table.scope, atom.formula)
         yield from self._list_unique_keys()
         yield from self._list_leads()
+        yield from self._list_counted_bounds()
 
     def _list_leads(self) -> Iterator[Term]:
         """``version <= updates + 30``: one counter never grows faster than another."""
@@ -190,6 +193,14 @@ class _ScopeConjectures:
             limit = builtin("+", fast, Num(lead)) if lead > 0 else fast
             if self._compare("<=", slow, limit)[0] == table.every:
                 yield builtin("<=", slow, limit)
+
+    def _list_counted_bounds(self) -> Iterator[Term]:
+        """A counter to which each process adds at most once stays below the number of those that have."""
+        table = self._table
+        counters = [n for n in self._numbers if table.is_total(n) and not table.is_constant(n)]
+        for counter, count in product(counters[:_MAX_OPERANDS], [] if table.scope else table.list_counts()):
+            if self._compare("<=", counter, count)[0] == table.every:
+                yield builtin("<=", counter, count)
 
     def list_guarded(self) -> Iterator[Term]:
         table = self._table
@@ -226,9 +237,9 @@ class _ScopeConjectures:
 
     @cached_property
     def _tests(self) -> list[Term]:
-        """The Booleans, and the tests for None, for emptiness and for membership."""
+        """The Booleans, and the tests for a quorum, for None, for emptiness and for membership."""
         table = self._table
-        tests = table.select(Boolean)
+        tests = [*table.select(Boolean), *filter(is_formula, self._written)]
         for term in table.terms:
             tests += (
                 builtin("=", term, name)

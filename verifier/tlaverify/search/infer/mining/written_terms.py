@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final
 
+from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.induction.problem.walk import Domains, walk
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import substitute, subterms
@@ -68,6 +69,7 @@ def _list_summands(term: Term) -> Iterator[Term]:
 
 def _is_small_value(term: Term, system: TransitionSystem) -> bool:
     is_test = is_builtin(term, "\\in") and _is_family(term.args[1], system)
+    is_test |= is_builtin_of(term, ("<", "<=")) and any(list_counted_sets(term, {}))
     if not (is_test or is_builtin_of(term, ("APPLY", "Head"))) or len([*subterms(term)]) > _MAX_NODES:
         return False
     return bool(variables_in(term, system.definitions)) and level_of(term, system.definitions) <= Level.STATE
@@ -83,11 +85,14 @@ def _rename_to_keys(term: Term, domains: Domains, paths: Paths, keys: set[Bound]
     """Rename the bound variables to those of the paths; None if no path ranges over one of their domains."""
     own = [symbol for symbol in domains if symbol in term.free]
     sorts = {key.domain for key in keys}
-    if len(own) < len(term.free) or any(domains[symbol] not in sorts for symbol in own):
+    if len(own) < len(term.free):
         return None
     scope: list[Bound] = []
-    for symbol in own:
-        scope.append(paths.choose_key(domains[symbol], scope))
+    for symbol in own:  # an action may be open to only some of the processes
+        fitting = [s for s in (domains[symbol], *paths.sets.list_supersets(domains[symbol])) if s in sorts]
+        if not fitting:
+            return None
+        scope.append(paths.choose_key(fitting[0], scope))
     if not keys.issuperset(scope):
         return None
     return substitute(term, {symbol: ref(key.symbol) for symbol, key in zip(own, scope, strict=True)})

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from itertools import chain
 from math import inf
@@ -13,7 +12,7 @@ from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.graph.facts.operators import find_uses
 from tlaverify.induction.problem.dependencies import get_dependencies
-from tlaverify.induction.problem.families import guess_family_facts
+from tlaverify.induction.problem.families import guess_facts_for_lemmas
 from tlaverify.induction.problem.types import Typing, build_typing
 from tlaverify.induction.question.types import TypeChoice
 from tlaverify.kernel.mentions import reached_subterms, variables_in
@@ -29,7 +28,7 @@ from tlaverify.search.infer.mining.types import make_candidates
 from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals
 from tlaverify.search.invariance.stages.state import CircuitSupport, InferenceRun
 from tlaverify.search.invariance.stages.without_search import propose_proved_conjuncts
-from tlaverify.search.invariance.stages.without_types import propose_own_types
+from tlaverify.search.invariance.stages.without_types import list_finite_sets, propose_own_types
 
 _SECONDS: Final = 4.0
 """After so many nominal seconds, a goal gets no further proposal."""
@@ -69,15 +68,24 @@ def _take_turn(run: InferenceRun, search: CircuitSupport, is_second_round: bool)
     began = get_seconds_spent() - search.preparation
     search.deadline = began + _SECONDS
     with suppress(OutOfTime):
+        supply = Supply.CLAUSES if is_second_round else Supply.NOTHING
         if not _has_hard_types(run, search):
-            supply = Supply.CLAUSES if is_second_round else Supply.NOTHING
             yield from _revise_until_proved(run, search, supply)
-        # Lemmas seldom do without types, so they are left to mining.
-        if not is_second_round and _has_hard_types(run, search) and _needs_no_lemma(run, search):
-            yield from propose_own_types(run)
+        if _has_hard_types(run, search):
+            yield from _propose_without_hard_types(run, search, supply)
     run.shared.note_waste(CELLS, get_seconds_spent() - search.preparation - began)
     if is_second_round:
         yield from _read_backwards(run, search)
+
+
+def _propose_without_hard_types(run: InferenceRun, search: CircuitSupport, supply: Supply) -> Proposals[None]:
+    """The circuit assumes all types, but a proof mostly needs only those of the variables in its rows."""
+    goal = run.problem.searched
+    if supply is Supply.NOTHING and _needs_no_lemma(run, search):
+        yield from propose_own_types(run)
+    support = search.find_support([goal], run.shared.proved.statements, supply) or {}
+    if lemmas := search.list_rows([goal], support)[1:]:
+        yield from propose_own_types(run, lemmas)
 
 
 def _read_backwards(run: InferenceRun, search: CircuitSupport) -> Proposals[None]:
@@ -121,10 +129,10 @@ def _revise_until_proved(run: InferenceRun, search: CircuitSupport, supply: Supp
     account = _BACKWARDS if supply is Supply.PREDECESSORS else CELLS
     while run.shared.wasted.get(account, 0.0) < _MAX_WASTE * run.budget:
         model, typing = run.shared.proved, run.shared.typing or _choose_types(run, search)
-        goals = [run.problem.searched, typing.formula]
-        if not search.banned.isdisjoint(goals):
+        goals = [*run.list_rows(run.problem.searched), typing.formula]
+        if not search.banned.isdisjoint([run.problem.searched, *goals]):
             return
-        proved = [*filter(model.find, [typing.formula]), *model.statements]
+        proved = list(dict.fromkeys([*filter(model.find, goals), *model.statements]))
         if (support := search.find_support(goals, proved, supply)) is None:
             return
         if rejected := (yield from _propose(run, search, typing, support)):
@@ -196,16 +204,16 @@ def _propose(
 ) -> Proposals[Term | None]:
     """Returns the row that the prover has rejected; None if a further instance shows why."""
     goal, wrap = run.problem.searched, run.shared.proved.whole.wrap_predicate
-    formulas = [f for f in dict.fromkeys(chain(*support.values())) if f not in (goal, typing.formula)]
+    used = dict.fromkeys(chain(run.list_rows(goal), *support.values()))
+    formulas = [formula for formula in used if formula not in (goal, typing.formula)]
     needs: dict[Lemma | None, tuple[Lemma, ...]] = {
         None if row == goal else wrap(row): tuple(wrap(premise) for premise in own if premise != goal)
         for row, own in support.items()
         if own or row != typing.formula
     }
     alone = frozenset(wrap(row) for row, own in support.items() if goal not in own)
-    lemmas = LemmaProposal(
-        tuple(map(wrap, formulas)), needs, families=_guess_families(search.mine, formulas), without_goal=alone
-    )
+    families = guess_facts_for_lemmas([walks.instance for walks in search.mine.evidence], formulas)
+    lemmas = LemmaProposal(tuple(map(wrap, formulas)), needs, families=families, without_goal=alone)
     proposal = Proposal(
         replace(run.problem, typing=typing), lemmas, Depth.PATIENT, locate=True, restate=add_positions
     )
@@ -217,11 +225,13 @@ def _propose(
     rows = {feedback.proof.lemmas[wrap(formula)].name: formula for formula in formulas}
     rows[feedback.proof.types.name] = typing.formula
     rejected = rows.get(feedback.failed.conjunct, goal) if feedback.failed else goal
+    if rejected == goal and (finite := list_finite_sets(run.problem, search.mine)):
+        yield Proposal(proposal.problem, [*dict.fromkeys([*formulas, *finite])], Depth.PATIENT, locate=True)
     earlier, run.holding = run.holding, run.holding or feedback.again
-    has_more = search.oracle.add_instance()
-    if has_more and any(search.find_core(own, row) is None for row, own in support.items()):
-        run.holding = earlier
-        return None
+    while search.oracle.add_instance():  # only the last may have the other value of a switch
+        if any(search.find_core(own, row) is None for row, own in support.items()):
+            run.holding = earlier
+            return None
     return rejected
 
 
@@ -230,10 +240,3 @@ def propose_holding(run: InferenceRun) -> Proposals[None]:
     if run.holding is not None:
         pause(Cost.FALLBACK)
         yield replace(run.holding, depth=Depth.THOROUGH)
-
-
-def _guess_families(mine: Mine, lemmas: Sequence[Term]) -> Mapping[Term, Mapping[str, Term]]:
-    """The facts about the quorums that the lemmas mention."""
-    terms = set(reached_subterms(lemmas, mine.system.own))
-    guesses = guess_family_facts([walks.instance for walks in mine.evidence], lemmas) if lemmas else {}
-    return {family: facts for family, facts in guesses.items() if family in terms}

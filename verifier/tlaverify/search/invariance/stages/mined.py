@@ -7,7 +7,6 @@ from contextlib import suppress
 from itertools import chain, islice
 from typing import Final
 
-from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
 from tlaverify.induction.engine.turns import Cost, get_seconds_spent, pause, suspend_checkpoints
 from tlaverify.induction.evidence.splicing import Spliced
 from tlaverify.induction.finite.problem import TOO_LARGE
@@ -20,7 +19,7 @@ from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import Typing
 from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Symbol, Term, conjunction, is_builtin
+from tlaverify.kernel.term import Apply, Symbol, Term, is_builtin
 from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.infer.mining.mine import Mine, split_universal
 from tlaverify.search.infer.mining.oracles import SplicingOracle
@@ -33,6 +32,7 @@ from tlaverify.search.invariance.stages.without_search import propose_proved_con
 from tlaverify.search.invariance.stages.without_types import (
     FEW_VARIABLES,
     list_counted_variables,
+    list_finite_sets,
     propose_own_types,
     propose_with_domains,
 )
@@ -194,7 +194,7 @@ class _Revision:
         self._demoted = dict(_list_demoted(mine, shared)) if shared else {}
         self._search = SupportSearch(mine, run.shared.splicing, self._list_extra)
         self._depth = Depth.BRIEF
-        unseen = [*_list_witnesses(run.problem, mine), *_list_finite_sets(run.problem, mine)]
+        unseen = [*_list_witnesses(run.problem, mine), *list_finite_sets(run.problem, mine)]
         self._extra = {goal: [*mine.list_stronger_forms(goal), *unseen]}
         self._postponed = {
             variable
@@ -296,20 +296,4 @@ def _list_witnesses(problem: Problem, mine: Mine) -> list[Term]:
     )
     return [
         claim for claim in claims if variables_in(claim, problem.system.definitions) and mine.is_true(claim)
-    ]
-
-
-def _list_finite_sets(problem: Problem, mine: Mine) -> list[Term]:
-    """The facts about a fold or a choice may need a finite set.  No counterexample can show that."""
-    system, texts = problem.system, (problem.searched, problem.system.next)
-    if system.module.scope.lookup(IS_FINITE.name) is None:
-        return []
-    sets = [fold.range for _, fold in find_folds(texts, system) if fold.over == "set"]
-    sets += (c.source for c in find_choices(texts, system) if not c.list_limits(system.definitions, ()))
-    roots = (mine.paths.roots[variable] for variable in variables_in(conjunction(sets), system.definitions))
-    paths = (path for root in roots for path in root.list_descendants() if path.values)
-    return [
-        p.quantify(Apply(IS_FINITE, (p.term,)))
-        for p in paths
-        if all(isinstance(v, frozenset) for _, v in p.values)
     ]

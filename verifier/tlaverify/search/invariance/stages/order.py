@@ -53,16 +53,20 @@ def suits_mining(run: InferenceRun) -> bool:
 
 
 def suits_general_learner(run: InferenceRun) -> bool:
-    """With quorums and sequences it is slow, so mining goes first if their own strategy has failed."""
+    """It is slow with quorums and sequences.  It also keeps all types, where mining chooses among them."""
+    return not run.has_open_types and not _has_quorums_and_sequences(run)
+
+
+def _has_quorums_and_sequences(run: InferenceRun) -> bool:
     with suppress(NotExplored):
-        return not STRATEGIES["quorum-sequences"].applies(run.problem)
-    return True
+        return STRATEGIES["quorum-sequences"].applies(run.problem)
+    return False
 
 
 def _has_own_learner(run: InferenceRun) -> bool:
     """One strategy is made for quorums with sequences, and one for the lemmas that a module defines."""
     with suppress(NotExplored):
-        return not suits_general_learner(run) or _has_own_lemmas(run)
+        return _has_quorums_and_sequences(run) or _has_own_lemmas(run)
     return False
 
 

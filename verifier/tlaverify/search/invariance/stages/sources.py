@@ -26,6 +26,7 @@ from tlaverify.search.invariance.stages.without_search import (
     propose_no_lemmas,
     propose_own_predicates,
     propose_proved_conjuncts,
+    propose_table,
 )
 
 
@@ -102,10 +103,11 @@ def _explore_one_more_process(run: InferenceRun) -> Iterable[Walks]:
 
 STAGES: Final[tuple[Stage, ...]] = (
     LemmaSource("no-lemmas", propose_no_lemmas, for_steps=True),
+    LemmaSource("table", propose_table, is_early=lambda run: not run.has_open_types),
     LemmaSource("hints", _propose_hints, for_steps=True, is_quick=True),
     Refuter("corner-cases", lambda run: walks.walk_corner_cases(run.problem), for_steps=True),
-    Refuter("other-constants", _walk_other_constants, is_early=lambda run: run.has_many_slow_goals),
     LemmaSource(CELLS, propose_from_cells, is_early=suits_circuits),
+    Refuter("other-constants", _walk_other_constants, is_early=lambda run: run.has_many_slow_goals),
     Refuter("constants-from-numerals", lambda run: walks.walk_to_numerals(run.problem, run.budget)),
     LemmaSource(MINING, propose_mined, is_quick=True, is_early=suits_mining),
     LemmaSource("holding", propose_holding, is_early=suits_circuits),

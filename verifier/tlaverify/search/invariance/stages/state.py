@@ -18,6 +18,7 @@ from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import Typing
+from tlaverify.induction.table.conjuncts import split_candidate
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.structs import replace
@@ -203,9 +204,12 @@ class InferenceRun(Struct, dict=True):
 
     @property
     def has_costly_goal(self) -> bool:
+        return self.is_costly(self.problem.searched)
+
+    def is_costly(self, goal: Term) -> bool:
         """Whether a blind attempt would keep the other goals waiting for the facts about its operators."""
         is_shared = self.has_many_slow_goals or (self.is_large and len(self.problem.related) > 1)
-        return is_shared and bool(find_uses(self.problem.searched, self.problem.system))
+        return is_shared and bool(find_uses(goal, self.problem.system))
 
     def find_mine(self) -> Mine | None:
         """None if no instance can be explored."""
@@ -215,6 +219,10 @@ class InferenceRun(Struct, dict=True):
                 walks, problem.related or (problem.searched,), list_written_predicates(problem)
             )
         return shared.mine
+
+    def list_rows(self, goal: Term) -> list[Term]:
+        """The conjuncts into which ``verify inductive`` splits the goal."""
+        return [row.formula for row in split_candidate(self.problem.system, [("Goal", goal)]).conjuncts]
 
     def list_related_lemmas(self, formula: Term) -> list[Term]:
         """The proved lemmas that share a variable with the formula."""

@@ -14,7 +14,11 @@ from tlaverify.explain.refute import Refutation
 from tlaverify.induction.engine.turns import Cost, get_seconds_spent, get_share_left, note_progress, pause
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.problem.dependencies import get_dependencies
-from tlaverify.induction.problem.families import guess_family_facts, guess_family_operator_facts
+from tlaverify.induction.problem.families import (
+    guess_facts_for_lemmas,
+    guess_family_facts,
+    guess_family_operator_facts,
+)
 from tlaverify.induction.problem.problem import NotSearched, Problem, widen_types
 from tlaverify.induction.problem.types import Typing
 from tlaverify.kernel.mentions import variables_in
@@ -319,6 +323,9 @@ def _make_trial(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal) -
     typing = _choose_types(run, synthesis, graph)
     problem = replace(synthesis.problem, system=run.problem.system, typing=typing)
     holds = partial(_holds, synthesis)
+    if not graph.families:
+        instances = [oracle.sample.instance for oracle in synthesis.oracles]
+        graph = replace(graph, families=guess_facts_for_lemmas(instances, [*map(state_lemma, graph.lemmas)]))
     return Proposal(problem, graph, Depth.PATIENT, Aim.TRIAL, restate=lambda f: make_readable(f, holds))
 
 

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from contextlib import suppress
+from typing import Final
 
-from tlaverify.induction.engine.turns import Cost, pause
+from tlaverify.induction.assumptions.shapes import list_typed
+from tlaverify.induction.engine.turns import Cost, get_seconds_spent, pause, suspend_checkpoints
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.graph.cells import INIT, CellKey
 from tlaverify.induction.problem.choices import find_choices
@@ -13,7 +15,7 @@ from tlaverify.induction.problem.problem import NotSearched, Problem
 from tlaverify.induction.problem.types import Typing, extract_typing
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Term
+from tlaverify.kernel.term import Term, conjunction
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.infer.learn.strategy import STRATEGIES
@@ -23,7 +25,10 @@ from tlaverify.search.invariance.candidates import select_predicates
 from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
 from tlaverify.search.invariance.stages.state import InferenceRun
 from tlaverify.search.invariance.stages.with_lemmas import propose_learned, propose_search
-from tlaverify.search.invariance.stages.without_types import propose_own_types
+from tlaverify.search.invariance.stages.without_types import propose_own_types, propose_with_domains
+
+_TABLE_SECONDS: Final = 1.0
+"""Each dropped row costs a new table.  After so many nominal seconds, a circuit finds the others sooner."""
 
 
 def propose_no_lemmas(run: InferenceRun) -> Proposals[None]:
@@ -40,8 +45,37 @@ def propose_no_lemmas(run: InferenceRun) -> Proposals[None]:
         proof = (yield Proposal(problem, depth=Depth.GLANCE)).proof
         if proof.loses_types or CellKey(proof.types.name, INIT) in proof.graph.failures:
             shared.open_types.add(problem.typing.formula)
-    if run.has_open_types and problem.steps:  # an invariant first gets the other sources
+    if not run.has_open_types or problem.searched == problem.typing.formula:
+        return
+    if problem.steps:  # an invariant first gets the other sources
         yield from propose_own_types(run)
+    elif not run.is_large and list_typed(problem.system, problem.searched) and (mine := run.find_mine()):
+        yield from propose_with_domains(run, mine, [], Depth.GLANCE)  # it may have better types than ours
+
+
+def propose_table(run: InferenceRun) -> Proposals[None]:
+    """The open rows of all invariants together.  Those that fail are dropped, and all goals get the rest."""
+    problem, model = run.problem, run.shared.proved
+    pause(Cost.WRITTEN)  # the other goals go first, because a row that is proved alone depends on no other
+    if model.whole.has_table:
+        return
+    model.whole.has_table = True
+    goals = [goal for goal in problem.related or [problem.searched] if not model.find(goal)]
+    rows = [row for goal in goals for row in run.list_rows(goal) if not model.find(row)]
+    rows = [row for row in dict.fromkeys(rows) if row != problem.typing.formula and not run.is_costly(row)]
+    if len(rows) < 2 and not model.statements:  # that was tried alone
+        return
+    problem = replace(problem, typing=run.shared.typing or problem.typing)
+    deadline = get_seconds_spent() + _TABLE_SECONDS * run.budget
+    with suspend_checkpoints():
+        while rows and get_seconds_spent() < deadline:
+            lemmas = list(dict.fromkeys([*rows, *run.list_related_lemmas(conjunction(rows))]))
+            feedback = yield Proposal(problem, lemmas, Depth.GLANCE, Aim.TABLE)
+            if feedback.holds and feedback.result:
+                run.shared.add(feedback.result)
+            if not feedback.rejected:  # all are proved, or the types have failed
+                return
+            rows = [row for row in rows if row not in feedback.rejected]
 
 
 def propose_proved_conjuncts(run: InferenceRun) -> Proposals[None]:

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 from typing import Final
 
 from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
 from tlaverify.induction.engine.turns import suspend_checkpoints
 from tlaverify.induction.graph.attempts import Depth
+from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.induction.problem.dependencies import get_dependencies
+from tlaverify.induction.problem.folds import find_folds
+from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.structs import replace
@@ -25,20 +28,21 @@ FEW_VARIABLES: Final = 3
 """A goal about more variables is mostly a type invariant, which their domains cannot prove."""
 
 
-def propose_own_types(run: InferenceRun) -> Proposals[None]:
-    """The goal without types, and then with those of its own variables."""
+def propose_own_types(run: InferenceRun, lemmas: Sequence[Term] = ()) -> Proposals[None]:
+    """The goal without types, and then with the lemmas and the types of the variables in both."""
     problem, system = run.problem, run.problem.system
     if run.shared.typing or problem.searched == problem.typing.formula:
         return
-    own = variables_in(problem.stated, system.definitions)
+    own = variables_in(conjunction([problem.stated, *lemmas]), system.definitions)
     with suspend_checkpoints():  # or another goal would begin its long attempts halfway
-        yield Proposal(replace(problem, typing=problem.typing.restrict(())), depth=Depth.GLANCE)
+        if not lemmas:
+            yield Proposal(replace(problem, typing=problem.typing.restrict(())), depth=Depth.GLANCE)
         reads_all = FEW_VARIABLES < len(own) == len(system.variables)
         if run.has_costly_goal or reads_all or (mine := run.find_mine()) is None:
             return
-        feedback = yield from propose_with_domains(run, mine, [*_list_types(mine, own)], Depth.BRIEF)
-        if feedback.rejected:  # the domains are often enough
-            yield from propose_with_domains(run, mine, [], Depth.GLANCE)
+        feedback = yield from propose_with_domains(run, mine, [*_list_types(mine, own), *lemmas], Depth.BRIEF)
+        if set(feedback.rejected).difference(lemmas):  # the domains are often enough
+            yield from propose_with_domains(run, mine, [*lemmas], Depth.GLANCE)
 
 
 def propose_with_domains(
@@ -73,3 +77,19 @@ def list_counted_variables(formula: Term, system: TransitionSystem) -> list[Term
     """That the variables which the formula counts are finite.  No counterexample can show that."""
     counted = list_counted_sets(formula, system.definitions)
     return [Apply(IS_FINITE, (one,)) for one in counted if one in [*map(ref, system.variables)]]
+
+
+def list_finite_sets(problem: Problem, mine: Mine) -> list[Term]:
+    """The facts about a fold or a choice may need a finite set.  No counterexample can show that."""
+    system, texts = problem.system, (problem.searched, problem.system.next)
+    if system.module.scope.lookup(IS_FINITE.name) is None:
+        return []
+    sets = [fold.range for _, fold in find_folds(texts, system) if fold.over == "set"]
+    sets += (c.source for c in find_choices(texts, system) if not c.list_limits(system.definitions, ()))
+    roots = (mine.paths.roots[variable] for variable in variables_in(conjunction(sets), system.definitions))
+    paths = (path for root in roots for path in root.list_descendants() if path.values)
+    return [
+        p.quantify(Apply(IS_FINITE, (p.term,)))
+        for p in paths
+        if all(isinstance(v, frozenset) for _, v in p.values)
+    ]
