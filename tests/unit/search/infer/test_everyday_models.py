@@ -13,6 +13,7 @@ import pytest
 from tlaverify import api
 from tlaverify.frontends.cli.start import run
 from tlaverify.search.invariance import stages
+from tlaverify.search.invariance.stages.sources import STAGES
 from tlaverify.solvers.schedule.options import Options
 
 pytestmark = pytest.mark.slow
@@ -246,7 +247,7 @@ def test_the_table_keeps_the_rows_that_need_each_other(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """One row is false with five trains.  No stage that searches for lemmas runs."""
-    monkeypatch.setattr(stages, "STAGES", [s for s in stages.STAGES if s.name in ("no-lemmas", "table")])
+    monkeypatch.setattr(stages, "STAGES", [s for s in STAGES if s.name in ("no-lemmas", "table")])
     monkeypatch.setattr(stages, "LAST_STAGES", [])
     few = "Few == running # {} => Cardinality(Trains) < 5"
     replace_in("SingleTrack.tla", "CONSTANT Trains", "EXTENDS FiniteSets, Naturals\nCONSTANT Trains")
