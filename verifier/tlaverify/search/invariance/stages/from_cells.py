@@ -228,7 +228,7 @@ def _propose(
     if rejected == goal and (finite := list_finite_sets(run.problem, search.mine)):
         yield Proposal(proposal.problem, [*dict.fromkeys([*formulas, *finite])], Depth.PATIENT, locate=True)
     earlier, run.holding = run.holding, run.holding or feedback.again
-    while search.oracle.add_instance():  # only the last may have the other value of a switch
+    while search.oracle.add_instance():  # the next one may still have the same switches
         if any(search.find_core(own, row) is None for row, own in support.items()):
             run.holding = earlier
             return None
