@@ -68,7 +68,8 @@ def instantiate_lemmas(hypotheses: Sequence[Term], goal: Term) -> Iterator[tuple
 def list_built_instances(hypotheses: Sequence[Term], goal: Term, constants: Sequence[Symbol]) -> list[Fact]:
     """Facts that follow from the hypotheses and the negated goal.  ``constants`` are the Skolem constants."""
     updates = [h.args for h in hypotheses if is_builtin(h, "=") and is_builtin(h.args[0], "'")]
-    changed = [*islice(_vary_goal_sets(hypotheses, constants, [value for _, value in updates]), _MAX_VALUES)]
+    varied = _vary_goal_sets(hypotheses, goal, constants, [value for _, value in updates])
+    changed = [*islice(varied, _MAX_VALUES)]
     facts: list[Fact] = []
     for fact in (part for h in hypotheses if changed for part in rules.split(rules.assume(h))):
         for bound in rules.prefix(fact.term)[0]:
@@ -90,12 +91,12 @@ def _match_sets(lemma: Term, variable: Symbol, formulas: Sequence[Term]) -> Iter
 
 
 def _vary_goal_sets(
-    hypotheses: Sequence[Term], constants: Sequence[Symbol], updated: Sequence[Term]
+    hypotheses: Sequence[Term], goal: Term, constants: Sequence[Symbol], updated: Sequence[Term]
 ) -> Iterator[Term]:
     sets = {h.args[0] for h in hypotheses if is_builtin(h, "\\in") and find_space(h.args[1])}
     in_action = {t for value in updated for t in subterms(value)}
     parameters = [c for c in map(ref, constants) if c in in_action]
-    for own in (c for c in map(ref, constants) if c in sets and c not in in_action):
+    for own in (c for c in map(ref, constants) if c in sets and c not in in_action and c in subterms(goal)):
         yield own
         for operator in ("\\", "\\cup"):
             yield from (builtin(operator, own, p if p in sets else builtin("{}", p)) for p in parameters)

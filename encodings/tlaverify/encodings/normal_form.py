@@ -37,8 +37,8 @@ def normalise(e: Expr, positive: bool = True) -> Expr:
         test, yes, no = *e.args, smt.not_(e.args[1])
     else:
         return e if positive else smt.not_(e)
-    first = smt.disj((normalise(test, False), normalise(yes, positive)))
-    return smt.conj((first, smt.disj((normalise(test), normalise(no, positive)))))
+    # A formula and its negation get dual forms, so that a search sees when a goal repeats a hypothesis.
+    return normalise(smt.conj((smt.implies(test, yes), smt.disj((test, no)))), positive)
 
 
 def _quantify(is_universal: bool, quantifier: Expr, body: Expr) -> Expr:

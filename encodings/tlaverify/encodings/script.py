@@ -135,7 +135,7 @@ def list_problems(enc: Encoder, assertions: Sequence[SmtAssertion]) -> list[tupl
         tuple(
             part for e in (*facts, case) for part in (e.args if e.op is smt.AND else (e,)) if part is not TRUE
         )
-        for case in list_cases(goal)
+        for case in dict.fromkeys(list_cases(goal))
     ]
 
 

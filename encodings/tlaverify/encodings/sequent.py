@@ -216,6 +216,7 @@ def _build(state: Branch, goal: Term) -> Term:
     """Add instances for sets and functions that no term names.  Returns the rest of the goal."""
     while isinstance(goal, Bind) and goal.binder is Binder.FORALL and quantifies_over_space(goal):
         goal = _introduce(state, state.name_witness(goal))
+    goal = _state_preimage(goal)
     _open_memberships(state)
     for lemma, facts in list(instantiate_lemmas(state.hypotheses, goal)):
         state.drop(lemma)
@@ -227,6 +228,17 @@ def _build(state: Branch, goal: Term) -> Term:
         state.assume(axiom)
     _discharge(state, by_words=True)
     return goal
+
+
+def _state_preimage(goal: Term) -> Term:
+    """Replace ``a \\in {e : x \\in S}`` by ``\\E x \\in S : a = e``, for which a witness can be built."""
+    if not is_builtin(goal, "\\in"):
+        return goal
+    element, image = goal.args
+    if not (isinstance(image, Bind) and image.binder is Binder.MAP):
+        return goal
+    bounds, value = open_bind(image)
+    return bind(Binder.EXISTS, bounds, builtin("=", element, value))
 
 
 def _rewrite(state: Branch, goal: Term) -> Term:

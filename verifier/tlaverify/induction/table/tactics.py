@@ -104,12 +104,8 @@ def assume_core(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
 
 def instantiate_from_models(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     r"""Triggers drown in a chain of ``\A \E`` through quorums and logs."""
-    core = table.graph.plans[key]
-    has_counts = table.builder.sizes.are_counted_in(table.builder.list_terms(key, core))
-    if not (has_counts or table.has_queues):  # for these, the next tactics fail sooner and prove more
-        # Without an answer for fixed constants, nothing tells which conjuncts the cell needs.
-        for names in (core.premises, ()) if table.fixed.is_unrefuted(key) else ((), table.graph.rows):
-            yield _make_plain_plan(table, key, [*names], FROM_MODELS)
+    if _suits_models(table, key):
+        yield from _choose_instances(table, key, FROM_MODELS)
 
 
 def derive_in_one_state(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
@@ -135,7 +131,9 @@ def cite_theorems(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
 
 def keep_quantifiers(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """An argument about quorums follows a chain of messages, whose numbers no trigger matches."""
-    return table.structured.keep_quantifiers(key)
+    if _suits_models(table, key):  # this takes less time than the structured proofs
+        yield from _choose_instances(table, key, _LONG_SEARCH)
+    yield from table.structured.keep_quantifiers(key)
 
 
 def assume_next_state(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
@@ -170,6 +168,29 @@ def join_cells(table: OpenTable, column: CellKey) -> Iterator[CellPlan]:
         if len(rows) > 1:
             assumptions = frozenset[Term]().union(*(plans[name].assumptions for name in rows))
             yield CellPlan(tuple(rows), assumptions=assumptions, effort=effort)
+
+
+def _has_counts(table: OpenTable, key: CellKey) -> bool:
+    return table.builder.sizes.are_counted_in(table.builder.list_terms(key, table.graph.plans[key]))
+
+
+def _suits_models(table: OpenTable, key: CellKey) -> bool:
+    """For queues, and for counts that no theorem about quorums hides, structured proofs do better."""
+    if table.has_queues:
+        return False
+    if not _has_counts(table, key):
+        return True
+    return bool(_open_cell(table, key, replace(table.graph.plans[key], quorums=table.has_quorums)).quorum_facts)
+
+
+def _choose_instances(table: OpenTable, key: CellKey, effort: Effort) -> Iterator[CellPlan]:
+    """A search that runs out of instances lacks a premise, and one that runs out of time may have too many."""
+    # Without an answer for fixed constants, nothing tells which conjuncts the cell needs.
+    core = table.graph.plans[key].premises if table.fixed.is_unrefuted(key) else ()
+    quorums = _has_counts(table, key)
+    yield (plan := replace(_make_plain_plan(table, key, [*core], effort), quorums=quorums))
+    names = [] if core and _is_cut_short(table, key, plan) else [*table.graph.rows]
+    yield replace(_make_plain_plan(table, key, names, effort), quorums=quorums)
 
 
 def _is_about_counts(table: OpenTable, key: CellKey) -> bool:

@@ -9,6 +9,7 @@ from __future__ import annotations
 import operator
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import partial
+from itertools import chain
 from typing import Any, Final, NamedTuple, TypeAlias
 
 from tlaverify.encodings import smt
@@ -99,7 +100,8 @@ class Matcher:
         while unset:
             if atom := _choose_source(quantifier, parts, unset):
                 own = [variable for variable in unset if variable in atom.args]
-                source = self._compile_source(atom, own, unset, slots)
+                atoms = [atom, *_list_uses(quantifier, own)] if rank(atom, True) else [atom]
+                source = partial(_chain, [self._compile_source(one, own, unset, slots) for one in atoms])
             else:
                 own = unset[:1]
                 domain = self._structure.domains[self._classes.of_variable(quantifier, own[0])]
@@ -234,6 +236,17 @@ def _choose_source(quantifier: Quantifier, parts: Sequence[Expr], unset: Sequenc
     # The type of a set is a quantifier.  Other values are not known to have it, and would need witnesses.
     for_sets = [atom for atom in guards if any(a in unset and a.sort == smt.U for a in atom.args)]
     return max(plain or for_sets, key=lambda atom: (is_direct(atom), count_unset(atom)), default=None)
+
+
+def _list_uses(quantifier: Quantifier, variables: Sequence[Expr]) -> list[Expr]:
+    """Terms such as ``Cardinality(Q)``.  A set with a known count may have its type in other words."""
+    terms = (e for e in list_subterms(quantifier.body) if e.op is smt.APPLY and e.sort != smt.BOOL)
+    return [e for e in terms if e.args == tuple(variables)]
+
+
+def _chain(sources: Sequence[_Reader], env: _Env) -> Iterable[Row]:
+    first, *others = sources
+    return dict.fromkeys(chain(first(env), *(other(env) for other in others))) if others else first(env)
 
 
 def _is_about_types(e: Expr) -> bool:

@@ -85,7 +85,8 @@ class InstanceSearch:
             self._solver.add(assertion)
             if (own := self._problem.quantifiers.get(assertion.name)) and len(own.trigger) == 1:
                 (trigger,) = own.trigger
-                if trigger.sort != smt.BOOL and set(trigger.args) == set(own.bound):
+                is_constructor = trigger.sort != smt.BOOL or trigger.name == "isint!"
+                if is_constructor and set(trigger.args) == set(own.bound):
                     self._axioms[trigger.name].append(assertion)
         for assertion in self._problem.assertions:
             self._enter(assertion, is_given=True)

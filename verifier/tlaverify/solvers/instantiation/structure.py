@@ -80,8 +80,12 @@ class Structure:
         for own, term in self._classes.list_members(e):
             if term in self.live:
                 domain, member = self.domains[own], self._values[term]
-                if member not in domain or self._ages[term] < self._ages[domain[member]]:
+                if member not in domain or self._order(term) < self._order(domain[member]):
                     domain[member] = term
+
+    def _order(self, term: Expr) -> tuple[int, bool]:
+        """Models give most numbers the value 0, but an instance for the numeral says nothing about them."""
+        return self._ages[term], term.op is smt.LITERAL
 
     def _select_reasons(self, e: Expr, value: Value) -> tuple[Expr, ...]:
         if e.op is smt.ITE:

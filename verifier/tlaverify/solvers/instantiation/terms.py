@@ -3,26 +3,41 @@
 from __future__ import annotations
 
 from collections.abc import Hashable
-from typing import Final
+from typing import Final, NamedTuple
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.instantiation import GroundProblem, Quantifier
 from tlaverify.encodings.partition import Partition
 from tlaverify.encodings.smt import INT, Expr
+from tlaverify.encodings.statement import list_subterms
 
 PENALTY: Final = 8
 """The cost of what is seldom needed.  It waits until witnesses and functions have been nested a few times."""
 _CASTS: Final = ("i2u!", "u2i!")
+_ON_NUMBERS: Final = (*_CASTS, "isint!", "<=!", "+!", "-!", "*!", "div!", "mod!")
+"""Numbers of all classes pass through these symbols."""
+
+
+class _Part(NamedTuple):
+    """The place of the elements, the keys or the values of whatever stands in another place."""
+
+    kind: str
+    whole: Hashable
 
 
 class Classes:
     """Integers fall into classes, such as ballots and slots, by what the formulas compare with what.
+
+    All sets share one symbol for membership, and all functions one for application.  So those places belong to
+    the set or function, or else all classes would become one.
 
     Source: Y. Ge and L. de Moura, "Complete instantiation for quantified formulas in SMT", CAV 2009.
     """
 
     def __init__(self, problem: GroundProblem) -> None:
         self._places: Final = Partition()
+        self._parts: Final[dict[_Part, None]] = {}
+        self._generic: Final = {q.name for q in problem.quantifiers.values() if _is_generic(q)}
         for assertion in problem.assertions:
             self._visit(assertion, "")
         for quantifier in problem.quantifiers.values():
@@ -31,6 +46,10 @@ class Classes:
             self._visit(atom, quantifier.name)
             for variable, witness in zip(quantifier.bound, quantifier.list_witnesses(atom), strict=True):
                 self._places.join((quantifier.name, variable), witness.name)
+        # Places of one class have parts of one class.
+        while apart := [part for part in self._parts if self._places.find(part) != self._find_class(part)]:
+            for part in apart:
+                self._places.join(part, self._find_class(part))
         self._of_terms: Final[dict[Expr, tuple[tuple[Hashable, Expr], ...]]] = {}
 
     def of_variable(self, quantifier: Quantifier, variable: Expr) -> Hashable:
@@ -39,37 +58,57 @@ class Classes:
     def list_members(self, e: Expr) -> tuple[tuple[Hashable, Expr], ...]:
         """The ground expression and its arguments, each with the class in which it stands here."""
         if e not in self._of_terms:
-            own = self._find_place(e, "")
-            is_symbol = e.op is smt.APPLY and e.name not in _CASTS
-            places = [(e.name, n) if is_symbol else own for n in range(len(e.args))]
-            pairs = (*zip(places, e.args, strict=True), (own, e))
+            pairs = (*zip(_list_places(e, ""), e.args, strict=True), (_find_place(e, ""), e))
             self._of_terms[e] = tuple(
-                (self._places.find(place) if term.sort == INT else term.sort, term)
+                (self._find_class(place) if term.sort == INT else term.sort, term)
                 for place, term in pairs
                 if term.sort != smt.BOOL
             )
         return self._of_terms[e]
 
-    def _find_place(self, e: Expr, quantifier: str) -> Hashable:
-        """None for a literal.  A comparison has the place of its operands."""
-        if e.op is smt.VARIABLE:
-            return quantifier, e
-        if e.name == "app!" and e.args[1].name.startswith('"'):
-            return "field", e.args[1].name.strip('"')
-        if e.op is smt.APPLY and e.name not in _CASTS:
-            return e.name
-        operands = (self._find_place(a, quantifier) for a in e.args if a.sort != smt.BOOL)
-        return next(filter(None, operands), None)
+    def _find_class(self, place: Hashable) -> Hashable:
+        if isinstance(place, _Part):
+            place = _Part(place.kind, self._find_class(place.whole))
+        return self._places.find(place)
 
     def _visit(self, e: Expr, quantifier: str) -> None:
-        for n, argument in enumerate(e.args):
+        for argument, required in zip(e.args, _list_places(e, quantifier), strict=True):
             self._visit(argument, quantifier)
-            place = None if argument.sort == smt.BOOL else self._find_place(argument, quantifier)
-            if place is None or e.name in (*_CASTS, "isint!"):  # all integers pass through these
-                continue
-            if e.name.startswith("rec! "):
-                self._places.join(("field", e.name.split()[n + 1]), place)
-            self._places.join((e.name, n) if e.op is smt.APPLY else self._find_place(e, quantifier), place)
+            own = argument.sort != smt.BOOL and _find_place(argument, quantifier)
+            if own and e.name not in self._generic:
+                self._places.join(required, own)
+                self._parts.update((place, None) for place in (required, own) if isinstance(place, _Part))
+
+
+def _is_generic(quantifier: Quantifier) -> bool:
+    r"""Whether it only says something like ``S \subseteq T``.  Sets of all kinds share such a predicate."""
+    return all(e.name == "in!" for e in list_subterms(quantifier.body) if e.op is smt.APPLY)
+
+
+def _find_place(e: Expr, quantifier: str) -> Hashable:
+    """None for a literal.  A comparison has the place of its operands."""
+    if e.op is smt.VARIABLE:
+        return quantifier, e
+    if e.name == "app!":
+        function, key = e.args
+        if key.name.startswith('"'):
+            return "field", key.name.strip('"')
+        return _Part("values", _find_place(function, quantifier))
+    if e.op is smt.APPLY and e.name not in _ON_NUMBERS:
+        return e.name
+    return next(filter(None, (_find_place(a, quantifier) for a in e.args if a.sort != smt.BOOL)), None)
+
+
+def _list_places(e: Expr, quantifier: str) -> list[Hashable]:
+    """Where the arguments of the expression stand."""
+    if e.name in ("in!", "app!"):
+        first, second = (_find_place(argument, quantifier) for argument in e.args)
+        return [_Part("elements", second), second] if e.name == "in!" else [first, _Part("keys", first)]
+    if e.name.startswith("rec! "):
+        return [("field", name) for name in e.name.split()[1:]]
+    if e.op is smt.APPLY and e.name not in _ON_NUMBERS:
+        return [(e.name, n) for n in range(len(e.args))]
+    return [_find_place(e, quantifier)] * len(e.args)
 
 
 class Ages:
