@@ -91,13 +91,10 @@ def list_guesses(assumptions: Iterable[tuple[str, Term]]) -> tuple[Term, ...]:
     return tuple(formula for origin, formula in assumptions if not stated.fullmatch(origin))
 
 
-def widen_types(problem: Problem, sets: bool = False) -> Problem:
-    """Put Nat in place of intervals, in the types of the variables that hold computed numbers.
-
-    sets  whether to do the same for the elements of sets.
-    """
+def widen_indices(problem: Problem) -> Problem:
+    """Widen the intervals inside sets, in the types of the variables that hold computed numbers."""
     typing, grows = problem.typing, get_dependencies(problem.system).may_grow
-    wider = typing.widen(problem.system.definitions, sets=sets).types
+    wider = typing.widen(problem.system.definitions, sets=True).types
     types = {v: wider[v] if grows(v) else type_ for v, type_ in typing.types.items()}
     return replace(problem, typing=typing.with_types(types))
 

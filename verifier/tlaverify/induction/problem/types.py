@@ -51,6 +51,11 @@ class Typing(Struct, frozen=True):
     missing: DiagnosticError | None = None
     open: bool = False
 
+    @property
+    def plain(self) -> Term:
+        r"""The conjunction of ``v \in S`` alone."""
+        return _make_typing(self.types).formula
+
     def with_frozen(self, facts: tuple[Term, ...]) -> Typing:
         """The type invariant together with facts about frozen variables; this formula has no name."""
         if not facts:

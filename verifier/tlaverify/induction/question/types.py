@@ -16,12 +16,13 @@ from msgspec import Struct, field
 from tlaverify.induction.assumptions.annotations import TypeAnnotations, list_strings
 from tlaverify.induction.assumptions.shapes import find_domain, list_assigned, list_typed, read_shape
 from tlaverify.induction.assumptions.types_from_states import read_typing
-from tlaverify.induction.problem.types import INDICES, widen
+from tlaverify.induction.problem.dependencies import get_dependencies
+from tlaverify.induction.problem.types import INDICES, Typing, build_typing, widen
 from tlaverify.induction.question.subject import Subject, list_state_predicates
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import map_children, subterms
-from tlaverify.kernel.term import Num, Str, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import Num, Str, Symbol, Term, builtin, conjunction, is_builtin, ref
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.models.modelcheck.warnings import stub_problem
 from tlaverify.models.systems.system import TransitionSystem
@@ -48,9 +49,26 @@ class TypeChoice(Struct):
 
     facts: list[TypeFact] = field(default_factory=list)
 
+    @classmethod
+    def begin_with(cls, typing: Typing, candidates: TypeCandidates) -> TypeChoice:
+        """The first candidate of each variable that has a type."""
+        return cls([fact for variable in typing.types for fact in candidates.begin(variable)])
+
     @property
     def formulas(self) -> list[Term]:
         return list(dict.fromkeys(fact.formula for fact in self.facts))
+
+    def read(self, given: Typing, system: TransitionSystem) -> Typing:
+        """The chosen types.  A variable without candidates gets the widest form of its given type."""
+        widest = given.widen(system.definitions, below=True)
+        return given.with_types({**widest.types, **build_typing(system, conjunction(self.formulas)).types})
+
+    def replace_intervals(self, system: TransitionSystem) -> None:
+        """A number that grows may leave its interval beyond the numbers of a small instance."""
+        typing, may_grow = build_typing(system, conjunction(self.formulas)), get_dependencies(system).may_grow
+        natural = typing.widen(system.definitions).types
+        bounded = {v for v, type_ in typing.types.items() if may_grow(v) and natural[v] != type_}
+        self.replace_false([fact.formula for fact in self.facts if fact.variable in bounded])
 
     def replace_false(self, false: Collection[Term]) -> None:
         self.facts = [new for f in self.facts for new in (f.if_false if f.formula in false else [f])]

@@ -11,9 +11,8 @@ from tlaverify.induction.engine.turns import Cost, get_seconds_spent, pause, sus
 from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.graph.facts.operators import find_uses
-from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.families import guess_facts_for_lemmas
-from tlaverify.induction.problem.types import Typing, build_typing
+from tlaverify.induction.problem.types import Typing
 from tlaverify.induction.question.types import TypeChoice
 from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.structs import replace
@@ -93,6 +92,7 @@ def _read_backwards(run: InferenceRun, search: CircuitSupport) -> Proposals[None
     seconds = _SECONDS * max(1, run.budget) - run.shared.wasted.get(_BACKWARDS, 0.0)
     if seconds <= 0:
         return
+    search.premises.clear()  # they have led to no proof, so some of them are true only by chance
     began = get_seconds_spent()
     search.deadline = began - search.preparation + seconds
     with suppress(OutOfTime):
@@ -144,7 +144,7 @@ def find_search(run: InferenceRun) -> CircuitSupport | None:
     """None if the model has no circuit.  Raises one of TOO_LARGE when it finds that out."""
     shared, problem = run.shared, run.problem
     if shared.support is None and problem.typing.missing is None and (mine := run.find_mine()):
-        typing = shared.typing or _read_choice(run, _begin_choice(run, mine))
+        typing = shared.typing or _begin_choice(run, mine).read(problem.typing, problem.system)
         typing = typing if shared.typing else typing.widen(problem.system.definitions, below=True)
         shared.support = SupportSearch(mine, CircuitOracle(mine, typing.types))
         shared.support.oracle.add_instance()
@@ -154,29 +154,18 @@ def find_search(run: InferenceRun) -> CircuitSupport | None:
 def _begin_choice(run: InferenceRun, mine: Mine) -> TypeChoice:
     """A type that was read from the first states may lack the values of a deep walk."""
     given = run.problem.typing
-    candidates = make_candidates(mine, given.restrict(given.types).formula)
-    choice = TypeChoice([fact for variable in given.types for fact in candidates.begin(variable)])
+    choice = TypeChoice.begin_with(given, make_candidates(mine, given.plain))
     while false := [formula for formula in choice.formulas if not mine.is_true(formula)]:
         choice.replace_false(false)
     return choice
 
 
-def _read_choice(run: InferenceRun, choice: TypeChoice) -> Typing:
-    given, chosen = run.problem.typing, build_typing(run.problem.system, conjunction(choice.formulas))
-    widest = given.widen(run.problem.system.definitions, below=True)  # for a variable without candidates
-    return given.with_types({**widest.types, **chosen.types})
-
-
 def _choose_types(run: InferenceRun, search: CircuitSupport) -> Typing:
     """Widen each type that needs a lemma.  A goal that depends on its bounds gets them as a lemma."""
     system, choice = run.problem.system, _begin_choice(run, search.mine)
-    # A number that grows may leave an interval beyond the numbers of the circuit.
-    typing, may_grow = _read_choice(run, choice), get_dependencies(system).may_grow
-    growing = (f for f in choice.facts if may_grow(f.variable))
-    natural = typing.widen(system.definitions).types
-    choice.replace_false([f.formula for f in growing if natural[f.variable] != typing.types[f.variable]])
+    choice.replace_intervals(system)
     while True:
-        typing, widest = _read_choice(run, choice), search.oracle.types
+        typing, widest = choice.read(run.problem.typing, system), search.oracle.types
         narrow = (f.formula for f in choice.facts if typing.types[f.variable] != widest[f.variable])
         if not (lost := [fact for fact in narrow if search.find_core([typing.formula], fact) is None]):
             return _prefer_written_types(typing, search.mine)

@@ -9,8 +9,6 @@ from typing import Final
 
 from msgspec import Struct
 
-from tlaverify.explain.counterexample.finite_search import Counterexample
-from tlaverify.explain.refute import Refutation
 from tlaverify.induction.engine.turns import Cost, get_seconds_spent, get_share_left, note_progress, pause
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.problem.dependencies import get_dependencies
@@ -19,12 +17,12 @@ from tlaverify.induction.problem.families import (
     guess_family_facts,
     guess_family_operator_facts,
 )
-from tlaverify.induction.problem.problem import NotSearched, Problem, widen_types
+from tlaverify.induction.problem.problem import NotSearched, Problem, widen_indices
 from tlaverify.induction.problem.types import Typing
+from tlaverify.induction.question.types import TypeCandidates, TypeChoice
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, conjunction
-from tlaverify.kernel.verdict import Refuted
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.traces.trace import Trace, Violated, search_instance
@@ -126,15 +124,17 @@ def _prepare_types(run: InferenceRun) -> Proposals[None]:
     if is_untried and run.has_open_types and not run.has_cti(None):  # that is cheaper than their lemmas
         yield from propose_own_types(run)
     pause(Cost.WRITTEN)
-    typing = run.problem.typing
+    typing, system = run.problem.typing, run.problem.system
     if run.shared.typing is not None:
         run.problem = replace(run.problem, typing=run.shared.typing)
     elif typing.formula in run.shared.open_types:
         escaping = [v for v, type_ in typing.types.items() if run.has_cti(TypeLemma(v, type_))]
         run.problem = replace(run.problem, typing=replace(typing, open=True))
-        wider = widen_types(run.problem)
-        if any(wider.typing.types[v] != typing.types[v] for v in escaping):
-            run.problem, run.widened = wider, True
+        choice = TypeChoice.begin_with(typing, TypeCandidates(system, typing.plain, seen={}))
+        choice.replace_intervals(system)
+        wider = choice.read(run.problem.typing, system)
+        if any(wider.types[v] != typing.types[v] for v in escaping):
+            run.problem, run.widened = replace(run.problem, typing=wider), True
 
 
 def _search_variant(
@@ -151,7 +151,6 @@ def _search_variant(
         return  # a later turn resumes it
 
     run.syntheses[key] = None
-    failure = yield from _refine(run, synthesis, failure)
     result = yield from propose_search(run, failure)
     has_invariant = isinstance(result, Synthesised)
     if has_invariant and not strategy.requires:  # the proof failed, not the search
@@ -173,13 +172,9 @@ def _start(run: InferenceRun, strategy: InferenceStrategy, problem: Problem) -> 
         return None
     if strategy.announcement:
         run.on_stage(strategy.announcement)
-    if run.widened:
-        problem = widen_types(problem, sets=strategy.sizes.sequences)
+    if run.widened and strategy.sizes.sequences:
+        problem = widen_indices(problem)
     run.on_status("exploring small instances")
-    return _make_synthesis(run, problem, strategy)
-
-
-def _make_synthesis(run: InferenceRun, problem: Problem, strategy: InferenceStrategy) -> Synthesis:
     space = run.shared.get_space(problem, strategy)
     return Synthesis(problem, strategy, run.budget, run.on_stage, space, proved=run.shared.proved.lemmas)
 
@@ -195,30 +190,6 @@ def _extend_trace(problem: Problem, trace: Trace) -> Trace | None:
     return search_instance(
         problem.goal, whole, keep=lambda state: tuple(state[i] for i in read) in path
     ).trace
-
-
-def _refine(run: InferenceRun, synthesis: Synthesis, failure: Failure) -> Proposals[Failure]:
-    """While the prover refutes steps, widen the types or add the refuting instance, and search again."""
-    for _ in range(synthesis.strategy.refinements):
-        result = failure.result
-        if not isinstance(result, Synthesised) or not (refuted := _list_refuted_steps(result)):
-            break
-        problem = synthesis.problem
-        wider = problem.typing.widen(problem.system.definitions, below=True)
-        if result.checked.proof.loses_types and wider != problem.typing:
-            synthesis = _make_synthesis(run, replace(problem, typing=wider), synthesis.strategy)
-        elif not any(map(synthesis.add_instance, refuted)):
-            break
-        run.on_stage("a step of the proof fails with other values: the search continues")
-        failure = (yield from propose_learned(run, synthesis)) or failure
-    return failure
-
-
-def _list_refuted_steps(result: Synthesised) -> list[Counterexample]:
-    """The prover's counterexamples to consecution."""
-    verdicts = () if result.checked.interrupted else (r.verdict for r in result.checked.unproved)
-    refutations = (v.counterexample for v in verdicts if isinstance(v, Refuted))
-    return [r.counterexample for r in refutations if isinstance(r, Refutation) and r.reading.stepwise]
 
 
 def propose_search(run: InferenceRun, failure: Failure) -> Proposals[Synthesised | Inconclusive]:
@@ -338,10 +309,9 @@ def _choose_types(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal)
         return typing
     stated = conjunction([synthesis.problem.stated, *typing.frozen, *map(state_lemma, graph.lemmas)])
     needed = get_dependencies(system).reach(variables_in(stated, system.definitions))
-    shown, wider = synthesis.state.types, typing.widen(system.definitions, below=True).types
-    return typing.with_types(
-        {v: t if v in shown else wider[v] for v, t in typing.types.items() if v in needed}
-    )
+    candidates = TypeCandidates(system, typing.plain, seen={})
+    shown = TypeChoice.begin_with(typing.restrict(synthesis.state.types), candidates)
+    return typing.with_types(shown.read(typing, system).restrict(needed).types)
 
 
 def _holds(synthesis: Synthesis, predicate: Term) -> bool:
