@@ -40,4 +40,14 @@ THEOREM So13 == ASSUME NEW i \in Node, NEW j \in Node, deck' = [deck EXCEPT ![i]
 THEOREM So14 == \E g \in [Node -> Value] : TRUE OBVIOUS
 \* the empty set is no candidate here, so nothing is known of the choice
 THEOREM So15 == (CHOOSE S \in SUBSET Node : S # {}) \subseteq Node OBVIOUS
+\* an image of no function has no element
+THEOREM So16 == f \in [Node -> Value] => f \in {[n \in Node |-> f[g[n]]] : g \in [Node -> {}]} OBVIOUS
+\* the identity is not among the functions without a fixed point
+THEOREM So17 == f \in [Node -> Value]
+                  => f \in {[n \in Node |-> f[g[n]]] : g \in {h \in [Node -> Node] : \A n \in Node : h[n] # n}} OBVIOUS
+\* the element and the image bind the same name
+THEOREM So18 == \A g \in [Node -> Node] : g \in {[n \in Node |-> n] : h \in [Node -> Node]} OBVIOUS
+\* an IF whose cases are exchanged
+THEOREM So19 == (\A n \in Node : IF n \in Good THEN n \in r ELSE n \in f)
+                  => \A n \in Node : IF n \in Good THEN n \in f ELSE n \in r OBVIOUS
 ====

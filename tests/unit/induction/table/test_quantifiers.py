@@ -51,6 +51,26 @@ def test_each_method_is_a_pass_of_check(ask: Ask, encoding: str, capsys: pytest.
     assert run(command) != 0
 
 
+IMAGE = r"""ASSUME NEW S, NEW T, NEW s \in [S -> T] PROVE
+  s \in {[x \in S |-> s[f[x]]] : f \in {g \in [S -> S] : \A y \in S : \E x \in S : g[x] = y}}"""
+MAJORITY = r"""ASSUME NEW S, NEW P(_, _), NEW Q \in SUBSET S, 2 * Cardinality(Q) > Cardinality(S),
+  \A a \in Q, n \in Nat : P(a, n) PROVE
+  \A n \in Nat : \E R \in SUBSET S : 2 * Cardinality(R) > Cardinality(S) /\ \A a \in R : P(a, n)"""
+
+
+@pytest.mark.parametrize(
+    ("claim", "encoding", "old", "new"),
+    [(IMAGE, "typed-built", "g[x] = y", "g[x] # y"), (MAJORITY, "instantiated", "in R :", "in S :")],
+    ids=["the identity in an image", "a set that is known by its count"],
+)
+def test_a_witness_is_found(ask: Ask, claim: str, encoding: str, old: str, new: str) -> None:
+    for theorem, is_true in ((claim, True), (claim.replace(old, new), False)):
+        lines = "---- MODULE Claim ----", "EXTENDS Naturals, FiniteSets", f"THEOREM {theorem} OBVIOUS", "===="
+        Path("Claim.tla").write_text("\n".join(lines), encoding="utf-8")
+        code = run(["check", "Claim.tla", "--encoding", encoding, "--jobs", "1", "--no-cache"])
+        assert (code == 0) is is_true
+
+
 def test_a_boolean_variable_gets_an_instance(ask: Ask) -> None:
     theorem = r"THEOREM ASSUME NEW P(_), NEW Q, \A b \in BOOLEAN : P(b) => Q, P(TRUE) PROVE Q OBVIOUS"
     Path("Flag.tla").write_text(f"---- MODULE Flag ----\n{theorem}\n====", encoding="utf-8")
