@@ -29,6 +29,7 @@ CHECKED = {
         "encodings.equations",
         "encodings.cases",
         "encodings.unfold",
+        "encodings.folds",
         "encodings.sum_definitions",
     ),
     "kernel.instantiation": ("obligations.schema",),

@@ -57,8 +57,8 @@ def _list_union_members(
     """A union needs no laws, because a lemma says what its elements are."""
     calls = filter(None, map(definition.match, list_closed_calls(statements)))
     for values in islice(calls, _MAX_SUMS):
-        collection = values[definition.collection]
-        if definition.removal.size is None:
+        collection = values[definition.fold.collection]
+        if definition.fold.removal.over == "set":
             yield from derive_size(collection, lemmas)
         elif is_builtin(collection, "\\o"):  # no solver finds the shifted index
             yield lemmas.instance("UnionConcatenated", definition.abstract_summand(values), *collection.args)
@@ -102,7 +102,7 @@ def _find_sums(definitions: Sequence[SumDefinition], statements: Sequence[Term],
                 continue
             found[canonical(term)] = definition.derive_sum(values, lemmas)
             terms += (
-                definition.apply_to(values, part) for part in _list_parts(values[definition.collection])
+                definition.apply_to(values, part) for part in _list_parts(values[definition.fold.collection])
             )
             primed = (part for part in subterms(term) if is_builtin(part, "'"))
             terms.append(replace_terms(term, {part: part.args[0] for part in primed}))

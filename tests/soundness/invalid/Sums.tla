@@ -90,4 +90,10 @@ THEOREM Sums34 == ASSUME NEW q \in Seq(Int), NEW r \in Seq(Int), q # <<>> PROVE 
 THEOREM Sums35 == ASSUME NEW q \in Seq(Int), NEW x \in Int PROVE Turns(0, Append(q, x)) = Turns(0, q) + x BY DEF Turns
 THEOREM Sums36 == ASSUME NEW q \in Seq(S), NEW r \in Seq(S) PROVE Items(q \o r) \subseteq Items(q) BY DEF Items
 THEOREM Sums37 == ASSUME NEW q, NEW r \in Seq(S), NEW i \in 1..Len(r) PROVE r[i] \in Items(q \o r) BY DEF Items
+RECURSIVE Sliced(_), Positive(_)
+Sliced(q) == IF Len(q) < 1 THEN 0 ELSE q[1] + Sliced(SubSeq(q, 2, Len(q)))
+Positive(q) == CASE q = <<>> -> 0 [] Len(q) - 1 # 0 /\ Head(q) > 0 -> Head(q) + Positive(Tail(q)) [] OTHER -> Positive(Tail(q))
+\* other spellings; the second test of Positive only looks like one for an element, and skips the last
+THEOREM SumsSliced == ASSUME NEW q \in Seq(Int), NEW x \in Int PROVE Sliced(Append(q, x)) = Sliced(q) + 1 BY DEF Sliced
+THEOREM SumsPositive == ASSUME NEW q \in Seq(Int), NEW x \in Nat PROVE Positive(Append(q, x)) = Positive(q) + x BY DEF Positive
 ====

@@ -60,4 +60,10 @@ THEOREM Sms24 == Counted(0, {}) = 0 BY DEF Counted
 THEOREM Sms21 == ASSUME NEW R, NEW x \in S PROVE United(f, R, S) = United(f, R, S \ {x}) \cup f[x] BY Fin DEF United
 THEOREM Sms22 == ASSUME NEW q \in Seq(S), NEW x PROVE Items(Append(q, x)) = Items(q) \cup {x} BY DEF Items
 THEOREM Sms23 == ASSUME NEW q \in Seq(S), NEW r \in Seq(S) PROVE Items(q \o r) = Items(q) \cup Items(r) BY DEF Items
+RECURSIVE Sliced(_), Positive(_)
+Sliced(q) == IF Len(q) < 1 THEN 0 ELSE q[1] + Sliced(SubSeq(q, 2, Len(q)))
+Positive(q) == CASE q = <<>> -> 0 [] q # <<>> /\ Head(q) > 0 -> Head(q) + Positive(Tail(q)) [] OTHER -> Positive(Tail(q))
+\* other spellings of the test and of the rest
+THEOREM SmsSliced == ASSUME NEW q \in Seq(Int), NEW x \in Int PROVE Sliced(Append(q, x)) = Sliced(q) + x BY DEF Sliced
+THEOREM SmsPositive == ASSUME NEW q \in Seq(Int), NEW x \in Nat PROVE Positive(Append(q, x)) = Positive(q) + x BY DEF Positive
 ====

@@ -23,7 +23,7 @@ VARIABLES q, S
 Max(a, b) == IF a > b THEN a ELSE b
 Front(s) == SubSeq(s, 1, Len(s) - 1)
 Any(T) == CHOOSE y \in T : TRUE
-RECURSIVE OfHead(_), OfLast(_), OfSet(_), Digits(_, _), Onto(_, _), Doubled(_), Reset(_)
+RECURSIVE OfHead(_), OfLast(_), OfSet(_), Digits(_, _), Onto(_, _), Doubled(_), Reset(_), Sliced(_), Larger(_, _)
 OfHead(s) == IF s = <<>> THEN 0 ELSE Max(Head(s), OfHead(Tail(s)))
 OfLast(s) == IF Len(s) = 0 THEN 0 ELSE Max(s[Len(s)], OfLast(Front(s)))
 OfSet(T) == IF T = {} THEN 0 ELSE Max(Any(T), OfSet(T \ {Any(T)}))
@@ -31,6 +31,10 @@ Digits(s, a) == IF s = <<>> THEN a ELSE Digits(Tail(s), 2 * a + Head(s))
 Onto(T, a) == IF T = {} THEN a ELSE Onto(T \ {Any(T)}, Max(a, Any(T)))
 Doubled(s) == IF s = <<>> THEN <<>> ELSE <<2 * Head(s)>> \o Doubled(Tail(s))
 Reset(s) == IF s = <<>> THEN 0 ELSE IF Head(s) > 9 THEN 0 ELSE Max(Head(s), Reset(Tail(s)))
+Empty == <<>>
+Sliced(s) == IF s = Empty THEN 0 ELSE Max(s[1], Sliced(SubSeq(s, 2, Len(s))))
+Larger(s, a) ==
+  IF Len(s) < 1 THEN a ELSE IF Head(s) > a THEN Larger(Tail(s), Head(s)) ELSE Larger(Tail(s), a)
 Init == q = <<>> /\ S = {}
 Next == \E n \in 0..3 : Len(q) < 4 /\ q' = Append(q, n) /\ S' = S \cup {n}
 Spec == Init /\ [][Next]_<<q, S>>
@@ -58,6 +62,8 @@ def find_proved_facts(call: str, folder: Path, module: str = MODULE) -> str:
         ("OfSet(S)", r"OfSet(S \cup {e}) = Max(e, OfSet(S))"),
         ("Digits(q, 0)", "Digits(Append(q, e), 0) = 2 * Digits(q, 0) + e"),
         ("Onto(S, 0)", r"Onto(S \cup {e}, 0) = Max(Onto(S, 0), e)"),
+        ("Sliced(q)", "Sliced(Append(q, e)) = Max(e, Sliced(q))"),
+        ("Larger(q, 0)", "Larger(Append(q, e), 0) ="),
         ("Doubled(q)", "Len(Doubled(q)) <= Len(q)"),
     ],
 )

@@ -11,16 +11,14 @@ from itertools import chain
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof, DraftStep, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.induction.graph.cells import AND, INIT, CellKey, CellPlan, deduplicate
+from tlaverify.induction.problem.folds import unroll_function
 from tlaverify.induction.problem.sites import Site, find_sites
 from tlaverify.induction.table.structured.notation import Notation
-from tlaverify.induction.table.structured.variants import is_explicit_function
-from tlaverify.kernel.binders import instantiate, lambda_, open_bind, open_lambda
+from tlaverify.kernel.binders import lambda_, open_lambda
 from tlaverify.kernel.operators import is_formula
-from tlaverify.kernel.rewrite import children, map_children
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Bind, Bound, Lambda, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import Apply, Bound, Lambda, Symbol, Term, builtin, ref
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.obligations.recursion.facts import is_recursive_function
 
 
 def prove_by_stability(notation: Notation, key: CellKey, premises: tuple[str, ...]) -> Iterator[CellPlan]:
@@ -50,24 +48,10 @@ def _unroll(call: Term, notation: Notation) -> tuple[int, Lambda] | None:
     if any(isinstance(argument, Lambda) for argument in call.args):
         return None
     params, body = open_lambda(notation.system.own[call.op].operator, rigid=True)
-    arguments: list[Term] = [*map(ref, params)]
-    applied = unfold_head(body, {})
-    if not is_builtin(applied, "APPLY") or applied.args[1] not in arguments:
+    unrolled = unroll_function(Apply(call.op, tuple(map(ref, params))), unfold_head(body, {}))
+    if unrolled is None or not is_formula(unrolled[1]):
         return None
-    choice, number = applied.args
-    if not isinstance(choice, Bind) or not is_recursive_function(choice):
-        return None
-    itself, function = children(open_bind(choice)[1])
-    if not is_explicit_function(function) or not is_formula(function.body):
-        return None
-
-    def call_operator(term: Term) -> Term:
-        if is_builtin(term, "APPLY") and term.args[0] == itself:
-            return Apply(call.op, tuple(term.args[1] if own == number else own for own in arguments))
-        return map_children(term, call_operator)
-
-    operator = lambda_(params, call_operator(instantiate(function, [number])))
-    return None if operator.free else (arguments.index(number), operator)
+    return unrolled[0], lambda_(params, unrolled[1])
 
 
 def _add_lemmas(
