@@ -10,7 +10,7 @@ from enum import Enum, auto
 from itertools import pairwise, permutations
 from typing import Final
 
-from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE, guess_assumptions
+from tlaverify.induction.assumptions.missing_assumptions import guess_assumptions
 from tlaverify.induction.assumptions.model_assumptions import (
     generalise_constants,
     holds_in_model,
@@ -18,6 +18,7 @@ from tlaverify.induction.assumptions.model_assumptions import (
 )
 from tlaverify.induction.assumptions.restrictions import AssumptionFilter
 from tlaverify.induction.problem.additions import as_parsed
+from tlaverify.induction.problem.finiteness import IS_FINITE
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.mentions import reached, symbols_in

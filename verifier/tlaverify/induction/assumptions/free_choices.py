@@ -14,9 +14,8 @@ from itertools import chain
 from typing import Final
 
 from tlaverify.induction.assumptions.annotations import TypeAnnotations
-from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
 from tlaverify.induction.assumptions.shapes import find_domain
-from tlaverify.induction.problem.finiteness import CARDINALITY
+from tlaverify.induction.problem.finiteness import CARDINALITY, IS_FINITE
 from tlaverify.kernel.binders import bind, exists, fresh, inline_first, open_bind, open_first
 from tlaverify.kernel.rewrite import expand_call, substitute, subterms
 from tlaverify.kernel.sequent import Definition

@@ -6,29 +6,18 @@ from collections.abc import Iterable, Iterator
 from typing import Final
 
 from tlaverify.induction.problem.counting import list_counted_sets
+from tlaverify.induction.problem.finiteness import IS_FINITE
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import conjuncts, subterms
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Kind,
-    Num,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Bind, Kind, Num, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.models.states.constants.sorts import sorts_of
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 
 _NUMBERS: Final = (builtin("Nat"), builtin("Int"))
 _STRUCTURES: Final = ("RECSET", "\\X", "[->]", "Seq")
-IS_FINITE: Final = Symbol("IsFiniteSet", Kind.DEFINED, 1, scope="FiniteSets")
 
 
 def guess_assumptions(problem: Problem, lemmas: Iterable[Term] = ()) -> list[Term]:

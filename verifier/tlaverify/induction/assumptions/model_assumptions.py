@@ -11,11 +11,10 @@ from itertools import combinations, islice, product
 from pathlib import Path
 
 from tlaverify.induction.assumptions.constant_types import read_constant_type
-from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
 from tlaverify.induction.problem.additions import STANDARD_HOMES, as_parsed
 from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.families import state_pairwise_intersection
-from tlaverify.induction.problem.finiteness import find_cardinality
+from tlaverify.induction.problem.finiteness import IS_FINITE, find_cardinality
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.kernel.binders import bind, forall, fresh

@@ -15,11 +15,11 @@ from typing import Final
 
 from tlaverify.induction.assumptions.constant_types import list_domains
 from tlaverify.induction.assumptions.guards import ConstantGuard, list_constant_guards
-from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
 from tlaverify.induction.assumptions.model_assumptions import holds_in_model, list_instantiated_assumptions
 from tlaverify.induction.assumptions.stated import StatedConstants
 from tlaverify.induction.problem.additions import as_parsed
 from tlaverify.induction.problem.families import state_majority
+from tlaverify.induction.problem.finiteness import IS_FINITE
 from tlaverify.kernel.binders import map_body
 from tlaverify.kernel.mentions import reached, reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import beta, map_children, subterms

@@ -17,7 +17,7 @@ from functools import partial, reduce
 from operator import le
 from typing import Final, TypeAlias
 
-from tlaverify.induction.problem.types import Typing, extract_typing
+from tlaverify.induction.problem.types import INDICES, Typing, extract_typing, make_typing
 from tlaverify.kernel.binders import bind, fresh
 from tlaverify.kernel.mentions import reached, reached_subterms
 from tlaverify.kernel.meter import METER, SECOND
@@ -34,7 +34,6 @@ from tlaverify.kernel.term import (
     Symbol,
     Term,
     builtin,
-    conjunction,
     is_builtin,
     is_builtin_of,
     ref,
@@ -58,8 +57,6 @@ _MAX_ANSWERS: Final = 20
 """The limits for evaluating one constant set.  A larger one, such as all messages, is of no use as a name."""
 _KINDS: Final = 4
 """The largest enumeration of numbers, and the longest tuple.  More suggest a counter or a sequence."""
-
-_POSITIVE: Final = builtin("\\", builtin("Nat"), builtin("{}", Num(0)))
 
 Seen: TypeAlias = tuple[int, Value]
 """A value, after the index of the instance in which it occurs."""
@@ -104,10 +101,9 @@ def read_typing(system: TransitionSystem, declared: Mapping[Symbol, Term] | None
         if term is None:
             continue
         if is_builtin(term, "Nat") and not any(state[place] == 0 for _, state in states):
-            term = _POSITIVE  # sequences have no element 0
+            term = INDICES  # sequences have no element 0
         types[variable] = term
-    parts = [builtin("\\in", ref(variable), term) for variable, term in types.items()]
-    return Typing(types, conjunction(parts)) if parts else None
+    return make_typing(types) if types else None
 
 
 def _is_late(end: float, _: object) -> bool:

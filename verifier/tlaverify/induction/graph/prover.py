@@ -142,13 +142,13 @@ class CellProver(Struct, dict=True):
             if facts:
                 graph.families.setdefault(family, facts)
 
-    def prove_fact(self, builder: CellBuilder, name: str, effort: Effort = ALL_PASSES) -> bool:
+    def prove_fact(self, builder: CellBuilder, name: str) -> bool:
         """False if the name is an auxiliary theorem that is unproved, or that rests on an unproved one."""
         unit = builder.outline.above.get(name) or builder.outline.assumptions.get(name)
         if unit is None or unit.keyword == "ASSUME":
             return True
         if unit not in self._facts:
-            results = self.trials.check(self._read_fact(builder, name), effort)
+            results = self.trials.check(self._read_fact(builder, name), ALL_PASSES)
             self._facts[unit] = bool(results) and all(result.proved for result in results)
         return self._facts[unit]
 

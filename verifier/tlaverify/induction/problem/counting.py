@@ -7,11 +7,11 @@ becomes   \A x, y \in Proc : pc[x] = "cs" /\ pc[y] = "cs" => x = y
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import Final
 
+from tlaverify.induction.problem.finiteness import CARDINALITY
 from tlaverify.kernel.binders import bind, fresh, instantiate
-from tlaverify.kernel.mentions import symbols_in, variables_in
-from tlaverify.kernel.rewrite import map_parts, subterms
+from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
+from tlaverify.kernel.rewrite import map_parts
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
     Apply,
@@ -27,8 +27,6 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.models.systems.unfold import unfold_head
-
-_COUNT: Final = "Cardinality"
 
 
 def eliminate_counting(formula: Term, definitions: Mapping[Symbol, Definition]) -> Term | None:
@@ -48,21 +46,12 @@ def counts_state(formula: Term, definitions: Mapping[Symbol, Definition]) -> boo
 
 def list_counted_sets(formula: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
     """The sets whose cardinality the formula mentions, directly or through definitions."""
-    used = (definitions[s].body for s in symbols_in(formula, definitions) if s in definitions)
-    for part in (formula, *used):
-        for term in subterms(part):
-            if _is_count(term):
-                assert isinstance(term, Apply)
-                yield term.args[0]
-
-
-def _is_count(term: Term) -> bool:
-    """Whether the term applies FiniteSets!Cardinality."""
-    return isinstance(term, Apply) and (term.op.scope, term.op.name) == ("FiniteSets", _COUNT)
+    terms = reached_subterms([formula], definitions)
+    return (term.args[0] for term in terms if isinstance(term, Apply) and term.op == CARDINALITY)
 
 
 def _rewrite(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
-    if all(s.name != _COUNT for s in symbols_in(term, definitions)):
+    if CARDINALITY not in symbols_in(term, definitions):
         return term
     found = unfold_head(term, definitions)
     if isinstance(found, Bind) and found.binder in (Binder.FORALL, Binder.EXISTS):
@@ -86,7 +75,7 @@ def _find_counted_set(term: Apply) -> Term | None:
     if len(term.args) != 2:
         return None
     left, right = term.args
-    if not isinstance(left, Apply) or not _is_count(left):
+    if not isinstance(left, Apply) or left.op != CARDINALITY:
         return None
     few = {"<=": Num(1), "<": Num(2), "\\in": builtin("..", Num(0), Num(1))}.get(term.op.name)
     listed = term.op.name == "\\in" and right == builtin("{}", Num(0), Num(1))

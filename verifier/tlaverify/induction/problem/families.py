@@ -58,9 +58,8 @@ def find_families(instance: Instance, terms: Iterable[Term] | None = None) -> di
 def _list_constant_domains(system: TransitionSystem, formulas: Sequence[Term]) -> Iterator[Term]:
     """The constant domains of the quantifiers in the next-state relation and in the formulas."""
     whole = builtin("/\\", system.next, *formulas)
-    used = [s for s in symbols_in(whole, system.definitions) if s in system.definitions]
-    texts = (whole, *(system.definitions[s].body for s in used))
-    domains = [b.domain for text in texts for t in subterms(text) if isinstance(t, Bind) for b in t.bounds]
+    terms = reached_subterms([whole], system.definitions)
+    domains = [bound.domain for term in terms if isinstance(term, Bind) for bound in term.bounds]
     tested = (t.args[1] for formula in formulas for t in subterms(formula) if is_builtin(t, "\\in"))
     domains += (term for term in tested if isinstance(unfold_head(term, system.own), Bind))
     return (d for d in domains if d is not None and not d.free and not variables_in(d, system.definitions))

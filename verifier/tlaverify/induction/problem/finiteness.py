@@ -6,7 +6,6 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from typing import Final
 
-from tlaverify.induction.problem.type_structure import TypeStructure
 from tlaverify.kernel.binders import bind, fresh, instantiate
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import (
@@ -28,6 +27,7 @@ from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 
 CARDINALITY: Final = Symbol("Cardinality", Kind.DEFINED, 1, scope="FiniteSets")
+IS_FINITE: Final = Symbol("IsFiniteSet", Kind.DEFINED, 1, scope="FiniteSets")
 
 
 def find_cardinality(system: TransitionSystem) -> Symbol | None:
@@ -46,14 +46,10 @@ def find_finite_sets(system: TransitionSystem) -> frozenset[Term]:
 
 def is_known_finite(sort: Term, system: TransitionSystem) -> bool:
     """Whether the set is finite by its form or by an assumption."""
-    return is_finite(sort, find_finite_sets(system), TypeStructure(system.definitions))
-
-
-def is_finite(sort: Term, finite: frozenset[Term], structure: TypeStructure) -> bool:
-    whole = unfold_head(sort, structure.definitions)
+    whole = unfold_head(sort, system.definitions)
     if is_builtin(whole, "\\cup"):
-        return all(is_finite(part, finite, structure) for part in whole.args)
-    return sort in finite or whole in finite or is_builtin_of(whole, ("..", "{}"))
+        return all(is_known_finite(part, system) for part in whole.args)
+    return is_builtin_of(whole, ("..", "{}")) or not find_finite_sets(system).isdisjoint((sort, whole))
 
 
 def list_finiteness_premises(shown: Term, wanted: Term, finite: Callable[[Term], Term]) -> tuple[Term, ...]:

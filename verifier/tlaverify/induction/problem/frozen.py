@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections import Counter
 
-from tlaverify.kernel.mentions import symbols_in, variables_in
+from tlaverify.kernel.mentions import reached, variables_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, is_builtin
 from tlaverify.models.systems.system import TransitionSystem
@@ -43,9 +43,8 @@ def _find_changed_variables(system: TransitionSystem) -> set[Symbol] | None:
 
     None if a definition primes its parameter, so that the variables are unknown.
     """
-    used = symbols_in(system.next, system.definitions)
     out = set(system.variables) - set(variables_in(system.subscript, system.definitions))
-    for body in (system.next, *(system.definitions[s].body for s in used if s in system.definitions)):
+    for body in reached([system.next], system.definitions):
         parts = [t for t in subterms(body) if isinstance(t, Apply)]
         primed = Counter(t.args[0] for t in parts if is_builtin(t, "'"))
         primed.subtract(t.args[1] for t in parts if _says_same(t))

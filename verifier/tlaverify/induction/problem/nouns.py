@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from typing import Final
 
+from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -88,21 +89,13 @@ def _name_quantifier(term: Bind, long: bool) -> str:
     r"""Name a quantified formula: ``AllReady`` for ``\A n \in Node : ready[n]``, or ``Quorum``."""
     inner = choose_noun(term.body, long)
     own = {b.symbol for b in term.bounds}
-    ranged = {s for t in _binds(term.body) for b in t.bounds if b.domain is not None for s in b.domain.free}
+    binders = (t for t in subterms(term.body) if isinstance(t, Bind))
+    ranged = {s for t in binders for b in t.bounds if b.domain is not None for s in b.domain.free}
     if own & ranged:
         family = "".join(_name_head(b.domain, False) for b in term.bounds if b.domain is not None)
         return family + inner if long or not family else family
     whole = all(b.domain is not None and not b.domain.free for b in term.bounds)
     return f"All{inner}" if whole and inner and term.binder is Binder.FORALL else inner
-
-
-def _binds(term: Term) -> Iterator[Bind]:
-    if isinstance(term, Bind):
-        yield term
-        yield from _binds(term.body)
-    elif isinstance(term, Apply):
-        for part in term.args:
-            yield from _binds(part)
 
 
 def _name_head(term: Term, long: bool) -> str:

@@ -60,7 +60,7 @@ class Typing(Struct, frozen=True):
 
     def restrict(self, variables: Container[Symbol]) -> Typing:
         """The type invariant for these variables only, without facts about frozen variables."""
-        return _make_typing({v: t for v, t in self.types.items() if v in variables})
+        return make_typing({v: t for v, t in self.types.items() if v in variables})
 
     def widen(
         self, definitions: Mapping[Symbol, Definition], below: bool = False, sets: bool = False
@@ -80,11 +80,11 @@ class Typing(Struct, frozen=True):
         return (
             self
             if types == self.types
-            else replace(_make_typing(types).with_frozen(self.frozen), open=self.open)
+            else replace(make_typing(types).with_frozen(self.frozen), open=self.open)
         )
 
 
-def _make_typing(types: Mapping[Symbol, Term]) -> Typing:
+def make_typing(types: Mapping[Symbol, Term]) -> Typing:
     return Typing(types, conjunction([builtin("\\in", ref(v), t) for v, t in types.items()]))
 
 

@@ -15,11 +15,11 @@ from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.vacuity.consistency import ask_quickly
 from tlaverify.induction.assumptions.constants import ModelConstants
-from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
 from tlaverify.induction.assumptions.model_assumptions import locate_instantiated_assumptions
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.problem.additions import IMPLIED, Additions, add_assumptions, open_module
+from tlaverify.induction.problem.finiteness import IS_FINITE
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import Typing
 from tlaverify.induction.question.goals import SafetyGoal, choose_typing, make_goal, make_problem

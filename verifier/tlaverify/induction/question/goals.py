@@ -36,7 +36,7 @@ def make_problem(
 ) -> Problem:
     plain = eliminate_counting(goal.term, system.definitions)
     additions = additions or Additions(system.module.name)
-    problem = Problem(
+    return Problem(
         system,
         goal=goal.term,
         name=goal.name,
@@ -44,8 +44,8 @@ def make_problem(
         additions=additions,
         plain=plain,
         steps=goal.steps,
+        conjectures=goal.conjectures,
     )
-    return replace(problem, conjectures=goal.conjectures)
 
 
 def choose_typing(

@@ -303,10 +303,7 @@ def _choose_system(
     if name := question.specification:
         home = module if model is None or _has(module, name) else model.module
         if not _has(home, name):
-            known = [n for n, e in home.exports.items() if isinstance(e, Defined)]
-            raise _make_refusal(
-                home, f"the module has no definition or theorem {name}", did_you_mean(name, known)
-            )
+            raise _refuse_unknown(home, name)
         return read_system(home, name)
     if len({system.specification for system in claimed}) > 1:
         raise _make_refusal(
@@ -385,10 +382,7 @@ def find_check(module: ModuleInfo, name: str) -> tuple[Check, TransitionSystem |
         return check_of(module, name, formula), None
     theorem = next((t for t in module.theorems if name in (t.id, t.name)), None)
     if theorem is None:
-        known = [n for n, e in module.exports.items() if isinstance(e, Defined)]
-        raise _make_refusal(
-            module, f"the module has no definition or theorem {name}", did_you_mean(name, known)
-        )
+        raise _refuse_unknown(module, name)
     if (claim := read_claim(module, theorem)) is not None:
         shown = next(iter(symbols_under([claim.invariant], {})), None)
         title = shown.name if shown is not None and claim.invariant == ref(shown) else name
@@ -421,6 +415,11 @@ def list_state_predicates(module: ModuleInfo) -> Iterator[str]:
 def _list_warnings(program: Program) -> list[Diagnostic]:
     """The warnings of ``verify all`` for each of the user's modules, a stale PlusCal translation first."""
     return sorted(map(judge_staleness, warnings_of_all(program)), key=lambda d: d.code != "stale-translation")
+
+
+def _refuse_unknown(module: ModuleInfo, name: str) -> DiagnosticError:
+    known = [n for n, e in module.exports.items() if isinstance(e, Defined)]
+    return _make_refusal(module, f"the module has no definition or theorem {name}", did_you_mean(name, known))
 
 
 def _make_refusal(module: ModuleInfo, message: str, hints: tuple[str, ...] = ()) -> DiagnosticError:

@@ -10,10 +10,10 @@ from msgspec import Struct, field
 
 from tlaverify.induction.assumptions.consistency import require_consistent
 from tlaverify.induction.assumptions.constants import Strength
-from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
 from tlaverify.induction.assumptions.model_assumptions import locate_instantiated_assumptions
 from tlaverify.induction.engine.turns import BudgetSpent, Cost, note_progress, pause
 from tlaverify.induction.finite.problem import TOO_LARGE
+from tlaverify.induction.problem.finiteness import IS_FINITE
 from tlaverify.induction.problem.problem import NotSearched, Problem
 from tlaverify.induction.question.context import NO_GOAL, QuestionContext
 from tlaverify.induction.question.goals import SafetyGoal

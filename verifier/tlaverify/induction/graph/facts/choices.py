@@ -7,11 +7,10 @@ from functools import partial
 from typing import NamedTuple
 
 from tlaverify.check.proofs.draft import ByProof, DraftStep
-from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
 from tlaverify.induction.graph.cells import deduplicate
 from tlaverify.induction.graph.facts.writer import FactWriter, OperatorFacts
 from tlaverify.induction.problem.choices import ChoiceOperator, choose_extremum
-from tlaverify.induction.problem.finiteness import find_cardinality, is_known_finite
+from tlaverify.induction.problem.finiteness import IS_FINITE, find_cardinality, is_known_finite
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.binders import forall, fresh, instantiate
 from tlaverify.kernel.mentions import symbols_in, variables_in

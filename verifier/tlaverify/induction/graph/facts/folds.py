@@ -21,9 +21,9 @@ from tlaverify.check.proofs.inline import as_one_proof
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.rename import renamed_text
 from tlaverify.encodings.folds import ELEMENT, VALUE
-from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
 from tlaverify.induction.graph.facts.laws import read_laws
 from tlaverify.induction.graph.facts.writer import FactWriter, OperatorFacts
+from tlaverify.induction.problem.finiteness import IS_FINITE
 from tlaverify.induction.problem.folds import FOLD_LEFT, FoldCall
 from tlaverify.kernel.binders import exists, forall, fresh
 from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in

@@ -6,8 +6,7 @@ from collections.abc import Callable, Iterable
 from typing import Final
 
 from tlaverify.induction.problem.counting import list_counted_sets
-from tlaverify.kernel.mentions import reached, variables_in
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.term import Apply, Term, is_builtin_of
 from tlaverify.models.systems.system import TransitionSystem
 
@@ -32,5 +31,5 @@ TRIGGERS: Final[tuple[tuple[Callable[[Term, TransitionSystem], bool], tuple[str,
 
 def list_triggered_facts(formulas: Iterable[Term], system: TransitionSystem) -> list[tuple[str, ...]]:
     """The groups of theorems for which the formulas, or their definitions, have a trigger."""
-    terms = [term for whole in reached(formulas, system.own) for term in subterms(whole)]
+    terms = list(reached_subterms(formulas, system.own))
     return [facts for is_trigger, facts in TRIGGERS if any(is_trigger(term, system) for term in terms)]

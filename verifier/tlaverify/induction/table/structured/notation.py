@@ -106,7 +106,7 @@ class Notation:
         return self._symbols[key]
 
     def make_parameters(
-        self, arguments: Sequence[Term], texts: Sequence[Term] | None = None, prefix: str = ""
+        self, arguments: Sequence[Term], texts: Sequence[Term] | None = None
     ) -> tuple[Apply, ...]:
         """A parameter for each argument, with a word of the user's.
 
@@ -117,7 +117,7 @@ class Notation:
         groups, params = (taken, self._scope.taken, self._reserved, self.builder.outline.above), []
         for argument in arguments:
             name = free_name(
-                prefix + _choose_word(argument), lambda n: is_keyword(n) or any(n in g for g in groups), "_"
+                _choose_word(argument), lambda n: is_keyword(n) or any(n in g for g in groups), "_"
             )
             taken.add(name)
             self._bound.add(name)

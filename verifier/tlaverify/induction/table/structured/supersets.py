@@ -11,8 +11,12 @@ from itertools import chain, permutations
 from typing import Final, TypeAlias
 
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof, DraftStep, StepsProof
-from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
-from tlaverify.induction.problem.finiteness import CARDINALITY, find_finite_sets, list_finiteness_premises
+from tlaverify.induction.problem.finiteness import (
+    CARDINALITY,
+    IS_FINITE,
+    find_finite_sets,
+    list_finiteness_premises,
+)
 from tlaverify.induction.table.structured.notation import Notation
 from tlaverify.induction.table.structured.sets import SetNames, is_size
 from tlaverify.induction.table.structured.variants import (

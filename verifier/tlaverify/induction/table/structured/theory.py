@@ -8,12 +8,11 @@ from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.check.proofs.module import ModuleUnit
-from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
 from tlaverify.induction.finite.constants import interpret_instance
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.facts.laws import read_laws
 from tlaverify.induction.graph.trials import CellTrials
-from tlaverify.induction.problem.finiteness import CARDINALITY
+from tlaverify.induction.problem.finiteness import CARDINALITY, IS_FINITE
 from tlaverify.induction.table.structured.forms import Forms
 from tlaverify.induction.table.structured.notation import Notation
 from tlaverify.induction.table.structured.sets import SetNames

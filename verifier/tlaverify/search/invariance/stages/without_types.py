@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 from typing import Final
 
-from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
 from tlaverify.induction.engine.turns import suspend_checkpoints
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.induction.problem.dependencies import get_dependencies
+from tlaverify.induction.problem.finiteness import IS_FINITE
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import variables_in

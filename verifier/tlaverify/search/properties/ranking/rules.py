@@ -15,7 +15,7 @@ from typing import TypeAlias
 
 from msgspec import Struct
 
-from tlaverify.induction.assumptions.missing_assumptions import IS_FINITE
+from tlaverify.induction.problem.finiteness import IS_FINITE
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Bound, Num, Term, builtin, conjunction, is_builtin, negation, ref
