@@ -23,7 +23,8 @@ VARIABLES q, S
 Max(a, b) == IF a > b THEN a ELSE b
 Front(s) == SubSeq(s, 1, Len(s) - 1)
 Any(T) == CHOOSE y \in T : TRUE
-RECURSIVE OfHead(_), OfLast(_), OfSet(_), Digits(_, _), Onto(_, _), Doubled(_), Reset(_), Sliced(_), Larger(_, _)
+RECURSIVE OfHead(_), OfLast(_), OfSet(_), Digits(_, _), Onto(_, _), Doubled(_), Reset(_)
+RECURSIVE Sliced(_), Larger(_, _)
 OfHead(s) == IF s = <<>> THEN 0 ELSE Max(Head(s), OfHead(Tail(s)))
 OfLast(s) == IF Len(s) = 0 THEN 0 ELSE Max(s[Len(s)], OfLast(Front(s)))
 OfSet(T) == IF T = {} THEN 0 ELSE Max(Any(T), OfSet(T \ {Any(T)}))
