@@ -54,7 +54,7 @@ class Typing(Struct, frozen=True):
     @property
     def plain(self) -> Term:
         r"""The conjunction of ``v \in S`` alone."""
-        return _make_typing(self.types).formula
+        return make_typing(self.types).formula
 
     def with_frozen(self, facts: tuple[Term, ...]) -> Typing:
         """The type invariant together with facts about frozen variables; this formula has no name."""
