@@ -23,9 +23,8 @@ def add_labels(algorithm: Algorithm, root: str) -> list[Statement]:
         labelling.block(unit.body, frozenset(), first=True)
     # the translator treats the main body as part of the last procedure
     labelling.block(algorithm.body, frozenset(), first=True)
-    for unit in (*algorithm.processes, *algorithm.procedures):
-        _mark(unit.body)
-    _mark(algorithm.body)
+    for body in algorithm.bodies:
+        _mark(body)
     return labelling.added
 
 

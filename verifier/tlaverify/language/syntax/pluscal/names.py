@@ -11,7 +11,7 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.language.syntax.pluscal.expressions import Expression, expression_of
-from tlaverify.language.syntax.pluscal.tree import Algorithm, Block, Declaration, Statement, Unit
+from tlaverify.language.syntax.pluscal.tree import Algorithm, Block, Statement, Unit, statements_in
 
 _GLOBAL, _LABEL, _PROCEDURE, _PROCESS, _OF_PROCESS, _OF_PROCEDURE, _PARAMETER = range(7)
 _VARIABLES: Final = frozenset({_GLOBAL, _OF_PROCESS, _OF_PROCEDURE, _PARAMETER})
@@ -80,11 +80,7 @@ class _Names:
             self._first.setdefault((context, name), entry)
 
     def _add_labels(self, context: str, block: Block) -> None:
-        for statement in block:
-            if statement.label:
-                self._add(_LABEL, context, statement.label)
-            for part in statement.blocks:
-                self._add_labels(context, part)
+        self._add(_LABEL, context, *(s.label for s in statements_in(block) if s.label))
 
     def _disambiguate(self) -> None:
         """Append ``_`` and a growing prefix of the context to a name until it is unique."""
@@ -111,16 +107,13 @@ class _Names:
         """Rename the unit and everything in it."""
         context = unit.name
         for declaration in (*unit.variables, *unit.parameters):
-            self._rename_declaration(declaration, context)
+            declaration.name = self._variable(context, declaration.name)
+            self._rename_in(declaration.value, context)
         self.rename_block(unit.body, context)
         unit.minus[:] = [self._get(_LABEL, context, label) for label in unit.minus]
         unit.plus[:] = [self._get(_LABEL, context, label) for label in unit.plus]
         unit.called = [self._get(_PROCEDURE, "", name) for name in unit.called]
         unit.name = self._get(_PROCEDURE if unit.identity is None else _PROCESS, "", context)
-
-    def _rename_declaration(self, declaration: Declaration, context: str) -> None:
-        declaration.name = self._variable(context, declaration.name)
-        self._rename_in(declaration.value, context)
 
     def _rename_in(self, expression: Expression, context: str) -> None:
         new = {name: self._variable(context, name) for name in set(expression.words)}
@@ -129,7 +122,7 @@ class _Names:
 
     def rename_block(self, block: Block, context: str) -> None:
         """Rename everything in these statements."""
-        for statement in block:
+        for statement in statements_in(block):
             self._rename_statement(statement, context)
 
     def _rename_statement(self, statement: Statement, context: str) -> None:
@@ -146,5 +139,3 @@ class _Names:
             names[:] = [self._get(_PROCEDURE, "", name) for name in names]
         for value in statement.values:
             self._rename_in(value, context)
-        for part in statement.blocks:
-            self.rename_block(part, context)
