@@ -132,7 +132,7 @@ def test_prover_pragmas_count_everywhere(tmp_path: Path) -> None:
     )
     entry = load_module(main, []).main.scope.lookup("Mine")
     assert isinstance(entry, Defined) and entry.backend is not None
-    assert (entry.backend.provers, entry.backend.arity) == (("smt", "zenon"), 1)
+    assert (entry.backend.provers, entry.arities) == (("smt", "zenon"), (0,))
 
 
 def test_a_file_that_hides_a_library_module_is_not_taken_for_it(tmp_path: Path) -> None:

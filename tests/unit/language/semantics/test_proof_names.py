@@ -96,7 +96,7 @@ def test_the_theorem_itself_is_no_fact_in_its_proof(proof: Make) -> None:
 def test_pragmas_and_modules(proof: Make) -> None:
     smt, timed, ptl, module = proof("<1>1. TRUE BY SMT, SMTT(60), PTL, MODULE M").facts(0)
     assert isinstance(smt, BackendFact) and smt.backend.provers == ("smt",)
-    assert isinstance(timed, BackendFact) and [show(a) for a in timed.args] == ["60"]
+    assert isinstance(timed, BackendFact) and timed.backend.name == "SMTT"
     assert isinstance(ptl, BackendFact) and ptl.backend.provers == ("ptl",)
     assert isinstance(module, ModuleFact)
     assert [e.name for e in module.entries] == ["Named", "Lemma", "Seq"]

@@ -56,8 +56,8 @@ def define_operator(
     backend = None
     if isinstance(unit, ast.OpDef):
         provers = prover_names(unit.pragma)
-        backend = Backend(unit.name, provers, len(params)) if provers else None
-    entry = Defined(definition, info, text, backend, unit.local)
+        backend = Backend(unit.name, provers) if provers else None
+    entry = Defined(definition, info, text, backend)
     new = scope.bind(unit.name, entry)
     elab.within(new)
     return new, entry
@@ -121,13 +121,13 @@ def run_units(
     units: Sequence[ast.Unit],
     scope: Scope,
     step: Callable[[ast.Unit, Scope], tuple[Scope, T]],
-    forward: Callable[[ast.Arity, tuple[int, ...], OperatorInfo, Scope], Forward],
+    local: Callable[[ast.Arity, OperatorInfo], Symbol] | None = None,
 ) -> tuple[Scope, list[T]]:
     """Elaborate units in order with ``step``.
 
     The levels of RECURSIVE operators are not known in advance.  So a RECURSIVE section is repeated until the
-    assumed levels equal the computed ones.  ``forward`` creates the entry that represents an operator until
-    its definition, from its declaration and the arities of its parameters.
+    assumed levels equal the computed ones.  In a LET, ``local`` creates the symbol that represents an
+    operator until its definition.
     """
     out: list[T] = []
     i = 0
@@ -146,7 +146,10 @@ def run_units(
             for op in ops:
                 if inner.lookup(op.name) is not None:
                     raise refuse("redefinition", f"`{op.name}` is already defined here", scope, op.span)
-                inner = inner.bind(op.name, forward(op, arities[op.name], assumed[op.name], inner))
+                info = assumed[op.name]
+                defined = Symbol(op.name, Kind.DEFINED, op.arity, info.level, inner.origin)
+                symbol = defined if local is None else local(op, info)
+                inner = inner.bind(op.name, Forward(symbol, info, arities[op.name], inner.place(op.span)))
             results = []
             for u in units[i : end + 1]:
                 if not isinstance(u, ast.RecursiveDecl):
@@ -211,10 +214,10 @@ def let_definitions(
 ) -> tuple[Scope, tuple[LetDef, ...]]:
     """Elaborate the definitions of a LET.  Their symbols and parameters are fresh variables."""
 
-    def forward(op: ast.Arity, arities: tuple[int, ...], info: OperatorInfo, inner: Scope) -> Forward:
+    def local(op: ast.Arity, info: OperatorInfo) -> Symbol:
         symbol = fresh(op.name, op.arity, level=info.level, rigid=False)
         elab.levels.enter(symbol, info)
-        return Forward(symbol, info, arities, inner.place(op.span))
+        return symbol
 
     def step(unit: ast.Unit, inner: Scope) -> tuple[Scope, LetDef | None]:
         if isinstance(unit, ast.InstanceDef):
@@ -245,5 +248,5 @@ def let_definitions(
         entry = LetDefined(symbol, info, tuple(p.arity for p in params), text, inner.place(unit.span))
         return inner.bind(unit.name, entry), LetDef(symbol, params, body, declared is not None)
 
-    inner, results = run_units(units, scope, step, forward)
+    inner, results = run_units(units, scope, step, local)
     return inner, tuple(d for d in results if d is not None)

@@ -17,7 +17,7 @@ from msgspec import Struct
 from tlaverify.kernel.declarations import local_constant
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.sequent import Definition, New, Sequent
-from tlaverify.kernel.term import Kind, Lambda, Symbol, Term, builtin, ref
+from tlaverify.kernel.term import Lambda, Symbol, Term, builtin, ref
 from tlaverify.language.semantics import statements
 from tlaverify.language.semantics.definitions import define_operator, run_units
 from tlaverify.language.semantics.expressions import Elaborator
@@ -30,10 +30,8 @@ from tlaverify.language.semantics.scope import (
     Defined,
     Entry,
     FactEntry,
-    Forward,
     InstanceEntry,
     ModuleEntry,
-    OperatorInfo,
     Scope,
     StepEntry,
     Text,
@@ -70,13 +68,11 @@ class BackendFact(Struct, frozen=True):
     """A TLAPS pragma: ``SMT``, ``SMTT(60)``, ``PTL``, ..."""
 
     backend: Backend
-    args: tuple[Term, ...]
 
 
 class ModuleFact(Struct, frozen=True):
     """``MODULE M``: all theorems and assumptions of M that are in scope."""
 
-    module: str
     entries: tuple[FactEntry, ...]
 
 
@@ -155,11 +151,7 @@ def define(
         new, entry = define_operator(elab, u, inner)
         return new, ((entry.definition,) if isinstance(entry, Defined) else ())
 
-    def forward(op: ast.Arity, arities: tuple[int, ...], info: OperatorInfo, inner: Scope) -> Forward:
-        symbol = Symbol(op.name, Kind.DEFINED, op.arity, info.level, inner.origin)
-        return Forward(symbol, info, arities, inner.place(op.span))
-
-    result, found = run_units(units, scope, step, forward)
+    result, found = run_units(units, scope, step)
     return result, tuple(d for ds in found for d in ds)
 
 
@@ -243,9 +235,7 @@ def resolve_fact(node: ast.Expr, scope: Scope) -> ResolvedFact:
                 scope,
                 bare.span,
             )
-        return ModuleFact(
-            entry.name, tuple(m for m in entry.members.values() if isinstance(m, FactEntry) and m.theorem)
-        )
+        return ModuleFact(tuple(m for m in entry.members.values() if isinstance(m, FactEntry) and m.theorem))
     entry, used, args = elab.resolve(bare, scope)
     if used < len(bare.path):
         found = select(elab, node=bare, entry=entry, used=used, arg_nodes=args, scope=scope)
@@ -272,8 +262,8 @@ def resolve_fact(node: ast.Expr, scope: Scope) -> ResolvedFact:
             stated = put(stated, values)
         return NamedFact(entry, stated)
     if isinstance(entry, Defined) and entry.backend is not None:
-        term = elab.apply(entry, args, bare, scope)
-        return BackendFact(entry.backend, getattr(term, "args", ()))
+        elab.apply(entry, args, bare, scope)  # refuses wrong arguments
+        return BackendFact(entry.backend)
     return FormulaFact(elab.apply(entry, args, bare, scope))
 
 
@@ -292,4 +282,4 @@ def _module_fact(name: str, node: ast.OpApp, scope: Scope) -> ModuleFact:
             node.span,
             hints=did_you_mean(name, known),
         )
-    return ModuleFact(name, entries)
+    return ModuleFact(entries)

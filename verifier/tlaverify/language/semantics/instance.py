@@ -87,7 +87,7 @@ class _Instance(ModuleInstance):
         node = self.node
         if node.name is None:
             return imported_names(members, scope, node.span)
-        return {node.name: InstanceEntry(node.name, node.module, self.params, members, node.local)}
+        return {node.name: InstanceEntry(node.name, node.module, self.params, members)}
 
     def members(self) -> dict[str, Entry]:
         """The module's names with the substitution applied."""
@@ -211,7 +211,7 @@ class _Inlined(Mapping[str, Entry]):
         except NotInstantiable as error:
             return Unsupported(name, work.reason(error))
         params = (*work.params, *own) if unchanged else own
-        return Meaning(lambda_(params, body) if params else body, len(params), entry.text)
+        return Meaning(lambda_(params, body) if params else body, entry.text)
 
     def __iter__(self) -> Iterator[str]:
         return iter(self._members)

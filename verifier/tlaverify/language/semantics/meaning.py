@@ -201,8 +201,6 @@ def _without_position(call: Apply) -> tuple[Term, ...]:
 def _more(levels: _Levels, symbols: Iterable[Symbol]) -> _Levels:
     """Add bound symbols.  Each gets a number that no symbol in scope has."""
     out = dict(levels)
-    next_level = max(levels.values(), default=-1) + 1
-    for symbol in symbols:
-        out[symbol] = next_level
-        next_level += 1
+    for level, symbol in enumerate(symbols, max(levels.values(), default=-1) + 1):
+        out[symbol] = level
     return out

@@ -35,8 +35,6 @@ from tlaverify.language.semantics.scope import (
     Defined,
     Entry,
     FactEntry,
-    Forward,
-    InstanceEntry,
     KnownStatement,
     ModuleEntry,
     OperatorInfo,
@@ -160,7 +158,7 @@ class _Module:
         scope = self._load_inner_instances(scope)
         units: list[Unit] = []
         try:
-            scope, found = run_units(self.node.units, scope, self._unit, self._forward)
+            scope, found = run_units(self.node.units, scope, self._unit)
             units = [u for u in found if u is not None]
         except DiagnosticError as error:
             self.problems.extend(error.diagnostics)
@@ -265,10 +263,6 @@ class _Module:
         optional = origin in ("FiniteSetsExt", "Folds", "Functions", "Bags") and origin != info.name
         return optional and any(key in _names_of(unit) for unit in self.node.units)
 
-    def _forward(self, op: ast.Arity, arities: tuple[int, ...], info: OperatorInfo, scope: Scope) -> Forward:
-        symbol = Symbol(op.name, Kind.DEFINED, op.arity, info.level, scope.origin)
-        return Forward(symbol, info, arities, scope.place(op.span))
-
     def _unit(self, unit: ast.Unit, scope: Scope) -> tuple[Scope, Unit | None]:
         self.elab.within(scope)
         # The definitions of a PlusCal translation may share their span.
@@ -319,15 +313,13 @@ class _Module:
     def _declare(self, unit: ast.ConstantDecl | ast.VariableDecl, scope: Scope) -> tuple[Scope, Unit]:
         constant = isinstance(unit, ast.ConstantDecl)
         kind, level = (Kind.CONSTANT, Level.CONSTANT) if constant else (Kind.VARIABLE, Level.STATE)
-        symbols = []
         for op in unit.ops if isinstance(unit, ast.ConstantDecl) else unit.names:
             span = op.span if op.span.line else unit.span
             self.elab.check_new(op.name, scope, span)
             symbol = declared_symbol(op.name, kind, op.arity, level, scope.origin)
             scope = scope.declare(op.name, symbol, scope.place(span))
             (self.constants if constant else self.variables)[symbol] = None
-            symbols.append(symbol)
-        return scope, DeclaredUnit(tuple(symbols), scope.place(unit.span))
+        return scope, DeclaredUnit(scope.place(unit.span))
 
     def _formula_symbol(
         self, name: str | None, stated: Term | Sequent, scope: Scope
@@ -422,10 +414,7 @@ class _Module:
         if unit.local:
             self.local.update(name for name in added if name not in scope.names)
             self.before_local = {n: scope.names[n] for n in added if n in scope.names} | self.before_local
-        entry = added.get(unit.name) if unit.name is not None else None
-        return new, InstanceUnit(
-            entry if isinstance(entry, InstanceEntry) else None, unit.module, scope.place(unit.span)
-        )
+        return new, InstanceUnit(unit.module, scope.place(unit.span))
 
     def _add_instantiated(self, assumes: Iterable[FactEntry]) -> None:
         """Keep one of equal copies, or their number doubles with each module that has two instances."""

@@ -26,7 +26,6 @@ if TYPE_CHECKING:
 class DeclaredUnit(Struct, frozen=True, eq=False):
     """CONSTANTS or VARIABLES."""
 
-    symbols: tuple[Symbol, ...]
     place: Place
 
 
@@ -38,9 +37,8 @@ class DefinedUnit(Struct, frozen=True, eq=False):
 
 
 class InstanceUnit(Struct, frozen=True, eq=False):
-    """``I == INSTANCE M`` (or plain INSTANCE, ``entry`` None)."""
+    """``I == INSTANCE M`` or a plain INSTANCE."""
 
-    entry: InstanceEntry | None
     module: str
     place: Place
 

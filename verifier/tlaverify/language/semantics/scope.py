@@ -93,7 +93,6 @@ class Backend(Struct, frozen=True, eq=False):
 
     name: str
     provers: tuple[str, ...]
-    arity: int = 0
 
 
 class Defined(Struct, frozen=True, eq=False):
@@ -103,7 +102,6 @@ class Defined(Struct, frozen=True, eq=False):
     info: OperatorInfo
     text: Text | None = None
     backend: Backend | None = None
-    local: bool = False
 
     @property
     def arities(self) -> tuple[int, ...]:
@@ -146,7 +144,6 @@ class Meaning(Struct, frozen=True, eq=False):
     """A name for a term or operator (Lambda): a member of an INSTANCE in a LET, or ``@`` in a proof."""
 
     term: Term
-    arity: int = 0
     text: Text | None = None
 
     @property
@@ -205,7 +202,6 @@ class FactEntry(Struct, frozen=True, eq=False):
     assumed: bool = False
     theorem: bool = True
     library: bool = False
-    local: bool = False
     in_proof: bool = False
 
     @property
@@ -250,7 +246,6 @@ class InstanceEntry(Struct, frozen=True, eq=False):
     module: str
     params: tuple[Symbol, ...]
     members: Mapping[str, Entry]
-    local: bool = False
 
 
 class ModuleEntry(Struct, frozen=True, eq=False):
