@@ -9,7 +9,7 @@ from msgspec import Struct, field
 from tlaverify.kernel.binders import ScopeError
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Cited, Definition, Hypothesis, Obligation, Place, Sequent
-from tlaverify.kernel.term import Kind, Level, Symbol, Term
+from tlaverify.kernel.term import Kind, Level, Symbol, Term, free_name
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.obligations.context import Context
@@ -118,10 +118,7 @@ class Emitter(Struct):
         self.emit(context, step, kind, place, goal=goal, extra=extra, suffix=suffix, rests=rests)
 
     def _name(self, wanted: str) -> str:
-        name, n = wanted, 1
-        while name in self._used:
-            n += 1
-            name = f"{wanted}{n}"
+        name = free_name(wanted, self._used.__contains__, first=2)
         self._used.add(name)
         return name
 

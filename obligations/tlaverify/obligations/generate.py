@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from msgspec import Struct
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.kernel.sequent import Cited, Obligation, Place, Sequent
+from tlaverify.kernel.sequent import Cited, Obligation, Sequent
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, builtin
 from tlaverify.language.semantics.program import (
@@ -42,14 +42,11 @@ class TheoremObligations(Struct, frozen=True):
 
     id         ``Module!Theorem``; ``name`` is the second part (``line 12`` for an unnamed theorem).
     keyword    THEOREM, LEMMA ..., or USE.
-    place      the theorem with its proof.
     """
 
     id: str
     name: str
     keyword: str
-    place: Place
-    statement: Term | Sequent | None
     obligations: tuple[Obligation, ...]
 
 
@@ -200,14 +197,7 @@ def _theorem(
     own = f"{module.name}!{unit.id}"
     emitter = Emitter(lost=lost)
     prove(context, proof, own, module.source.place(unit.node.statement.span), emitter, stated=unit.statement)
-    made = TheoremObligations(
-        id=own,
-        name=unit.id,
-        keyword=unit.keyword,
-        place=module.source.place(unit.node.span),
-        statement=unit.statement,
-        obligations=tuple(emitter.obligations),
-    )
+    made = TheoremObligations(own, unit.id, unit.keyword, tuple(emitter.obligations))
     return made, tuple(emitter.diagnostics)
 
 
@@ -225,14 +215,7 @@ def _refused(own: str, unit: RefusedUnit) -> TheoremObligations:
         visible=frozenset(),
         refused=unit.why,
     )
-    return TheoremObligations(
-        id=own,
-        name=unit.id,
-        keyword=unit.keyword,
-        place=unit.place,
-        statement=None,
-        obligations=(obligation,),
-    )
+    return TheoremObligations(own, unit.id, unit.keyword, (obligation,))
 
 
 def _use(module: ModuleInfo, unit: UseHideUnit, state: _State) -> tuple[_State, TheoremObligations | None]:
@@ -255,11 +238,4 @@ def _use(module: ModuleInfo, unit: UseHideUnit, state: _State) -> tuple[_State, 
     state = replace(state, facts=facts, visible=context.visible, backends=context.backends)
     if not emitter.obligations:
         return state, None
-    return state, TheoremObligations(
-        id=own,
-        name=name,
-        keyword="USE",
-        place=unit.place,
-        statement=None,
-        obligations=tuple(emitter.obligations),
-    )
+    return state, TheoremObligations(own, name, "USE", tuple(emitter.obligations))

@@ -318,9 +318,7 @@ class _Match:
 
     def _agree(self, op: Symbol, value: Lambda) -> bool:
         known = self._values.setdefault(op, value)
-        if known is value:
-            return True
-        return canonical(known) == canonical(value)
+        return known is value or canonical(known) == canonical(value)
 
     def _imitate(self, pattern: Apply, term: Term, pairs: dict[Symbol, Symbol]) -> bool:
         """Solve ``P(e) = Q(f)``: P is Q, and e is f.  Otherwise, if e is known, abstract it from the term."""

@@ -117,7 +117,7 @@ def _linear(term: Term) -> tuple[dict[Term, int], int]:
 
 
 def _upper_bound(call: Call, arg: Term) -> Term:
-    """An upper bound from ``call.given`` for a variable bound around the call; else ``arg`` itcall."""
+    """An upper bound from ``call.given`` for a variable bound around the call; else ``arg`` itself."""
     if not isinstance(arg, Apply) or arg.op not in call.inner:
         return arg
     bounds: dict[str, Term] = {}

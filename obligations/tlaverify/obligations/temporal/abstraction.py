@@ -75,13 +75,11 @@ from tlaverify.obligations.temporal.unprime import unprime
 class Abstraction(Struct, frozen=True):
     """A propositional formula that is unsatisfiable only if the obligation is valid.
 
-    atoms         maps each atom to its formula.
     rigid         the atoms whose truth values never change.
     side_queries  the formula uses facts about ENABLED, which hold if these queries are unsatisfiable.
     """
 
     formula: Formula
-    atoms: Mapping[str, Term]
     rigid: frozenset[str]
     side_queries: tuple[str, ...]
 
@@ -108,7 +106,7 @@ def abstract_obligation(obligation: Obligation) -> Abstraction:
         enabled |= dict(list(abstractor.guarded.items())[: max(0, MAX_ACTIONS - len(enabled))])
     rules = enabled_facts(enabled, abstractor.expanded, facts, frozenset(abstractor.rigid))
     formula = conj((*(f.formula for f in facts), *rules, not_(goal)))
-    return Abstraction(formula, dict(abstractor.atoms), frozenset(abstractor.rigid), tuple(rules.values()))
+    return Abstraction(formula, frozenset(abstractor.rigid), tuple(rules.values()))
 
 
 class Abstractor:
