@@ -13,8 +13,8 @@ from msgspec import Struct
 from tlaverify.explain.citations.additions import Prover
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.hypotheses import restate
-from tlaverify.kernel.mentions import reached
-from tlaverify.kernel.rewrite import replace_terms, subterms
+from tlaverify.kernel.mentions import reached_subterms
+from tlaverify.kernel.rewrite import replace_terms
 from tlaverify.kernel.sequent import Hypothesis, New, Obligation, Sequent
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Level, Term, builtin, conjunction, is_builtin
@@ -65,10 +65,7 @@ def _squares(obligation: Obligation) -> Iterator[Apply]:
     """The formulas ``[A]_v`` that the obligation mentions, directly or through visible definitions."""
     shown = {s: d for s, d in obligation.definitions.items() if s in obligation.visible}
     stated = terms_of([obligation.goal, *(h.statement for h in obligation.hypotheses)])
-    for whole in reached(stated, shown):
-        for term in subterms(whole):
-            if isinstance(term, Apply) and is_builtin(term, "[]_"):
-                yield term
+    return (term for term in reached_subterms(stated, shown) if is_builtin(term, "[]_"))
 
 
 def _with(fact: Hypothesis, values: Mapping[Term, Term]) -> Hypothesis:

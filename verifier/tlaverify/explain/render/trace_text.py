@@ -9,7 +9,7 @@ from typing import Any
 from msgspec import Struct
 
 from tlaverify.explain.counterexample.names import fields_in, rename_model_values
-from tlaverify.explain.layout import Layout
+from tlaverify.explain.layout import Layout, wrap_text
 from tlaverify.explain.render.itf import itf_states
 from tlaverify.explain.render.json_types import Itf
 from tlaverify.explain.render.text import WIDTH, action_text, changes, section
@@ -63,10 +63,7 @@ def path_lines(trace: Trace, first: str, width: int = WIDTH) -> list[str]:
     out += section(layout, first, states[0])
     pairs = zip(trace.actions, states, states[1:], strict=False)
     for number, (action, before, after) in enumerate(pairs, 1):
-        step = f"  {number}. {action_text(action, whole=True)}"
-        heading = textwrap.wrap(
-            step, width, subsequent_indent=" " * 8, break_long_words=False, break_on_hyphens=False
-        )
+        heading = wrap_text(f"  {number}. {action_text(action, whole=True)}", width, 0, 8)
         out += ["", *heading, *changes(layout, before, after)]
     if trace.loop is not None:
         out += ["", f"  the behaviour {loop_phrase(trace)}"]

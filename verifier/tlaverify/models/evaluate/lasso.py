@@ -46,11 +46,6 @@ def always(frame: Frame, test: _Test) -> Truth:
     return _ENDLESS if future is None else all_of(map(test, future[0]))
 
 
-def _eventually(frame: Frame, test: _Test) -> Truth:
-    future = _future(frame)
-    return _ENDLESS if future is None else any_of(map(test, future[0]))
-
-
 class LassoMachine(Machine):
     r"""A machine that also evaluates ``[]``, ``<>``, ``~>``, WF and SF.  ``-+->`` and ``\EE`` are Undefined.
 
@@ -69,7 +64,8 @@ class LassoMachine(Machine):
         return always(frame, lambda later: self.truth(args[0], env, later))
 
     def _eventually(self, args: tuple[Term, ...], env: Env, frame: Frame) -> Truth:
-        return _eventually(frame, lambda later: self.truth(args[0], env, later))
+        future = _future(frame)
+        return _ENDLESS if future is None else any_of(self.truth(args[0], env, later) for later in future[0])
 
     def _leads_to(self, args: tuple[Term, ...], env: Env, frame: Frame) -> Truth:
         return self._always((builtin("=>", args[0], builtin("<>", args[1])),), env, frame)

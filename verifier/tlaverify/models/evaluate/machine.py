@@ -67,7 +67,7 @@ class Machine:
         if isinstance(term, Bind):
             return bind(self, term, env, frame)
         if isinstance(term, Let):
-            return self._let(term, env, frame)
+            return self.value(term.body, self.opened(term, env), frame)
         if isinstance(term, Decimal):
             whole, _, part = term.text.partition(".")
             return Undefined("a real number") if part.strip("0") else int(whole or "0")
@@ -201,9 +201,6 @@ class Machine:
             return values
         found: Result = meaning(values)
         return found
-
-    def _let(self, term: Let, env: Env, frame: Frame) -> Result:
-        return self.value(term.body, self.opened(term, env), frame)
 
     def opened(self, term: Let, env: Env) -> Env:
         """The environment for the body of a LET."""

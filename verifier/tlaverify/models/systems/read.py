@@ -70,9 +70,10 @@ def read_system(module: ModuleInfo, name: str = "") -> TransitionSystem:
     init, relation = _definition(module, "Init"), _definition(module, "Next")
     if init is not None and relation is not None:
         return system_of(module, *(ref(d.definition.symbol) for d in (init, relation)))
-    place = module.source.place(module.node.span)
     hints = ("write Spec == Init /\\ [][Next]_vars",)
-    raise error_at("specification", f"module {module.name} specifies no behaviours", place, hints=hints)
+    raise error_at(
+        "specification", f"module {module.name} specifies no behaviours", module.place, hints=hints
+    )
 
 
 def _shown(module: ModuleInfo, term: Term) -> str:
@@ -82,10 +83,9 @@ def _shown(module: ModuleInfo, term: Term) -> str:
 def system_of(module: ModuleInfo, init: Term, relation: Term) -> TransitionSystem:
     """The system of an initial predicate and a next-state relation, with all variables as subscript."""
     subscript = builtin("<<>>", *(ref(v) for v in module.variables))
-    place = module.source.place(module.node.span)
     parts = _Parts([init], [(relation, subscript)])
     whole = builtin("/\\", init, builtin("[]", builtin("[]_", relation, subscript)))
-    return _system(module, f"{_shown(module, init)}, {_shown(module, relation)}", whole, parts, place)
+    return _system(module, f"{_shown(module, init)}, {_shown(module, relation)}", whole, parts, module.place)
 
 
 def in_module(system: TransitionSystem, module: ModuleInfo) -> TransitionSystem:
@@ -229,13 +229,12 @@ def _named(module: ModuleInfo, name: str) -> tuple[Term, Place]:
         raise error_at("specification", message, theorem.place, hints=("Spec => []P is one",))
     defined = [n for n, e in module.exports.items() if isinstance(e, Defined)]
     hints = did_you_mean(name, [*defined, *(t.id for t in module.theorems)])
-    place = module.source.place(module.node.span)
     message = f"module {module.name} defines no `{name}` without parameters"
-    raise error_at("unknown-identifier", message, place, hints=hints)
+    raise error_at("unknown-identifier", message, module.place, hints=hints)
 
 
 def _place(module: ModuleInfo, entry: Defined) -> Place:
-    return entry.definition.place or module.source.place(module.node.span)
+    return entry.definition.place or module.place
 
 
 class _Parts(Struct):
@@ -322,12 +321,11 @@ def _system(module: ModuleInfo, name: str, whole: Term, parts: _Parts, place: Pl
     else:
         relation = builtin("/\\", *(builtin("[]_", a, v) for a, v in parts.steps))
         subscript = builtin("<<>>", *(v for _, v in parts.steps))
-    init = parts.init[0] if len(parts.init) == 1 else builtin("/\\", *parts.init)
     actions = actions_of(module, relation, place)
     return TransitionSystem(
         name,
         module,
-        init,
+        conjunction(parts.init),
         next=relation,
         subscript=subscript,
         fairness=tuple(parts.fairness),

@@ -17,7 +17,7 @@ from collections.abc import Iterator, Sequence, Set
 from typing import Final, TypeVar
 
 from tlaverify.kernel.binders import exists, open_bind
-from tlaverify.kernel.mentions import mentions_next, reached, reached_subterms, symbols_in, variables_in
+from tlaverify.kernel.mentions import mentions_next, reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.rewrite import map_children, replace_terms, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.structs import replace
@@ -204,7 +204,7 @@ class _Slicer(_Eraser):
 
     def _assigns(self, action: Term) -> bool:
         """Whether the action primes anything but the dropped variables."""
-        terms = (t for whole in reached([action], self._definitions) for t in subterms(whole))
+        terms = reached_subterms([action], self._definitions)
         return any(is_builtin(t, "'") and t not in self._primed for t in terms)
 
 

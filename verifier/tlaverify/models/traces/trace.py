@@ -143,7 +143,7 @@ def action_between(instance: Instance, number: int, before: State, after: State)
         parameters = [b.symbol for b in action.parameters]
         functions = [instance.function(argument, parameters) for argument in call.args]
         found = tuple(instance.call(function, before, *found) for function in functions)
-    return ActionTaken(action.name, tuple(v for v in found))
+    return ActionTaken(action.name, tuple(found))
 
 
 def chosen_values(instance: Instance) -> dict[str, str]:
@@ -157,9 +157,7 @@ def chosen_values(instance: Instance) -> dict[str, str]:
         if isinstance(body, Bind) and body.binder is Binder.CHOOSE and body.bounds[0].domain is None:
             try:
                 value = instance.value(ref(symbol))
-            except (
-                NotExplored
-            ):  # it is another kind of CHOOSE, or a recursive function with an infinite domain
+            except NotExplored:  # another kind of CHOOSE, or a recursive function with an infinite domain
                 continue
             if isinstance(value, Model):
                 out.setdefault(value.name, symbol.name)
