@@ -101,9 +101,10 @@ def read_fold(body: Term, calls: Mapping[Term, Mapping[Symbol, Term]]) -> Fold |
 
 
 def _tests_emptiness(test: Term) -> bool:
-    """Whether it mentions an empty collection or 0, or has the form ``n < 1`` or ``1 <= n``."""
+    r"""Whether it mentions an empty collection or 0, or is ``n < 1``, ``1 <= n`` or ``\E x \in S : TRUE``."""
     return any(
         term in _EMPTY.values()
+        or (isinstance(term, Bind) and term.binder is Binder.EXISTS and is_builtin(term.body, "TRUE"))
         or (is_builtin(term, "<") and term.args[1] == Num(1))
         or (is_builtin(term, "<=") and term.args[0] == Num(1))
         for term in subterms(test)

@@ -66,4 +66,9 @@ Positive(q) == CASE q = <<>> -> 0 [] q # <<>> /\ Head(q) > 0 -> Head(q) + Positi
 \* other spellings of the test and of the rest
 THEOREM SmsSliced == ASSUME NEW q \in Seq(Int), NEW x \in Int PROVE Sliced(Append(q, x)) = Sliced(q) + x BY DEF Sliced
 THEOREM SmsPositive == ASSUME NEW q \in Seq(Int), NEW x \in Nat PROVE Positive(Append(q, x)) = Positive(q) + x BY DEF Positive
+RECURSIVE Skip(_)
+Skip(q) == IF q = <<>> \/ Head(q) > 0 THEN q ELSE Skip(Tail(q))
+\* a recursion that is no sum leaves the laws of the others alone
+THEOREM SmsSkip == ASSUME NEW q \in Seq(Int), NEW x \in Int, NEW r, r = Skip(q)
+                   PROVE Sliced(Append(q, x)) = Sliced(q) + x BY DEF Sliced, Skip
 ====

@@ -33,6 +33,9 @@ Onto(T, a) == IF T = {} THEN a ELSE Onto(T \ {Any(T)}, Max(a, Any(T)))
 Doubled(s) == IF s = <<>> THEN <<>> ELSE <<2 * Head(s)>> \o Doubled(Tail(s))
 Reset(s) == IF s = <<>> THEN 0 ELSE IF Head(s) > 9 THEN 0 ELSE Max(Head(s), Reset(Tail(s)))
 Empty == <<>>
+Zero == 0
+RECURSIVE Named(_)
+Named(s) == IF Len(s) = Zero THEN 0 ELSE Max(s[1], Named(Tail(s)))
 Sliced(s) == IF s = Empty THEN 0 ELSE Max(s[1], Sliced(SubSeq(s, 2, Len(s))))
 Larger(s, a) ==
   IF Len(s) < 1 THEN a ELSE IF Head(s) > a THEN Larger(Tail(s), Head(s)) ELSE Larger(Tail(s), a)
@@ -64,6 +67,7 @@ def find_proved_facts(call: str, folder: Path, module: str = MODULE) -> str:
         ("Digits(q, 0)", "Digits(Append(q, e), 0) = 2 * Digits(q, 0) + e"),
         ("Onto(S, 0)", r"Onto(S \cup {e}, 0) = Max(Onto(S, 0), e)"),
         ("Sliced(q)", "Sliced(Append(q, e)) = Max(e, Sliced(q))"),
+        ("Named(q)", "Named(Append(q, e)) = Max(e, Named(q))"),
         ("Larger(q, 0)", "Larger(Append(q, e), 0) ="),
         ("Doubled(q)", "Len(Doubled(q)) <= Len(q)"),
     ],

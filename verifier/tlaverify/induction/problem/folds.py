@@ -17,7 +17,18 @@ from tlaverify.kernel.binders import instantiate, open_bind, placeholder
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import beta, children, expand_call, map_children, substitute, subterms
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Bind, Lambda, Num, Symbol, Term, is_builtin, ref
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Lambda,
+    Num,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.recursion.facts import is_recursive_function
@@ -150,7 +161,9 @@ def _inline_helpers(term: Term, collection: Term, definitions: _Definitions) -> 
     term = unfold_head(term, {})
     if isinstance(term, Apply) and collection in term.args:
         term = unfold_head(term, definitions)
-    if isinstance(term, Apply) and collection in term.args and term.op.name in ("=", "\\"):
+    if is_builtin_of(term, ("=", "\\")) and not {collection, builtin("Len", collection)}.isdisjoint(
+        term.args
+    ):
         term = map_children(term, partial(unfold_head, definitions=definitions))
     return map_children(term, partial(_inline_helpers, collection=collection, definitions=definitions))
 

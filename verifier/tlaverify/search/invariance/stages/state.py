@@ -140,6 +140,7 @@ class InferenceRun(Struct, dict=True):
     widened    whether the types had to be widened, because steps may leave their intervals.
     implied_by  the number of proved conjuncts that did not imply the goal when that was last tried.
     ended      by the name of each stage that has ended, the number of lemmas that were proved by then.
+    variants   the learners' problems: first the goal's cone of influence, if it is smaller, and then all.
     syntheses  the searches that have started, by strategy and index in ``variants``; None if one has ended.
     closed     the indices of the variants for which no further strategy is started.
     best       the result to report if nothing is proved.
@@ -159,6 +160,7 @@ class InferenceRun(Struct, dict=True):
     widened: bool = False
     implied_by: int = 0
     ended: dict[str, int] = field(default_factory=dict)
+    variants: tuple[Problem, ...] = ()
     syntheses: dict[tuple[str, int], Synthesis | None] = field(default_factory=dict)
     closed: set[int] = field(default_factory=set)
     best: Synthesised | Inconclusive | None = None
@@ -254,11 +256,7 @@ class InferenceRun(Struct, dict=True):
     def has_large_helpers(self) -> bool:
         return bool(find_large_helpers(self.problem.system, self.problem.related or (self.problem.goal,)))
 
-    @cached_property
-    def variants(self) -> tuple[Problem, ...]:
-        """The problems to search: first the goal's cone of influence, if it is smaller, and then all.
-
-        An unread variable multiplies the states and the atoms, but some invariants need a history variable.
-        """
+    def choose_variants(self) -> None:
+        """An unread variable multiplies states and atoms, but some invariants need a history variable."""
         cone = self.shared.reduce_to_cone(self.problem)
-        return (cone,) if cone is self.problem else (cone, self.problem)
+        self.variants = (cone,) if cone is self.problem else (cone, self.problem)

@@ -97,6 +97,7 @@ def take_turn(
     rounds = strategy.first_rounds if first else math.inf
     if not run.syntheses:
         yield from _prepare_types(run)
+        run.choose_variants()
     for variant in range(len(run.variants)):
         if first:
             pause(Cost.FALLBACK if variant else Cost.SEARCH)
