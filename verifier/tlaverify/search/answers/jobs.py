@@ -141,10 +141,12 @@ class ProofJobs:
         else:
             scheduler = Scheduler(budget, patience=budget * _PATIENCE, head_start=budget * _HEAD_START)
 
+        # Proofs without lemmas go first.  Many goals also share random walks, which find deep bugs.
+        delay = _PROPERTY_DELAY if len(checks) > _FEW_CHECKS else Cost.FULL_PROOF
+
         def explore() -> None:
             self._known.explore(first_states, _FIRST_SECONDS)
-            # Proofs without lemmas go first.  Many goals also share random walks, which find deep bugs.
-            pause(_PROPERTY_DELAY if len(checks) > _FEW_CHECKS else Cost.FULL_PROOF)
+            pause(delay)
             # Named invariants get no further states before they pass.
             seconds = SECONDS_BEFORE_PASSING if self._question.properties else EAGER_SECONDS
             while scheduler.searching and self._known.exploration is not None:
@@ -153,7 +155,8 @@ class ProofJobs:
                     break
 
         def rank(seconds: float) -> float:
-            return _SEARCH_WEIGHT * seconds / max(1, len(checks))
+            is_awaited = any(map(self._known.is_refuted_by_search, checks))  # by a trace with other constants
+            return _SEARCH_WEIGHT * seconds / max(1, len(checks)) - (delay if is_awaited else 0)
 
         scheduler.add(ScheduledJob(explore, shares="states", rank=rank, budgeted=False))
         for check in checks:
