@@ -147,12 +147,10 @@ class RunResult(Struct, frozen=True):
 
     interrupted  Ctrl-C (KeyboardInterrupt) stopped the run; the rest is ``Unknown("interrupted")``.
     stopped      ``fail_fast`` stopped the run.
-    seconds      wall time of the run.
     restarts     how many worker processes died and were replaced.
     """
 
     results: tuple[Result, ...]
     interrupted: bool = False
     stopped: bool = False
-    seconds: float = 0.0
     restarts: int = 0

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import nullcontext
 from functools import partial
@@ -50,7 +49,6 @@ def run(
     Raises ValueError for invalid options (unknown solver or portfolio, jobs < 1).
     """
     chosen = options or Options()
-    started = time.perf_counter()
 
     outcomes: list[Result | None] = [None] * len(obligations)
     stopped = interrupted = False
@@ -89,7 +87,7 @@ def run(
     kept = tuple(r for r in outcomes if r is not None)
     if not interrupted:
         charge(Operation.SOLVER_MICROSECOND, sum(map(nominal_microseconds, kept)))
-    return RunResult(kept, interrupted, stopped, time.perf_counter() - started, restarts)
+    return RunResult(kept, interrupted, stopped, restarts)
 
 
 def run_or_raise(

@@ -175,7 +175,6 @@ class Run(Struct, frozen=True):
     wall_s: float = 0.0
     interrupted: bool = False
     stopped: bool = False
-    notes: tuple[str, ...] = field(default=())
     tested: tuple[str, ...] | None = None
 
     @property

@@ -48,7 +48,6 @@ class OperatorFacts(Struct, frozen=True):
     extends        the library modules that the units need.
     """
 
-    site: Site
     units: tuple[ModuleUnit, ...]
     value: str
     change: str
@@ -161,6 +160,4 @@ class FactWriter:
         scopes = {symbol.scope for symbol in symbols_in(statement)}  # the user may have an own Cardinality
         counts = "FiniteSets" in scopes or "IsFiniteSet" in words_in(value.text())
         extends = ("Integers", "FiniteSets") if counts else ("Integers",)
-        return OperatorFacts(
-            self.site, units, names["Value"], names["Change"], helpers, folded=folded, extends=extends
-        )
+        return OperatorFacts(units, names["Value"], names["Change"], helpers, folded=folded, extends=extends)
