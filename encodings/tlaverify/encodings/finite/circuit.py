@@ -222,16 +222,13 @@ class Circuit:
             self._groups.update((lit, every) for lit in out)
         return out
 
-    def script(
-        self, asserted: Sequence[Lit], written: set[int] | None = None, named: Sequence[Lit] = ()
-    ) -> str:
+    def script(self, asserted: Sequence[Lit], written: set[int], named: Sequence[Lit] = ()) -> str:
         """SMT-LIB text that declares every input and asserts the literals.
 
         written  the nodes that earlier scripts of this circuit have declared.  They are not declared again,
                  and the nodes of this script are added.
         named    further literals to define.
         """
-        written = set() if written is None else written
         reached: set[int] = set()
         stack = [abs(a) for a in (*asserted, *named)]
         while stack:

@@ -19,8 +19,7 @@ from tlaverify.encodings.finite.symbolic import (
     split,
 )
 from tlaverify.kernel.binders import fresh
-from tlaverify.kernel.mentions import reached
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Lambda, Symbol, Term, is_builtin, is_builtin_of, ref
 from tlaverify.models.evaluate.values import Value
 
@@ -72,7 +71,7 @@ def _may_prime_argument(grounder: Grounder, operator: SymbolicClosure) -> bool:
     """A circuit that only proposes counterexamples may overlook the primes on terms such as ``x'``."""
     if not operator.mask & PRIME:
         return False
-    terms = (part for whole in reached([operator.term], grounder.definitions) for part in subterms(whole))
+    terms = reached_subterms([operator.term], grounder.definitions)
     return grounder.has_integers or any(is_builtin_of(t, _ABOUT_NEXT_STATE) and t.free for t in terms)
 
 

@@ -17,8 +17,9 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.encodings.finite.circuit import TRUE, Assignment, Circuit, Lit
+from tlaverify.encodings.finite.combine import elements_of
 from tlaverify.encodings.finite.elements import pick_among, pick_element
-from tlaverify.encodings.finite.environment import SymbolicFrame
+from tlaverify.encodings.finite.environment import Env, SymbolicFrame
 from tlaverify.encodings.finite.ground import Grounder, Limits, Precision
 from tlaverify.encodings.finite.step import StepBuilder
 from tlaverify.encodings.finite.symbolic import (
@@ -40,7 +41,7 @@ from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Bind, Kind, Str, Symbol, Term, conjunction
 from tlaverify.models.evaluate import values
-from tlaverify.models.evaluate.values import ORDER, Model, Value
+from tlaverify.models.evaluate.values import Model, Value
 
 
 class SearchBounds(Struct, frozen=True):
@@ -123,7 +124,6 @@ class Unknowns:
         self.grounder.limits = Limits(length=scope.longest, elements=scope.longest, depth=scope.depth)
         self.next: Final = SymbolicFrame({}, None)
         self.now: Final = SymbolicFrame({}, self.next)
-        self._definitions: Final = definitions
         self._tables: dict[Symbol, dict[tuple[Value, ...], Symbolic]] = {}
         self._type_facts: Final = TypeFacts(facts, goal, definitions)
         self._actions: Final = self._type_facts.list_actions()
@@ -131,16 +131,12 @@ class Unknowns:
         self.free_variables = False
         """Whether the action leaves a variable without a next value in one of its cases."""
         self.sizes: list[Lit] = []
+        """The inputs that decide membership in the unknown sets of the variables."""
         self.as_model_values: list[Lit] = []
         """The literals that give a model value to each constant without a type, such as ``NULL``."""
         self.grounder.operators = self._operator
         self.grounder.strings = self._type_facts.strings()
         self._make([s for s in declared if s.kind in (Kind.CONSTANT, Kind.VARIABLE)])
-
-    @property
-    def memberships(self) -> list[Lit]:
-        """The inputs that decide membership in unknown sets. ``sizes`` has those of variables."""
-        return self.grounder.memberships
 
     def _make(self, symbols: list[Symbol]) -> None:
         used = self._type_facts.symbols_of(self._type_facts.terms)
@@ -175,7 +171,7 @@ class Unknowns:
 
     def _choose_prefixes(self, sets: Iterable[Symbol], declared: Iterable[Symbol]) -> dict[Symbol, str]:
         """The elements of Acceptors are ``a1, a2``, or ``acc1, acc2`` if the obligation has a name ``a1``."""
-        used = symbols_in(conjunction(self._type_facts.terms), self._definitions)
+        used = symbols_in(conjunction(self._type_facts.terms), self.grounder.definitions)
         taken = {s.name.partition("!")[0] for s in (*declared, *used)}  # a Skolem constant is ``a1!0``
         prefixes = {}
         for s in sorted(sets, key=lambda s: (len(s.name), s.name)):
@@ -201,7 +197,7 @@ class Unknowns:
         """Another unknown of the variable's type, with one more number."""
         self.grounder.set_integers(self.scope.integers(more=1))
         try:
-            return self._unknown(self._type_facts.typing_fact(variable), self.now)
+            return self._unknown(self._type_facts.typing_fact(variable))
         finally:
             self.grounder.set_integers(self.scope.integers())
 
@@ -210,67 +206,58 @@ class Unknowns:
 
     def _add(self, symbol: Symbol, fact: tuple[str, Term] | None) -> None:
         if symbol.kind is Kind.CONSTANT:
-            unknown = self.grounder.constants[symbol] = self._unknown(fact, self.now)
+            unknown = self.grounder.constants[symbol] = self._unknown(fact)
             if fact is None and isinstance(unknown, Choice):
                 self.as_model_values += (-lit for v, lit in unknown.items.items() if not isinstance(v, Model))
             return
-        before = len(self.memberships)
+        before = len(self.grounder.memberships)
         if fact is None and self._type_facts.is_set(symbol):
             self.now.state[symbol] = self._subset_of(frozenset(self._everything()))
         else:
-            self.now.state[symbol] = self._unknown(fact, self.now)
-        self.sizes.extend(self.memberships[before:])
+            self.now.state[symbol] = self._unknown(fact)
+        self.sizes.extend(self.grounder.memberships[before:])
 
     def _ready(self, symbol: Symbol) -> bool:
         fact = self._type_facts.typing_fact(symbol)
-        return fact is not None and not self._missing([fact[1]])
-
-    def _missing(self, terms: Iterable[Term]) -> bool:
-        return any(
-            s.arity == 0 and s not in self.grounder.constants and s not in self.now.state
-            for s in self._type_facts.symbols_of(terms)
+        return fact is not None and all(
+            s.arity or s in self.grounder.constants or s in self.now.state
+            for s in self._type_facts.symbols_of([fact[1]])
         )
 
-    def _unknown(self, fact: tuple[str, Term] | None, frame: SymbolicFrame) -> Symbolic:
+    def _unknown(self, fact: tuple[str, Term] | None) -> Symbolic:
         """A new unknown of the type that the fact gives."""
         if fact is None:
             return pick_among(self.grounder, self._everything())
         relation, term = fact
         if relation == "pointwise":
-            return self._pointwise(term, frame)
-        found = self.grounder.value(term, {}, frame)
-        if found is None:
-            raise TooLarge
+            return self._pointwise(term)
+        found = self._require_value(term, {})
         if relation == "=":
             return found
         return self._subset_of(found) if relation == "\\subseteq" else pick_element(self.grounder, found)
 
-    def _pointwise(self, term: Term, frame: SymbolicFrame) -> Symbolic:
+    def _require_value(self, term: Term, env: Env) -> Symbolic:
+        if (found := self.grounder.value(term, env, self.now)) is None:
+            raise TooLarge
+        return found
+
+    def _pointwise(self, term: Term) -> Symbolic:
         """A function whose value for each argument is in a set that depends on the argument."""
         assert isinstance(term, Bind)
         bound = term.bounds[0]
         assert bound.domain is not None
-        domain = self.grounder.value(bound.domain, {}, frame)
-        if domain is None:
-            raise TooLarge
-        out: dict[Value, Symbolic] = {}
-        guards: dict[Value, Lit] = {}
-        for key, guard in self.grounder.list_keys(domain)[0].items():
-            within = self.grounder.value(term.body, {bound.symbol: key}, frame)
-            if within is None:
-                raise TooLarge
-            out[key] = pick_element(self.grounder, within)
-            if guard != TRUE:
-                guards[key] = guard
-        return SymbolicFunction(out, guards)
+        keys, _ = self.grounder.list_keys(self._require_value(bound.domain, {}))
+        return SymbolicFunction(
+            {k: pick_element(self.grounder, self._require_value(term.body, {bound.symbol: k})) for k in keys},
+            {key: guard for key, guard in keys.items() if guard != TRUE},
+        )
 
     def _everything(self) -> list[Value]:
         """A few values of each kind that occurs."""
         out: dict[Value, None] = {}
         for c in self.grounder.constants.values():
-            stock = ORDER.sorted(c) if isinstance(c, frozenset) else getattr(c, "items", ())
             if isinstance(c, (frozenset, SymbolicSet)):
-                out.update(dict.fromkeys(v for v in stock if isinstance(v, Model)))
+                out.update(dict.fromkeys(v for v, _ in elements_of(c) if isinstance(v, Model)))
         for n in self.scope.integers()[1:]:
             out[n] = None
         for t in self._type_facts.terms:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import Final
 
@@ -15,6 +15,7 @@ from tlaverify.kernel.term import (
     Apply,
     Bind,
     Binder,
+    Bound,
     Kind,
     Level,
     Str,
@@ -78,9 +79,8 @@ class TypeFacts:
         return self._split(b for b in bodies if isinstance(b, Apply))
 
     def _typing_in(
-        self, symbol: Symbol, facts: Iterable[Term], relations: Container[str] = ("\\in", "\\subseteq", "=")
+        self, symbol: Symbol, facts: Sequence[Term], relations: Container[str] = ("\\in", "\\subseteq", "=")
     ) -> tuple[str, Term] | None:
-        facts = list(facts)
         for fact in facts:
             if is_builtin_of(fact, relations):
                 left, right = fact.args
@@ -94,10 +94,7 @@ class TypeFacts:
 
     def _family_typing(self, symbol: Symbol, facts: Iterable[Term]) -> tuple[str, Term] | None:
         r"""Read ``\A q \in Quorum : q \subseteq S`` as ``Quorum \subseteq SUBSET S``, for a constant."""
-        for fact in facts if symbol.kind is Kind.CONSTANT else ():
-            if not isinstance(fact, Bind) or fact.binder is not Binder.FORALL or len(fact.bounds) != 1:
-                continue
-            (bound,), body = open_bind(fact)
+        for bound, body in _open_universals(facts if symbol.kind is Kind.CONSTANT else ()):
             if bound.domain != ref(symbol):
                 continue
             for member, base in (part.args for part in conjuncts(body) if is_builtin(part, "\\subseteq")):
@@ -108,21 +105,10 @@ class TypeFacts:
 
     def _pointwise_typing(self, symbol: Symbol, facts: Iterable[Term]) -> tuple[str, Term] | None:
         r"""Find a fact ``\A x \in S : f[x] \in T`` about f; return ``("pointwise", [x \in S |-> T])``."""
-        for fact in facts:
-            if not isinstance(fact, Bind) or fact.binder is not Binder.FORALL or len(fact.bounds) != 1:
-                continue
-            (bound,), body = open_bind(fact)
-            if bound.domain is None:
-                continue
-            for part in conjuncts(body):
-                if not is_builtin(part, "\\in"):
-                    continue
-                left, right = part.args
-                if not is_builtin(left, "APPLY"):
-                    continue
-                if left.args[0] != ref(symbol):
-                    continue
-                if left.args[1] == ref(bound.symbol) and symbol not in self.symbols_of([right]):
+        for bound, body in _open_universals(facts):
+            entry = builtin("APPLY", ref(symbol), ref(bound.symbol))
+            for left, right in (part.args for part in conjuncts(body) if is_builtin(part, "\\in")):
+                if bound.domain is not None and left == entry and symbol not in self.symbols_of([right]):
                     return "pointwise", bind(Binder.FUNCTION, (bound,), right)
         return None
 
@@ -159,3 +145,10 @@ class TypeFacts:
                     if any(k == "set" and a == ref(symbol) for k, a in zip(kinds, t.args, strict=True)):
                         return True
         return False
+
+
+def _open_universals(facts: Iterable[Term]) -> Iterator[tuple[Bound, Term]]:
+    for fact in facts:
+        if isinstance(fact, Bind) and fact.binder is Binder.FORALL and len(fact.bounds) == 1:
+            (bound,), body = open_bind(fact)
+            yield bound, body

@@ -442,7 +442,8 @@ def _find_smallest(
     def find(wishes: Sequence[Lit]) -> Candidate | Core | NoAnswer:
         """The circuit only approximates the obligation, so a few further models follow a spurious one."""
         for _ in range(_MAX_TRIES):
-            if (found := search.find(wishes, keep_or_exclude, unknowns.memberships)) is not NoAnswer.SPURIOUS:
+            found = search.find(wishes, keep_or_exclude, unknowns.grounder.memberships)
+            if found is not NoAnswer.SPURIOUS:
                 return found
         return NoAnswer.SPURIOUS
 
