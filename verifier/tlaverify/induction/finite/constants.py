@@ -20,8 +20,7 @@ from tlaverify.induction.finite.steps import Core, NoAnswer, StepSolver
 from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.hypotheses import module_assumption
-from tlaverify.kernel.mentions import reached, reached_subterms, symbols_in
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.mentions import reached_subterms, symbols_in
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
@@ -198,8 +197,7 @@ def _solve_for_small_sets(system: TransitionSystem) -> Iterator[Instance]:
 
 def list_threshold_instances(system: TransitionSystem) -> Iterator[Instance]:
     """Instances with ever more processes.  A threshold that is too low may show only for some remainders."""
-    texts = [system.next, *system.assumed]
-    terms = (part for whole in reached(texts, system.own) for part in subterms(whole))
+    terms = reached_subterms([system.next, *system.assumed], system.own)
     tests = [t for t in terms if is_builtin_of(t, ("=", "<", "<=")) and any(list_counted_sets(t, system.own))]
     varied = _list_constants(conjunction(tests), system)
     if isinstance(system, SystemWithExamples):  # a model without faults is no example here

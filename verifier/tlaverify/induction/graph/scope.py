@@ -29,8 +29,8 @@ from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.binders import instantiate
-from tlaverify.kernel.mentions import reached, symbols_in
-from tlaverify.kernel.rewrite import children, subterms
+from tlaverify.kernel.mentions import reached_subterms, symbols_in
+from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -144,7 +144,7 @@ class ProofScope:
 
     def find_families(self, terms: Iterable[Term]) -> list[Term]:
         """The graph's families of sets that the terms mention."""
-        mentioned = {t for whole in reached(terms, self._system.definitions) for t in subterms(whole)}
+        mentioned = set(reached_subterms(terms, self._system.definitions))
         operators = {t.op for t in mentioned if isinstance(t, Apply)}
         return [
             family

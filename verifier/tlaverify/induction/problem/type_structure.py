@@ -42,6 +42,15 @@ class Template(Struct, frozen=True):
     parameters: tuple[Bound, ...] = ()
 
 
+def read_fields(records: Term) -> dict[Term, Term]:
+    """The set for each field of a set of records, or for each position of a product; else empty."""
+    if is_builtin(records, "\\X"):
+        return {Num(index): factor for index, factor in enumerate(records.args, 1)}
+    if is_builtin(records, "RECSET"):
+        return dict(zip(records.args[::2], records.args[1::2], strict=True))
+    return {}
+
+
 class TypeStructure:
     """The structure of values in a constant set."""
 

@@ -19,8 +19,7 @@ from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.table.columns import with_finer_actions
 from tlaverify.induction.table.counterexamples import CounterexampleSearch, Scopes
 from tlaverify.kernel.diagnostic import error_at
-from tlaverify.kernel.mentions import reached
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bind, Term
 
@@ -51,9 +50,7 @@ class FixedCells(Struct, dict=True):
         system = self.decider.system
 
         def count_bounds(name: str) -> int:
-            terms = (
-                term for whole in reached([self.invariant[name]], system.own) for term in subterms(whole)
-            )
+            terms = reached_subterms([self.invariant[name]], system.own)
             return sum(len(term.bounds) for term in terms if isinstance(term, Bind))
 
         return sorted(

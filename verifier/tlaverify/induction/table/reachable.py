@@ -7,8 +7,7 @@ from typing import Final
 
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.opening import open_exploration
-from tlaverify.kernel.mentions import reached, symbols_in
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.mentions import reached_subterms, symbols_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bind
 from tlaverify.models.modelcheck.decision import ModelAnswer
@@ -73,6 +72,6 @@ def _check_model(
 
 def ranges_over_numbers(check: Check, system: TransitionSystem) -> bool:
     assert check.formula is not None
-    terms = (t for whole in reached([check.formula], system.own) for t in subterms(whole))
+    terms = reached_subterms([check.formula], system.own)
     domains = (b.domain for t in terms if isinstance(t, Bind) for b in t.bounds if b.domain is not None)
     return any(s.name in ("Nat", "Int") for domain in domains for s in symbols_in(domain, system.own))

@@ -96,7 +96,7 @@ def _holds(goal: Term, system: TransitionSystem) -> bool:
 
 def _choose_instances_with(system: TransitionSystem, element: Term, family: Term) -> list[Instance]:
     """A small instance in which the element is in the set, if the assumptions allow one."""
-    assert isinstance(element, Apply | Term) and isinstance(family, Apply)
+    assert isinstance(family, Apply)
     usual = small_instances(system, 2)[0]
     value, known = usual.value(element), usual.constants.get(family.op)
     if not isinstance(known, frozenset):

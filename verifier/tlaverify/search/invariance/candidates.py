@@ -14,11 +14,11 @@ from tlaverify.kernel.term import Term
 from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
 
 
-def select_predicates(problem: Problem, predicates: Iterable[Term], depth: Depth) -> Proposals[None]:
+def select_predicates(problem: Problem, predicates: Iterable[Term]) -> Proposals[None]:
     """Propose these state predicates as lemmas, and leave out those that fail."""
     kept = list(dict.fromkeys(predicates))
     while kept:
-        feedback = yield from propose_lemmas(problem, kept, depth, may_imply=True)
+        feedback = yield from propose_lemmas(problem, kept, Depth.THOROUGH, may_imply=True)
         if not feedback.rejected:  # if the goal has failed, fewer premises would not help it
             return
         kept = [predicate for predicate in kept if predicate not in feedback.rejected]

@@ -44,14 +44,12 @@ def open_step(cti: CTI, lemmas: Mapping[Lemma, str], goal: Term) -> OpenStep | N
     variables, reached = instance.system.variables, instance.explore(_MAX_STATES)
     rows = dict.fromkeys([*reached.states, *cti.oracle.sample.states])
     known = (dict(zip(variables, row, strict=True)) for row in rows)
-    state = dict(zip(variables, cti.before, strict=True))
+    state, complete = dict(zip(variables, cti.before, strict=True)), reached.complete and not reached.cut
     for target, name in names.items():
         if way := breaking_step(goal if target is None else state_lemma(target), instance, cti.before):
-            return OpenStep(
-                way, name, way.actions[0].name, tell_apart(state, known, reached.complete and not reached.cut)
-            )
+            return OpenStep(way, name, way.actions[0].name, tell_apart(state, known, complete))
     formula = goal if own is None else state_lemma(own)
     if own not in names or not (action := cti.oracle.find_breaking_action(cti, formula)):
         return None
     way = Trace(instance, formula, (state,), ())
-    return OpenStep(way, names[own], action, tell_apart(state, known, reached.complete and not reached.cut))
+    return OpenStep(way, names[own], action, tell_apart(state, known, complete))

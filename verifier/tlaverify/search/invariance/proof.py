@@ -155,15 +155,10 @@ class InvariantProof(CellBuilder):
         return any(key.conjunct == self.types.name and key.column != INIT for key in self.graph.failures)
 
     @property
-    def unused_assumptions(self) -> frozenset[Term]:
-        """The assumptions from the TLC model that the module does not have."""
-        stated = {unit.name for unit in self.write_module().units}
-        return frozenset(formula for formula, name in self.scope.optional.items() if name not in stated)
-
-    @property
     def assumed(self) -> list[str]:
         """The names of the assumptions and facts that a further theorem of the module can cite."""
-        return self.scope.list_assumed(self.scope.optional.keys() - self.unused_assumptions)
+        stated = {unit.name for unit in self.write_module().units}
+        return self.scope.list_assumed({f for f, name in self.scope.optional.items() if name in stated})
 
 
 class GraphView:

@@ -71,6 +71,7 @@ class StructuredClaim:
     picks     the forms of the action; their variables are the ``parameters``.
     action    its conjuncts.
     form      that of the goal.  ``goal`` is its call for the ``constants``, in the state after the action.
+    bounds    the constants and the parameters.
     types     the names of the premises that are assumed whole.  The others have ``premise_forms``.
     """
 
@@ -96,6 +97,7 @@ class StructuredClaim:
             Bound(self._values[b.symbol].op, b.domain and self._after(substitute(b.domain, self._values)))
             for b in self.form.bounds
         ]
+        self.bounds: Final = [*self.constants, *self.parameters]
         self.goal: Final = self._after(substitute(self.form.call, self._values))
 
     def _after(self, term: Term) -> Term:
@@ -159,7 +161,7 @@ class StructuredClaim:
         own = [case.apply(self.form.instantiate(self._values))] if self._claim.goal in self._forms else []
         if reach is InstanceReach.OWN:
             return own, own
-        constants = [b for b in (*self.constants, *self.parameters) if b.symbol not in dict(case.aliases)]
+        constants = [b for b in self.bounds if b.symbol not in dict(case.aliases)]
         domains = {bound.symbol: bound.domain for bound in constants}
         sorts = (Bound(symbol, self._theory.supersets.find_sort(ref(symbol), domains)) for symbol in domains)
         constants += [bound for bound in sorts if bound.domain and bound not in constants]

@@ -19,7 +19,7 @@ from tlaverify.induction.graph.writer import write_fact
 from tlaverify.induction.problem.finiteness import find_cardinality
 from tlaverify.induction.table.lemmas import is_keyword
 from tlaverify.kernel.binders import placeholder
-from tlaverify.kernel.mentions import reached, symbols_in
+from tlaverify.kernel.mentions import reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import beta, canonical, expand_call, subterms
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
@@ -76,8 +76,8 @@ class Notation:
         self.builder, self._scope = builder, builder.scope
         self._scope.adopt(old.list_with_libraries(old.above))
         system, rows = self.system, (row.formula for row in builder.graph.rows.values())
-        texts = reached([system.init, system.next, *system.assumed, *rows], system.definitions)
-        binders = (term for text in texts for term in subterms(text) if isinstance(term, Bind))
+        terms = reached_subterms([system.init, system.next, *system.assumed, *rows], system.definitions)
+        binders = (term for term in terms if isinstance(term, Bind))
         self._bound.update(bound.symbol.name for term in binders for bound in term.bounds)
 
     def take_name(self, preferred: str) -> str:

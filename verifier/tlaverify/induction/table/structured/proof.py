@@ -171,15 +171,13 @@ class StructuredProof:
             () if tactic.is_apart else sites(self._claim.action),
             sites([*premises, *self._typing]),
             assumed=sites(self._notation.system.assumed),
-            domains={
-                bound.symbol: bound.domain for bound in (*self._claim.constants, *self._claim.parameters)
-            },
+            domains={bound.symbol: bound.domain for bound in self._claim.bounds},
             are_ground=tactic.reach is not InstanceReach.ALL,
         )
 
     def _cite(self, case: GoalCase, tactic: Tactic) -> ByProof:
         """Add the steps for the instances and laws, and return the proof that uses them."""
-        theory, bounds = self._theory, [*self._claim.constants, *self._claim.parameters]
+        theory, bounds = self._theory, self._claim.bounds
         goal = [self._claim.state_case(case), *(case.apply(bound.domain) for bound in bounds if bound.domain)]
         near, stated = self._claim.choose_instances(case, tactic.reach)
         facts = list(self._given)
@@ -231,9 +229,7 @@ class StructuredProof:
 
     def _cite_context(self, formulas: Sequence[Term], folded: Container[Symbol]) -> ByProof:
         """A proof from the types, the action and the ASSUMEs."""
-        domains = (
-            bound.domain for bound in (*self._claim.constants, *self._claim.parameters) if bound.domain
-        )
+        domains = (bound.domain for bound in self._claim.bounds if bound.domain)
         plain = self._notation.cite_assumptions(
             [*self._typing, *self._claim.action, *domains, *formulas], folded
         )

@@ -17,6 +17,7 @@ from tlaverify.induction.problem.finiteness import (
     find_finite_sets,
     list_finiteness_premises,
 )
+from tlaverify.induction.problem.type_structure import read_fields
 from tlaverify.induction.table.structured.notation import Notation
 from tlaverify.induction.table.structured.sets import SetNames, is_size
 from tlaverify.induction.table.structured.variants import (
@@ -133,7 +134,7 @@ class Supersets:
 
     def _project(self, records: Term, field: Term, domains: Domains) -> Term | None:
         parts = self.list_parts(self._widen(records, domains) or records)
-        return _unite([fields[field] for fields in map(_read_fields, parts) if field in fields])
+        return _unite([fields[field] for fields in map(read_fields, parts) if field in fields])
 
     def list_parts(self, members: Term) -> list[Term]:
         """The operands of a union, unfolded."""
@@ -229,17 +230,9 @@ def _state_size(members: Term, shown: Term, notation: Notation) -> Iterator[Term
         yield builtin("<=", count(members), count(next(children(shown))))
 
 
-def _read_fields(records: Term) -> dict[Term, Term]:
-    if is_builtin(records, "\\X"):
-        return {Num(index): factor for index, factor in enumerate(records.args, 1)}
-    if is_builtin(records, "RECSET"):
-        return dict(zip(records.args[::2], records.args[1::2], strict=True))
-    return {}
-
-
 def _pin_fields(records: Term, pinned: Mapping[Term, Term]) -> Term | None:
     """The records or tuples with these values; None if their tag is another one."""
-    if not (fields := _read_fields(records)):
+    if not (fields := read_fields(records)):
         return records
     for name in fields.keys() & pinned.keys():
         tags = {*children(fields[name]), *children(pinned[name])}

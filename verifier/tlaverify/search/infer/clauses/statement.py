@@ -6,12 +6,11 @@ import re
 from collections.abc import Iterable
 from typing import Final
 
-from tlaverify.kernel.binders import bind, fresh, fresh_like, instantiate
+from tlaverify.kernel.binders import bind, forall, fresh, fresh_like, instantiate
 from tlaverify.kernel.rewrite import conjuncts, map_children
 from tlaverify.kernel.term import (
     Apply,
     Bind,
-    Binder,
     Bound,
     Symbol,
     Term,
@@ -57,9 +56,7 @@ def state_lemma(lemma: Lemma, taken: Iterable[str] = ()) -> Term:
             shown.append(formula)
     shown = [conjunction([part for part in conjuncts(t) if part not in given]) for t in shown]
     body = rename_generated(build_implication(given, shown), used)
-    if not symbols:
-        return body
-    return bind(Binder.FORALL, tuple(Bound(s, d) for s, d in zip(symbols, lemma.sorts, strict=True)), body)
+    return forall((Bound(s, d) for s, d in zip(symbols, lemma.sorts, strict=True)), body)
 
 
 def build_implication(given: list[Term], shown: list[Term]) -> Term:

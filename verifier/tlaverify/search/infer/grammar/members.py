@@ -8,10 +8,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from tlaverify.induction.problem.type_structure import Template, TypeStructure
+from tlaverify.induction.problem.type_structure import Template, TypeStructure, read_fields
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import replace_terms, subterms
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Num, Str, Symbol, Term, is_builtin
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_builtin
 from tlaverify.search.infer.samples.atoms import read_off
 
 
@@ -67,8 +67,4 @@ class Members:
         if is_builtin(found, "\\cup"):
             kinds = {t for a in found.args if (t := self._find_field_type(a, key)) is not None}
             return kinds.pop() if len(kinds) == 1 else None
-        if is_builtin(found, "RECSET") and isinstance(key, Str):
-            return dict(zip(found.args[::2], found.args[1::2], strict=True)).get(key)
-        if is_builtin(found, "\\X") and isinstance(key, Num) and 0 < key.value <= len(found.args):
-            return found.args[key.value - 1]
-        return None
+        return read_fields(found).get(key)

@@ -40,7 +40,7 @@ def is_bounded(term: Term, infinite: Callable[[Term], bool]) -> bool:
 def quantify_atoms(atoms: Sequence[Atom]) -> Iterator[Template]:
     """Each atom with some of its parameters quantified."""
     for atom in atoms:
-        bounds = _list_bounds(atom)
+        bounds = [Bound(p, s) for p, s in zip(atom.parameters, atom.sorts, strict=True)]
         for count in range(1, len(bounds) + 1):
             for chosen in combinations(bounds, count):
                 rest = tuple(b for b in bounds if b not in chosen)
@@ -97,7 +97,3 @@ def _join_atoms(a: Atom, i: int, b: Atom, j: int) -> Iterator[tuple[tuple[Bound,
         chosen = {k: shared or new[k] for k, shared in zip(others, pick, strict=True)}
         right = b.apply(ref(_X if k == j else chosen[k]) for k in range(len(b.sorts)))
         yield (*first, *(Bound(s, b.sorts[k]) for k, s in new.items())), left, right
-
-
-def _list_bounds(atom: Atom) -> tuple[Bound, ...]:
-    return tuple(Bound(p, s) for p, s in zip(atom.parameters, atom.sorts, strict=True))

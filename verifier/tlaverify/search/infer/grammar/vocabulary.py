@@ -41,7 +41,7 @@ class AtomTable:
     ) -> None:
         self._max_instances: Final = max_instances
         self.atoms: Final[list[Atom]] = []
-        self._samples: Final = list(samples)
+        self.samples: Final = list(samples)
         self._trials: Final = [_make_columns(s, t) for s, t in zip(samples, trials, strict=True)]
         self._ground = [0] * len(samples)
         system = samples[0].instance.system
@@ -61,7 +61,7 @@ class AtomTable:
                 continue
             self._seen.add(key)
             if self._fits(plain := self._make_atom(formula, tier)) and (atom := self._admit(plain)):
-                counts = (sample.count(atom.sorts) for sample in self._samples)
+                counts = (sample.count(atom.sorts) for sample in self.samples)
                 self._ground = [old + count for old, count in zip(self._ground, counts, strict=True)]
                 self._enter(atom)
                 new.append(atom)
@@ -74,7 +74,7 @@ class AtomTable:
     def _enter(self, atom: Atom) -> None:
         self.atoms.append(atom)
         self._by_formula[atom.term, atom.sorts] = atom
-        for sample in self._samples:
+        for sample in self.samples:
             sample.extend([atom])
 
     def state_predicate(self, term: Term) -> Atom:
@@ -103,23 +103,19 @@ class AtomTable:
 
         A single lemma states the value of any other atom.
         """
-        return [a for a in self.atoms if a.tier < _ALONE and any(s.varies(a) for s in self._samples)]
-
-    @property
-    def samples(self) -> Sequence[Sample]:
-        return self._samples
+        return [a for a in self.atoms if a.tier < _ALONE and any(s.varies(a) for s in self.samples)]
 
     def join(self, sample: Sample, trials: Sequence[State]) -> None:
         """Add a sample, and evaluate all atoms in it."""
         sample.extend(self.atoms)
-        self._samples.append(sample)
+        self.samples.append(sample)
         self._ground.append(len(sample.ground))
         self._trials.append(_make_columns(sample, trials))
 
     def _fits(self, atom: Atom) -> bool:
         """Whether the atom has few enough ground instances."""
         try:
-            counts = [s.count(atom.sorts) for s in self._samples]
+            counts = [s.count(atom.sorts) for s in self.samples]
         except NotExplored:  # a parameter ranges over an infinite set, such as SUBSET Nat
             return False
         most = _MAX_GROUND[min(atom.tier, len(_MAX_GROUND) - 1)] * self._max_instances
@@ -133,7 +129,7 @@ class AtomTable:
             return atom if self._is_new(atom) else None
         with suppress(*UNDEFINED):
             needed: list[Term] = []
-            values = [[t.all] * s.count(atom.sorts) for t, s in zip(self._trials, self._samples, strict=True)]
+            values = [[t.all] * s.count(atom.sorts) for t, s in zip(self._trials, self.samples, strict=True)]
             for condition in self._list_conditions(atom.term):
                 partial = replace(atom, term=conjunction([*needed, condition]))
                 if (fewer := [t.compute(partial) for t in self._trials]) != values:

@@ -52,14 +52,13 @@ class Generaliser:
         self.refuted_by_model += not (holds := lemma.holds_in(self._model))
         return holds
 
-    def build_lemma(self, sample: Sample, row: int, cover: Iterable[int]) -> Lemma | None:
+    def build_lemma(self, sample: Sample, row: int, cover: tuple[int, ...]) -> Lemma | None:
         """Generalise the cube that ``cover`` selects from ``row``. Returns None if a sample refutes it.
 
         First, each element becomes a variable.  Guards, and literals about constants such as
         ``<<a, b>> \\in Link``, state all relations between the elements.  Then it is generalised while it
         stays true in all samples: relations are dropped, and new variables replace single occurrences.
         """
-        cover = tuple(cover)
         ground = sample, cover, row & sum(1 << bit for bit in cover)
         if ground not in self._known:
             first = _build_most_specific(sample, row, cover)
@@ -126,9 +125,8 @@ def _list_elements(sample: Sample, cover: Iterable[int]) -> list[tuple[Any, Term
     return list(dict.fromkeys(e for atom, values in ground for e in zip(values, atom.sorts, strict=True)))
 
 
-def _build_most_specific(sample: Sample, row: int, cover: Iterable[int]) -> Lemma:
+def _build_most_specific(sample: Sample, row: int, cover: Sequence[int]) -> Lemma:
     """The lemma with a variable for each element, and with all guards that the elements satisfy."""
-    cover = list(cover)
     elements = _list_elements(sample, cover)
     literals = []
     for bit in cover:

@@ -51,10 +51,7 @@ TypesOf: TypeAlias = Callable[[Lemma | None], Iterable[Lemma]]
 
 
 def select_lemmas(
-    oracles: Sequence[CtiOracle],
-    lemmas: Sequence[Lemma],
-    proved: Sequence[Lemma] = (),
-    types_of: TypesOf = lambda _: (),
+    oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma], proved: Sequence[Lemma], types_of: TypesOf
 ) -> LemmaProposal:
     """A small subset of the lemmas that is inductive together with the goal in all instances.
 
@@ -135,7 +132,7 @@ def has_cti(oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma], target: Lemma
 
 
 def keep_inductive(
-    oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma], proved: Sequence[Lemma] = ()
+    oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma], proved: Sequence[Lemma]
 ) -> list[Lemma]:
     """Return the largest subset of the lemmas that has no CTI relative to the goal and to ``proved``."""
     expressible = (x for x in lemmas if x not in proved and all(o.can_express(x) for o in oracles))

@@ -51,12 +51,11 @@ class SynthesisSpace:
 
     def get_oracle(self, problem: Problem, sample: Sample, limit: int) -> CtiOracle:
         """Raises one of TOO_LARGE if the circuit needs more than ``limit`` ground formulas."""
-        if sample in self._oracles:
-            return self._oracles[sample].copy_for_goal(problem)
-        if limit <= self._exceeded.get(sample, 0):
-            raise TooLarge
-        self._exceeded[sample] = limit
-        self._oracles[sample] = CtiOracle(problem, sample, limit, self.strategy.sizes.wider_steps)
+        if sample not in self._oracles:
+            if limit <= self._exceeded.get(sample, 0):
+                raise TooLarge
+            self._exceeded[sample] = limit
+            self._oracles[sample] = CtiOracle(problem, sample, limit, self.strategy.sizes.wider_steps)
         return self._oracles[sample].copy_for_goal(problem)
 
     def get_first_oracles(self, instances: Instances) -> list[CtiOracle]:

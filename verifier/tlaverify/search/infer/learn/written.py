@@ -27,7 +27,7 @@ _ANSWERS: Final = 100
 
 
 def list_written_lemmas(
-    problem: Problem, vocabulary: AtomTable, samples: Sequence[Sample], conjectures: Sequence[Term] = ()
+    problem: Problem, vocabulary: AtomTable, samples: Sequence[Sample], conjectures: Sequence[Term]
 ) -> list[Lemma]:
     """A lemma for each hint, conjecture and conjunct of a state predicate that holds in all samples."""
     out, variables = [], set(problem.system.variables)

@@ -220,12 +220,8 @@ class ClauseMiner:
     """Finds clauses that are true in the evidence, and in the states of further ``tests``."""
 
     def __init__(self, tables: ScopeTables, vocabulary: LiteralSet, tests: Sequence[Walks]) -> None:
-        self._tables, self._vocabulary, self._evidence, self._tests = (
-            tables,
-            vocabulary,
-            tables.evidence,
-            tests,
-        )
+        self._tables, self._vocabulary, self._tests = tables, vocabulary, tests
+        self._definitions = tables.evidence[0].instance.system.definitions
 
     def find_excluding(
         self,
@@ -265,19 +261,17 @@ class ClauseMiner:
             is_clear = len(states) >= _MANY_STATES
             if is_clear and max(found.values(), default=0) >= _ENOUGH * len(states):
                 break
-        definitions = self._evidence[0].instance.system.definitions
-        return sorted(found, key=lambda clause: (-found[clause], len(variables_in(clause, definitions))))
+        return sorted(found, key=lambda c: (-found[c], len(variables_in(c, self._definitions))))
 
     def _list_levels(self, variables: set[Symbol], is_exact: bool) -> list[tuple[int, list[Scope]]]:
         """Pairs of a number of literals and of scopes, in the order in which they are searched.
 
         Most lemmas are short, and have the scope of a single path.  The tables of the others take seconds.
         """
-        definitions = self._evidence[0].instance.system.definitions
 
         def is_relevant(scope: Scope) -> bool:
             domains = conjunction([bound.domain for bound in scope if bound.domain is not None])
-            return variables.issuperset(variables_in(domains, definitions))
+            return variables.issuperset(variables_in(domains, self._definitions))
 
         scopes = list(filter(is_relevant, self._vocabulary.scopes))
         simple = [scope for scope in scopes if len(scope) <= 2 or scope in self._vocabulary.simple_scopes]
@@ -296,7 +290,7 @@ class ClauseMiner:
         for cube, clause in islice(clauses, _MAX_RESULTS):
             against = (
                 (w, s)
-                for w in (*self._evidence, *self._tests)
+                for w in (*self._tables.evidence, *self._tests)
                 if (s := w.find_counterexample(clause)) is not None
             )
             if (row := next(against, None)) is None:

@@ -138,6 +138,7 @@ class _ScopeConjectures:
         self._written = [term for term in written if term.free <= {bound.symbol for bound in table.scope}]
         self._shifted = [term for term in self._written if is_builtin(term, "+")]
         self._numbers = table.select(int)[:_MAX_NUMBERS]
+        self._counters = [number for number in self._numbers if not table.is_constant(number)]
         self._labels = [
             term
             for term in table.select(str)
@@ -148,7 +149,7 @@ class _ScopeConjectures:
         table = self._table
         yield from (close(table.scope, equation) for equation in self._find_concatenations())
         numbers = list(filter(table.is_total, self._numbers))
-        counters = [number for number in numbers if not table.is_constant(number)]
+        counters = list(filter(table.is_total, self._counters))
         if not counters:
             return
         counts = [count for count in table.list_counts() if table.is_total(count)]
@@ -186,7 +187,7 @@ class _ScopeConjectures:
     def _list_leads(self) -> Iterator[Term]:
         """``version <= updates + 30``: one counter never grows faster than another."""
         table = self._table
-        counters = [n for n in self._numbers if table.is_total(n) and not table.is_constant(n)]
+        counters = list(filter(table.is_total, self._counters))
         for slow, fast in permutations([] if table.scope else counters[:_MAX_OPERANDS], 2):
             starts = [min(v for v in table[side] if isinstance(v, int)) for side in (slow, fast)]
             lead = starts[0] - starts[1]
@@ -197,7 +198,7 @@ class _ScopeConjectures:
     def _list_counted_bounds(self) -> Iterator[Term]:
         """A counter to which each process adds at most once stays below the number of those that have."""
         table = self._table
-        counters = [n for n in self._numbers if table.is_total(n) and not table.is_constant(n)]
+        counters = list(filter(table.is_total, self._counters))
         for counter, count in product(counters[:_MAX_OPERANDS], [] if table.scope else table.list_counts()):
             if self._compare("<=", counter, count)[0] == table.every:
                 yield builtin("<=", counter, count)
@@ -292,7 +293,7 @@ class _ScopeConjectures:
                 yield _Atom(
                     table.add_conditions(builtin("=", left, right)), self._compare("=", left, right)[0]
                 )
-        counters = [number for number in self._numbers if not table.is_constant(number)][:_MAX_OPERANDS]
+        counters = self._counters[:_MAX_OPERANDS]
         pairs = [pair for pair in combinations(counters, 2) if self._are_related(*pair)]
         for pair in (
             *product(counters, table.list_sizes()),
@@ -319,17 +320,17 @@ class _ScopeConjectures:
         table = self._table
         pairs = [*product(self._shifted, self._numbers), *combinations(self._numbers, 2)]
         pairs = [pair for pair in pairs if self._are_related(*pair) and pair[1] not in subterms(pair[0])]
-        pairs += ((Num(0), number) for number in self._numbers if not table.is_constant(number))
-        for number in self._numbers:  # a counter may begin at another numeral
+        pairs += ((Num(0), number) for number in self._counters)
+        for number in self._counters:  # a counter may begin at another numeral
             least = min(value for value in table[number] if isinstance(value, int))
-            if least > 1 and not table.is_constant(number):
+            if least > 1:
                 yield _Atom(builtin("<=", Num(least), number), sum(table[number].values()))
         for pair in pairs:
             for lower, upper in permutations(pair):
                 at_most, below = self._compare("<=", lower, upper)[0], self._compare("<=", upper, lower)[1]
                 yield _Atom(table.add_conditions(builtin("<", lower, upper)), below)
                 yield _Atom(table.add_conditions(builtin("<=", lower, upper)), at_most)
-        counters = [number for number in self._numbers if not table.is_constant(number)][:_MAX_OPERANDS]
+        counters = self._counters[:_MAX_OPERANDS]
         for (one, other), limit in product(combinations(counters, 2), self._numbers):
             if limit in (one, other) or not table.is_own(one, other, limit):
                 continue
@@ -378,7 +379,7 @@ class _ScopeConjectures:
             keys = (key for key in table.keys if table.is_own(key) and len(values & table[key].keys()) > 1)
             claims = [builtin("=", path.term, key) for key in keys]
             if not table.scope and all(isinstance(value, int) for value in values):
-                claims += (builtin("<=", n, path.term) for n in self._numbers if not table.is_constant(n))
+                claims += (builtin("<=", n, path.term) for n in self._counters)
             yield from (exists([entry], conjunction([*path.guards, claim])) for claim in claims)
 
     def _list_unique_keys(self) -> Iterator[Term]:

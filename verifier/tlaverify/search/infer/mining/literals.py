@@ -120,7 +120,7 @@ class LiteralSet:
 
     def _list_comparisons(self, table: ScopeTable) -> Iterator[MinedComparison]:
         values = {term: set(table[term]) for term in self._list_terms(table)}
-        fixed = {t for t in values if not t.free and not variables_in(t, self._system.definitions)}
+        fixed = set(filter(table.is_constant, values))
         numbers = [t for t, own in values.items() if any(isinstance(v, int) for v in own)]
         members = {t: {e for v in own if isinstance(v, frozenset) for e in v} for t, own in values.items()}
         units = {term: unit for term in numbers if (unit := self._tables.units.infer_unit(term, table.scope))}

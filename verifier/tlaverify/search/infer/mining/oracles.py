@@ -7,7 +7,7 @@ Both only guide the search: numbers, sequences and large sets are cut.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from itertools import chain, cycle, islice
 from typing import Final, NamedTuple, Protocol
 
@@ -22,7 +22,8 @@ from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import replace_terms
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Num, Symbol, Term, builtin, ref
-from tlaverify.models.evaluate.values import FiniteFunction, Value, pairs
+from tlaverify.models.evaluate.values import Value
+from tlaverify.models.states.bounds import numbers_in
 from tlaverify.models.traces.walks import Walks
 from tlaverify.search.infer.mining.mine import Mine
 
@@ -236,16 +237,8 @@ def _ask(steps: StepSolver, assumed: Sequence[Lit]) -> Assignment | Core:
 
 def _cut_numbers(type_: Term, values: set[Value], limits: Sequence[int], count: int) -> Term:
     """Keep the first numbers of the values, a limit at which a goal may break, and their neighbours."""
-    seen = sorted({number for value in values for number in _list_numbers(value)})[:count] or [0]
+    seen = sorted({number for value in values for number in numbers_in(value)})[:count] or [0]
     seen += [limit for limit in limits if limit > seen[-1]][:1]
     near = sorted({number + offset for number in seen for offset in (-1, 0, 1)})
     window = builtin("{}", *(Num(n) if n >= 0 else builtin("-.", Num(-n)) for n in near))
     return replace_terms(type_, {builtin("Int"): window, builtin("Nat"): window})
-
-
-def _list_numbers(value: Value) -> Iterator[int]:
-    if isinstance(value, int):
-        yield value
-    elif isinstance(value, frozenset | FiniteFunction):
-        for part in value if isinstance(value, frozenset) else pairs(value).values():
-            yield from _list_numbers(part)

@@ -60,10 +60,9 @@ class Path(Struct, eq=False):
     shape: Term | None = None
     parts: list[Path] = field(default_factory=list)
 
-    def quantify(self, formula: Term, *guards: Term) -> Term:
+    def quantify(self, formula: Term) -> Term:
         """The claim that the formula holds wherever the path has a value."""
-        conditions = (*self.guards, *guards)
-        return close(self.scope, builtin("=>", conjunction(conditions), formula) if conditions else formula)
+        return close(self.scope, builtin("=>", conjunction(self.guards), formula) if self.guards else formula)
 
     def list_type_facts(self) -> list[Term]:
         r"""``term \in T`` for ever larger types T."""

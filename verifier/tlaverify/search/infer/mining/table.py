@@ -104,7 +104,7 @@ class ScopeTable:
         # A lemma can mention Cardinality only if the module, or an added assumption, brings it into scope.
         has_sizes = self.system.module.scope.lookup("Cardinality") is not None
         self._cardinality: Final = find_cardinality(self.system) if has_sizes else None
-        self.rows: Final = sample_rows(scope, evidence, _ROWS)
+        self.rows: Final = _sample_rows(scope, evidence)
         self.every = (1 << len(self.rows)) - 1
         self._columns: Final[dict[Term, Column]] = {}
         self._conditions: Final[dict[Term, Term]] = {}
@@ -276,15 +276,15 @@ def list_rows(walks: Walks, state: State, scope: Scope) -> list[Row]:
     return [(walks, state, row) for row in rows]
 
 
-def sample_rows(scope: Scope, evidence: Sequence[Walks], count: int) -> list[Row]:
-    """About so many rows from random reachable states."""
+def _sample_rows(scope: Scope, evidence: Sequence[Walks]) -> list[Row]:
+    """About ``_ROWS`` rows from random reachable states."""
     chance, rows = Random(1), list[Row]()
     states = [(walks, state) for walks in evidence for state in walks.states]
     chance.shuffle(states)
-    for walks, state in states[:count]:
+    for walks, state in states[:_ROWS]:
         own = list_rows(walks, state, scope)
         rows += chance.sample(own, min(len(own), _ROWS_PER_STATE))
-        if len(rows) >= count:
+        if len(rows) >= _ROWS:
             break
     return rows
 

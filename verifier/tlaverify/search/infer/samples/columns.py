@@ -236,7 +236,8 @@ class Columns:
         normal = replace_terms(term, {ref(old): ref(new) for old, new in zip(own, names, strict=True)})
         if normal not in known:
             known[normal] = cache(compile_(normal, names))
-        return _apply_on_places(known[normal], [slots[s] for s in own])
+        function, select = known[normal], make_tuple_getter([slots[s] for s in own])
+        return lambda row: function(select(row))
 
     def _test(self, term: Term, names: Sequence[Symbol]) -> Column:
         if is_builtin(term, "\\in") and not variables_in(term.args[0], self._definitions):
@@ -346,12 +347,6 @@ class Columns:
                 (self._states[numbers[0]], sum(1 << n for n in numbers)) for numbers in alike.values()
             ]
         return self._alike[used]
-
-
-def _apply_on_places(function: Callable[[Elements], T], places: Sequence[int]) -> Callable[[Elements], T]:
-    """Apply the function to these positions of a row."""
-    select = make_tuple_getter(places)
-    return lambda row: function(select(row))
 
 
 def make_tuple_getter(places: Sequence[int]) -> Callable[[Sequence[Any]], Elements]:

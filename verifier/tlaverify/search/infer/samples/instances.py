@@ -293,24 +293,17 @@ class Instances:
             longest=size.longest,
             width=width,
         )
-        reach = size.longest or size.numbers
-        return self._explore_instance(found.constants, bounds, reach, limit, size.longest, partly=partly)
+        return self._explore_instance(found.constants, bounds, size, limit, partly)
 
     def _explore_instance(
-        self,
-        constants: Mapping[Symbol, Value],
-        bounds: StateBounds,
-        reach: int,
-        limit: int,
-        longest: int = 0,
-        partly: bool = True,
+        self, constants: Mapping[Symbol, Value], bounds: StateBounds, size: Size, limit: int, partly: bool
     ) -> Sample | None:
         """Explore an instance. Returns None if it was explored before, or has no state.
 
         partly  whether to return a partial sample if there are more than ``limit`` states, instead of None.
         """
-        system = self.problem.system
-        key = (tuple(constants.items()), bounds.numbers, longest)
+        system, reach = self.problem.system, size.longest or size.numbers
+        key = (tuple(constants.items()), bounds.numbers, size.longest)
         if key in self._seen:
             return None
         self._seen.add(key)
@@ -342,7 +335,7 @@ class Instances:
             known = smaller[-1].states if smaller else []
             start = states[:: max(1, _STATES_PER_START * len(states) // limit)]
             states = list(dict.fromkeys([*known, *spread(instance, limit, bounds, start)]))
-        self._checked.add(sample := Sample(instance, states, reached.complete, bounds, longest))
+        self._checked.add(sample := Sample(instance, states, reached.complete, bounds, size.longest))
         return sample
 
 

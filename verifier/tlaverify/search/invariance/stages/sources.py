@@ -7,7 +7,6 @@ from dataclasses import KW_ONLY, dataclass
 from typing import Final, TypeAlias
 
 from tlaverify.induction.engine.turns import Cost, pause
-from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.models.traces.walks import Walks
 from tlaverify.search.infer.mining import walks
@@ -47,9 +46,7 @@ class _Entry:
     is_early: Callable[[InferenceRun], bool] | None = None
 
     def suits(self, problem: Problem, quick: bool) -> bool:
-        if quick and not self.is_quick:
-            return False
-        return self.for_steps or not problem.steps
+        return (self.is_quick or not quick) and (self.for_steps or not problem.steps)
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,7 +74,7 @@ def _propose_hints(run: InferenceRun) -> Proposals[None]:
     if hints := run.problem.additions.hints:
         pause(Cost.WRITTEN)
         run.on_status("trying the hints")
-        yield from select_predicates(run.problem, hints, Depth.THOROUGH)
+        yield from select_predicates(run.problem, hints)
 
 
 def _propose_for_quorums(run: InferenceRun) -> Proposals[None]:

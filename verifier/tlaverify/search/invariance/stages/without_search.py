@@ -141,7 +141,7 @@ def propose_own_predicates(run: InferenceRun) -> Proposals[None]:
     if own is not None and not problem.typing.name and _is_partial(own, predicates, problem):
         # The predicates state the other types in other words, so there is no circuit.
         pause(Cost.FALLBACK)
-        yield from select_predicates(replace(problem, typing=own), predicates, Depth.THOROUGH)
+        yield from select_predicates(replace(problem, typing=own), predicates)
     elif problem.typing.missing is None:
         with suppress(NotExplored, NotSearched):
             synthesis = Synthesis(
