@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import re
-from typing import Final
+from collections.abc import Callable
+from typing import Final, TypeVar
 
 from tlaverify.language.syntax.ast import NOWHERE, Span
 from tlaverify.language.syntax.pluscal.expressions import Expression, expression, expression_of
 from tlaverify.language.syntax.pluscal.tokens import Token, tokens
 from tlaverify.language.syntax.pluscal.tree import Algorithm, Block, Declaration, Macro, Statement, Unit
+
+T = TypeVar("T")
 
 _KEYWORDS: Final = frozenset({
     "if", "either", "while", "with", "call", "return", "goto", "print", "assert", "skip",
@@ -102,11 +105,15 @@ class _Parser:
         self._at += found
         return found
 
+    def _delimit(self, braces: str = "", words: str = "") -> None:
+        """Expect the tokens that the syntax with braces, or else the one with words, has at this point."""
+        self._expect(*(braces if self._braces else words).split())
+
     def _begin(self) -> None:
-        self._expect("{" if self._braces else "begin")
+        self._delimit("{", "begin")
 
     def _end(self, what: str) -> None:
-        self._expect(*(["}"] if self._braces else ["end", what]))
+        self._delimit("}", f"end {what}")
 
     def _expression(self, *, empty: bool = False) -> Expression:
         begin, depth, bound, before = self._at, 0, False, ""
@@ -130,8 +137,7 @@ class _Parser:
         variables = self._variables() if self._next().startswith("variable") else []
         definitions = expression([])
         if self._skip("define"):
-            if self._braces:
-                self._expect("{")
+            self._delimit(braces="{")
             definitions = self._expression(empty=True)
             self._end("define")
             self._expect(";")
@@ -151,8 +157,7 @@ class _Parser:
         if not processes:
             self._begin()
             body = self._statements()
-            if self._braces:
-                self._expect("}")
+            self._delimit(braces="}")
         self._end("algorithm")
         return Algorithm(
             name,
@@ -194,12 +199,7 @@ class _Parser:
         return "=" if sign == "=" else "\\in"
 
     def _macro(self) -> Macro:
-        self._expect("(")
-        parameters: list[str] = []
-        while not self._skip(")"):
-            if parameters:
-                self._expect(",")
-            parameters.append(self._take())
+        parameters = self._parenthesised(self._take)
         self._begin()
         macro = Macro(parameters, self._statements())
         self._end("macro")
@@ -210,13 +210,7 @@ class _Parser:
         self._forget_labels()
         origin = self._origin()
         name = self._name()
-        self._expect("(")
-        parameters: list[Declaration] = []
-        while not self._skip(")"):
-            if parameters:
-                self._expect(",")
-            parameters.append(self._declaration())
-        unit = self._unit(name, parameters, "procedure")
+        unit = self._unit(name, self._parenthesised(self._declaration), "procedure")
         unit.origin = origin
         return unit
 
@@ -225,11 +219,10 @@ class _Parser:
         fair = ""
         if self._skip("fair"):
             fair = "sf" if self._skip("+") else "wf"
-        self._expect("process", *(["("] if self._braces else []))
+        self._delimit("process (", "process")
         origin, name = self._origin(), self._name()
         identity = (self._sign(), self._expression())
-        if self._braces:
-            self._expect(")")
+        self._delimit(braces=")")
         unit = self._unit(name, [], "process")
         unit.identity, unit.fair, unit.origin = identity, fair, origin
         return unit
@@ -295,27 +288,20 @@ class _Parser:
         return label
 
     def _statement(self) -> Statement:
-        match self._next():
+        match self._take():
             case "if" | "either" | "with" | "while" | "call" as kind:
-                self._at += 1
                 return self._longer[kind]()
             case "when" | "await" | "print" | "assert" as kind:
-                self._at += 1
                 found = Statement("when" if kind == "await" else kind, values=[self._expression()])
-            case "skip":
-                self._at += 1
-                found = Statement("skip")
-            case "return":
-                self._at += 1
-                found = Statement("return")
+            case "skip" | "return" as kind:
+                found = Statement(kind)
             case "goto":
-                self._at += 1
                 self._jumps = True
                 found = Statement("goto", [self._take().strip('"')])
-            case name if self._next(1) == "(":
-                self._at += 1
-                found = Statement("macro", [name], self._arguments())
+            case name if self._next() == "(":
+                found = Statement("macro", [name], self._parenthesised(self._expression))
             case _:
+                self._at -= 1
                 found = self._assignment()
         self._expect(";")
         return found
@@ -332,18 +318,18 @@ class _Parser:
             if not (self._skip("||") or self._skip("‖")):
                 return found
 
-    def _arguments(self) -> list[Expression]:
+    def _parenthesised(self, read: Callable[[], T]) -> list[T]:
         self._expect("(")
-        found: list[Expression] = []
+        found: list[T] = []
         while not self._skip(")"):
             if found:
                 self._expect(",")
-            found.append(self._expression())
+            found.append(read())
         return found
 
     def _call(self) -> Statement:
         name = self._take()
-        found = Statement("call", [name], self._arguments())
+        found = Statement("call", [name], self._parenthesised(self._expression))
         self._expect(";")
         if name not in self._called:
             self._called.append(name)
@@ -356,25 +342,20 @@ class _Parser:
             self._expect(";")
         return found
 
-    def _test(self) -> Expression:
-        """A condition; in the syntax with braces, it is in parentheses."""
-        if not self._braces:
-            return self._expression()
-        self._expect("(")
+    def _test(self, word: str) -> Expression:
+        """A condition before the word; in the syntax with braces, it is in parentheses instead."""
+        self._delimit(braces="(")
         found = self._expression()
-        self._expect(")")
+        self._delimit(")", word)
         return found
 
     def _if(self) -> Statement:
         found = self._if_then()
-        if not self._braces:
-            self._expect("end", "if", ";")
+        self._delimit(words="end if ;")
         return found
 
     def _if_then(self) -> Statement:
-        test = self._test()
-        if not self._braces:
-            self._expect("then")
+        test = self._test("then")
         then, otherwise = self._block(), list[Statement]()
         if self._skip("else"):
             otherwise = self._block()
@@ -386,22 +367,16 @@ class _Parser:
         found = Statement("either", blocks=[self._block()])
         while self._skip("or"):
             found.blocks.append(self._block())
-        if not self._braces:
-            self._expect("end", "either", ";")
+        self._delimit(words="end either ;")
         return found
 
     def _while(self) -> Statement:
-        test = self._test()
-        if self._braces:
-            return Statement("while", values=[test], blocks=[self._block()])
-        self._expect("do")
-        found = Statement("while", values=[test], blocks=[self._statements()])
-        self._expect("end", "while", ";")
+        found = Statement("while", values=[self._test("do")], blocks=[self._block()])
+        self._delimit(words="end while ;")
         return found
 
     def _with(self) -> Statement:
-        if self._braces:
-            self._expect("(")
+        self._delimit(braces="(")
         return self._with_one()
 
     def _with_one(self) -> Statement:
@@ -409,11 +384,9 @@ class _Parser:
         found = Statement("with", [self._take(), self._sign()], [self._expression()])
         if not (self._braces and self._next() == ")") and not self._skip(","):
             self._expect(";")
-        if self._braces and self._skip(")"):
+        if self._skip(")" if self._braces else "do"):
             found.blocks.append(self._block())
-        elif not self._braces and self._skip("do"):
-            found.blocks.append(self._statements())
-            self._expect("end", "with", ";")
+            self._delimit(words="end with ;")
         else:
             found.blocks.append([self._with_one()])
         return found
