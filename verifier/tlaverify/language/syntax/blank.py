@@ -102,7 +102,7 @@ def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -
             message="this file has no module",
             hint="a module starts with a line such as ---- MODULE Name ---- and ends with ====",
         )
-    pieces = [_to_blanks(text[: header.start()])]
+    pieces = [to_blanks(text[: header.start()])]
     pragmas: list[Pragma] = []
     blocks: list[Span] = []
     depth = 0
@@ -137,12 +137,14 @@ def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -
                 raise problem
             unended.append((start, problem.diagnostics[0]))
         if kind == "block":
-            end = _block_end(source, view, text, start)
+            if not (end := comment_end(text, start)):
+                hint = "comments (* ... *) nest: each (* needs its own *)"
+                raise _error(source, view, start, start + 2, "unterminated comment", hint)
             blocks.append(view.span(start, end))
             if text.startswith("(*{", start) and text.endswith("}*)", start, end) and end - start >= 6:
                 pragmas.append(Pragma(start, text[start + 3 : end - 3].strip()))
         if kind in ("block", "line", "quote"):
-            pieces.append(_to_blanks(text[start:end]))
+            pieces.append(to_blanks(text[start:end]))
         else:
             pieces.append(text[start:end])
         at = end
@@ -152,11 +154,12 @@ def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -
             depth -= 1
             if depth == 0:
                 break
-    pieces.append(_to_blanks(text[at:]))
+    pieces.append(to_blanks(text[at:]))
     return Blanked("".join(pieces), tuple(pragmas), view.starts, tabs, blocks=tuple(blocks))
 
 
-def _to_blanks(text: str) -> str:
+def to_blanks(text: str) -> str:
+    """Replace all characters but line feeds by blanks."""
     return "\n".join([" " * len(line) for line in text.split("\n")])
 
 
@@ -194,20 +197,14 @@ def _expand_tabs(text: str) -> tuple[str, dict[int, list[int]]]:
     return "\n".join(lines), tabs
 
 
-def _block_end(source: Source, view: Blanked, text: str, start: int) -> int:
+def comment_end(text: str, start: int) -> int:
+    """The offset at which the comment that begins at ``start`` ends, or else 0.  Comments can be nested."""
     depth = 0
     for edge in _COMMENT_EDGE.finditer(text, start):
         depth += 1 if edge.group() == "(*" else -1
         if depth == 0:
             return edge.end()
-    raise _error(
-        source,
-        view,
-        start,
-        end=start + 2,
-        message="unterminated comment",
-        hint="comments (* ... *) nest: each (* needs its own *)",
-    )
+    return 0
 
 
 def _error(source: Source, view: Blanked, start: int, end: int, message: str, hint: str) -> DiagnosticError:

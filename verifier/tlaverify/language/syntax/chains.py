@@ -44,8 +44,8 @@ class Chains(Reader):
         """``+(a, b)``."""
 
     @abstractmethod
-    def local_definition(self, node: Node) -> ast.Unit:
-        """A definition or RECURSIVE declaration of a LET."""
+    def unit(self, node: Node) -> ast.Unit:
+        """A unit of a module, or a definition or RECURSIVE declaration of a LET."""
 
     def _chain(self, node: Node) -> Expr:
         elements: list[Element] = []
@@ -159,9 +159,7 @@ class Chains(Reader):
         children = [child for child in node.named_children if child.type != "set_in"]
         intro, body = children[0], children[-1]
         domain = self.expression(children[1]) if len(children) == 3 else None
-        tupled = intro.type == "tuple_of_identifiers"
-        names = [child for child in intro.named_children if child.type == "identifier"] if tupled else [intro]
-        bind = self._bind_group(names, domain, tupled, self.span(intro))
+        bind = self._bind_group([intro], domain, self.span(intro))
         start = self.span(node.children[0])
         return [OpenConstruct(lambda e: ast.Choose(bind, e, span=join(start, e.span)), start), body]
 
@@ -195,7 +193,7 @@ class Chains(Reader):
     def _let(self, node: Node) -> list[Node | Element]:
         *definitions, body = node.named_children
         self.enter(node)
-        units = tuple(self.local_definition(unit) for unit in definitions)
+        units = tuple(self.unit(unit) for unit in definitions)
         self.leave()
         start = self.span(node.children[0])
         return [OpenConstruct(lambda e: ast.LetIn(units, e, span=join(start, e.span)), start), body]
@@ -220,19 +218,17 @@ class Chains(Reader):
     def binds(self, nodes: list[Node]) -> tuple[ast.BindGroup, ...]:
         """The groups of a list of bounds; for a plain list of identifiers, a single unbounded group."""
         if nodes and nodes[0].type == "identifier":
-            return (self._bind_group(nodes, None, False, join(self.span(nodes[0]), self.span(nodes[-1]))),)
+            return (self._bind_group(nodes, None, join(self.span(nodes[0]), self.span(nodes[-1]))),)
         return tuple(self._bound(node) for node in nodes)
 
     def _bound(self, node: Node) -> ast.BindGroup:
         *intro, _, domain = node.named_children
         bound = self.expression(domain)
-        span = join(self.span(node), bound.span)
-        if intro[0].type == "tuple_of_identifiers":
-            names = [child for child in intro[0].named_children if child.type == "identifier"]
-            return self._bind_group(names, bound, True, span)
-        return self._bind_group(intro, bound, False, span)
+        return self._bind_group(intro, bound, join(self.span(node), bound.span))
 
-    def _bind_group(self, names: list[Node], domain: Expr | None, tupled: bool, span: Span) -> ast.BindGroup:
+    def _bind_group(self, names: list[Node], domain: Expr | None, span: Span) -> ast.BindGroup:
+        if tupled := names[0].type == "tuple_of_identifiers":
+            names = [child for child in names[0].named_children if child.type == "identifier"]
         return ast.BindGroup(
             tuple(self.identifier(name) for name in names),
             domain,

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import re
 from collections import deque
-from collections.abc import Callable
 from functools import cache
 from typing import Final
 
@@ -17,7 +16,7 @@ from msgspec import Struct, field
 from tree_sitter import Language, LogType, Node, Parser
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
-from tlaverify.language.syntax.blank import Blanked
+from tlaverify.language.syntax.blank import Blanked, to_blanks
 from tlaverify.language.syntax.missing_qed import enclosing_step, missing_qed
 from tlaverify.language.syntax.operators import CANONICAL, RESERVED
 from tlaverify.language.syntax.source import Source
@@ -40,7 +39,6 @@ _WORD_BEFORE = re.compile(r"(\w+)\s*\Z")
 _NAME_EQUALS = re.compile(r"^ *(?:LOCAL +)?(\w+) *(?:\([^()\n]*\) *)?=(?![=<>|])", re.MULTILINE)
 _HEADER = re.compile(r"-{4,}\s*MODULE\s+\w+\s*-{4,}")
 _UNIT = re.compile(r"\n(?=(?:THEOREM|LEMMA|\w+\s*==))")
-_NOT_NEWLINE = re.compile(r"[^\n]")
 _END = re.compile(r"^={4,}", re.MULTILINE)
 _LOOKAHEAD_UNITS: Final = 4
 """How many units after the first faulty unit must be parsed to reach the error."""
@@ -177,7 +175,7 @@ def _window(text: str, encoded: bytes, language: Language) -> bytes:
         else:
             sound = middle
     begin, end = header.end(), starts[sound]
-    blanks = _NOT_NEWLINE.sub(" ", text[begin:end])
+    blanks = to_blanks(text[begin:end])
     last = starts[sound + _LOOKAHEAD_UNITS] if sound + _LOOKAHEAD_UNITS < len(starts) else len(text)
     return encoded[: 2 * begin] + blanks.encode("utf-16-le") + encoded[2 * end : 2 * last]
 
@@ -202,72 +200,30 @@ def _expected(language: Language, state: int) -> tuple[str, ...]:
 
 def _describe(text: str, offset: int, token: str, expected: list[str]) -> tuple[str, tuple[str, ...]]:
     """The message and the hints for an unexpected token."""
-    for rule in _RULES:
-        found = rule(text, offset, token)
-        if found is not None:
-            return found
+    if len(token) == 1 and not token.isascii() and token not in CANONICAL:
+        return f"the character {token} (U+{ord(token):04X}) is not part of TLA+", ("retype it in ASCII",)
+    if len(token) == 1 and not token.isprintable() and not token.isspace():
+        return f"the character U+{ord(token):04X} is not part of TLA+", ("remove it",)
+    before = text[max(0, offset - 400) : offset]
+    if token in ("DEF", "DEFS") and re.search(r"\bOBVIOUS\s*$", before):
+        return "OBVIOUS takes no definitions", ("write BY DEF instead of OBVIOUS DEF",)
+    if token in (":", "]", "|->") and re.search(r"\\in\b[^:\]]*,\s*\w+\s*$", before):
+        hint = "give every variable its set: x \\in S, y \\in T"
+        return "bounded and unbounded variables are mixed", (hint,)
+    if _HEAD.match(text, offset):
+        return f"a definition begins at {token}, but the text before it is incomplete", ()
+    if token in ("==", "≜"):
+        return f"unexpected {token}", ("equality is written =",)
+    if token in _UNIT_WORDS or token.startswith("===="):
+        shown = token if token in _UNIT_WORDS else "===="
+        return f"unexpected {shown}: the text before it is incomplete", ()
+    if token in RESERVED:
+        return f"unexpected {token}", (f"{token} is a reserved word",)
     message = f"unexpected {token}" if token.strip() else "unexpected end of the module"
     words = [name for name in expected if name != token]
     if 0 < len(words) <= 3 and all("token" not in word and "comment" not in word for word in words):
         return message, ("expected " + " or ".join(words),)
     return message, ()
-
-
-_Found = tuple[str, tuple[str, ...]] | None
-
-
-def _strange_character(text: str, offset: int, token: str) -> _Found:
-    if len(token) == 1 and not token.isascii() and token not in CANONICAL:
-        return f"the character {token} (U+{ord(token):04X}) is not part of TLA+", ("retype it in ASCII",)
-    if len(token) == 1 and not token.isprintable() and not token.isspace():
-        return f"the character U+{ord(token):04X} is not part of TLA+", ("remove it",)
-    return None
-
-
-def _def_after_obvious(text: str, offset: int, token: str) -> _Found:
-    if token in ("DEF", "DEFS") and re.search(r"\bOBVIOUS\s*$", text[max(0, offset - 400) : offset]):
-        return "OBVIOUS takes no definitions", ("write BY DEF instead of OBVIOUS DEF",)
-    return None
-
-
-def _mixed_bounds(text: str, offset: int, token: str) -> _Found:
-    before = text[max(0, offset - 400) : offset]
-    if token in (":", "]", "|->") and re.search(r"\\in\b[^:\]]*,\s*\w+\s*$", before):
-        return "bounded and unbounded variables are mixed", (
-            "give every variable its set: x \\in S, y \\in T",
-        )
-    return None
-
-
-def _definition_inside(text: str, offset: int, token: str) -> _Found:
-    if _HEAD.match(text, offset):
-        return f"a definition begins at {token}, but the text before it is incomplete", ()
-    if token in ("==", "≜"):
-        return f"unexpected {token}", ("equality is written =",)
-    return None
-
-
-def _unit_inside(text: str, offset: int, token: str) -> _Found:
-    if token in _UNIT_WORDS or token.startswith("===="):
-        shown = token if token in _UNIT_WORDS else "===="
-        return f"unexpected {shown}: the text before it is incomplete", ()
-    return None
-
-
-def _reserved(text: str, offset: int, token: str) -> _Found:
-    if token in RESERVED:
-        return f"unexpected {token}", (f"{token} is a reserved word",)
-    return None
-
-
-_RULES: Final[tuple[Callable[[str, int, str], _Found], ...]] = (
-    _strange_character,
-    _def_after_obvious,
-    _mixed_bounds,
-    _definition_inside,
-    _unit_inside,
-    _reserved,
-)
 
 
 def _unclosed(text: str, offset: int, token: str) -> tuple[int, int] | None:

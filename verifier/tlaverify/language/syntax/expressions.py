@@ -288,7 +288,6 @@ _PRIMARIES: Final[dict[str, Callable[[Expressions, Node], Expr]]] = {
     "subexpression": Expressions._subexpression,
     "prefixed_op": Expressions._subexpression,
     "proof_step_ref": Expressions._step_reference,
-    "identifier_ref": Expressions._reference,
     "bound_op": Expressions._bound_op,
     "finite_set_literal": Expressions._set_enum,
     "set_filter": Expressions._set_filter,

@@ -22,22 +22,14 @@ def missing_qed(text: str) -> LastStep | None:
     """
     open_proofs: list[tuple[LastStep, bool]] = []
     for match in steps_and_units(text, len(text)):
-        if match["unit"] is not None:
-            lacking = _close(open_proofs, -1)
-            if lacking is not None:
-                return lacking
-            continue
         top = open_proofs[-1][0].level if open_proofs else -1
-        level = step_level(match["level"], top)
-        lacking = _close(open_proofs, level)
-        if lacking is not None:
-            return lacking
-        step = LastStep(match.start(), match.end(), level)
-        is_qed = QED.match(text, match.end()) is not None
-        if open_proofs and open_proofs[-1][0].level == level:
-            open_proofs[-1] = (step, is_qed)
-        else:
-            open_proofs.append((step, is_qed))
+        level = -1 if match["unit"] else step_level(match["level"], top)  # a unit closes all proofs
+        while open_proofs and open_proofs[-1][0].level >= level:
+            step, is_qed = open_proofs.pop()
+            if step.level > level and not is_qed:
+                return step
+        if not match["unit"]:
+            open_proofs.append((LastStep(*match.span(), level), QED.match(text, match.end()) is not None))
     return None
 
 
@@ -47,12 +39,3 @@ def enclosing_step(text: str, offset: int) -> tuple[int, int] | None:
     for match in steps_and_units(text, offset):
         found = match.span() if match["unit"] is None else None
     return found
-
-
-def _close(open_proofs: list[tuple[LastStep, bool]], level: int) -> LastStep | None:
-    """Close the proofs deeper than ``level``. Returns the last step of a closed proof that lacks a QED."""
-    while open_proofs and open_proofs[-1][0].level > level:
-        step, is_qed = open_proofs.pop()
-        if not is_qed:
-            return step
-    return None

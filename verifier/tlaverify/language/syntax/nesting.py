@@ -78,17 +78,11 @@ def nest(chain: Chain, *, like_tlapm: bool = False) -> Expr:
 
     like_tlapm  whether ``=>`` groups to the right, and a mix of conjunctions and disjunctions to the left.
     """
-    last = len(chain)
-    operand: Expr | None = None
+    rest = list(chain)
     for index in range(len(chain) - 1, -1, -1):
-        element = chain[index]
-        if isinstance(element, OpenConstruct):
-            segment = list(chain[index + 1 : last])
-            body = _nest_closed(segment if operand is None else [*segment, operand], like_tlapm)
-            operand = element.build(body)
-            last = index
-    segment = list(chain[:last])
-    return _nest_closed(segment if operand is None else [*segment, operand], like_tlapm)
+        if isinstance(element := chain[index], OpenConstruct):
+            rest[index:] = [element.build(_nest_closed(rest[index + 1 :], like_tlapm))]
+    return _nest_closed(rest, like_tlapm)
 
 
 #: The pending operators below the current operand: prefix operators, and infix ones with their left operand.

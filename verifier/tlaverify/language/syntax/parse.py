@@ -46,11 +46,9 @@ def parse_blanked(source: Source, blanked: Blanked) -> ast.Module:
     if root.has_error and _RELATIVE.search(rewritten):
         rewritten = absolute_levels(rewritten)
         encoded, root = _tree(rewritten)
-    inserted = NOTHING
-    if root.has_error:
-        inserted = end_lists(rewritten)
-        if inserted:
-            encoded, root = _tree(inserted.apply(rewritten))
+    inserted = end_lists(rewritten) if root.has_error else NOTHING
+    if inserted:
+        encoded, root = _tree(inserted.apply(rewritten))
     if root.has_error:
         view = Moved.of(blanked, inserted)
         from tlaverify.language.syntax.explain import explain_error

@@ -144,7 +144,6 @@ class Lowering(Units):
             body, proof_node = self._body(rest[0])
             last = body.span
         proof = None if proof_node is None else self.proof(proof_node, level)
-        self._level = level
         self.leave()
         if proof is not None:
             last = proof.span
@@ -185,7 +184,7 @@ class Lowering(Units):
         return ast.Have(formula, span=join(self.span(node), formula.span))
 
     def _define(self, node: Node, children: list[Node]) -> StepBody:
-        units = tuple(self.local_definition(child) for child in children)
+        units = tuple(self.unit(child) for child in children)
         return ast.Define(units, span=join(self.span(node), units[-1].span))
 
     def _use(self, node: Node, children: list[Node]) -> StepBody:

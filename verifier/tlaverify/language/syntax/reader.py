@@ -66,7 +66,9 @@ class Reader:
         """
         text = self.text(node)
         if text in RESERVED:
-            self.fail_reserved(text, self.span(node))
+            hint = "choose another name; reserved words are in capitals"
+            message = f"{text} is a reserved word and cannot be a name"
+            self.fail("reserved-word", message, self.span(node), hint=hint)
         if _IDENTIFIER.fullmatch(text):
             if text.startswith(("WF_", "SF_")):
                 self.fail(
@@ -75,13 +77,10 @@ class Reader:
                     self.span(node),
                 )
             return intern(text)  # a module uses few names, but each many times
-        number_set = _NUMBER_SETS.get(text)
-        if number_set is not None:
-            return number_set
-        operator = CANONICAL.get(text)
-        if operator is None and text != "@":
+        name = _NUMBER_SETS.get(text) or CANONICAL.get(text)
+        if name is None and text != "@":
             self.fail("syntax", f"{text!r} is not an identifier", self.span(node))
-        return operator or text
+        return name or text
 
     def field_name(self, node: Node) -> str:
         """The name of a record field, which may be a reserved word: ``r.NEW``."""
@@ -114,15 +113,6 @@ class Reader:
     ) -> NoReturn:
         """Raise a DiagnosticError for the span."""
         raise error_at(code, message, self.source.place(span), label, () if hint is None else (hint,))
-
-    def fail_reserved(self, word: str, span: Span) -> NoReturn:
-        """Refuse a reserved word that is used as an identifier."""
-        self.fail(
-            "reserved-word",
-            f"{word} is a reserved word and cannot be a name",
-            span,
-            hint="choose another name; reserved words are in capitals",
-        )
 
     def enter(self, node: Node) -> None:
         """Enter a nested construct.  Refuses text that is nested too deeply."""

@@ -17,12 +17,11 @@ from msgspec import Struct
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.structs import replace
 from tlaverify.language.syntax import ast
-from tlaverify.language.syntax.blank import Blanked, blank
+from tlaverify.language.syntax.blank import Blanked, blank, to_blanks
 from tlaverify.language.syntax.parse import parse_blanked, parse_module
 from tlaverify.language.syntax.regions import Region, theorem_regions
 from tlaverify.language.syntax.source import Source
 
-_NOT_NEWLINE = re.compile(r"[^\n]")
 _HEADER: Final = "---- MODULE Alone ----\n"
 
 
@@ -65,7 +64,7 @@ def _without_broken_theorems(source: Source) -> ast.Module | None:
     text = blanked.text
     for one in broken:
         start, end = one.region.proof if one.stated else one.region.start, one.region.end
-        text = text[:start] + _NOT_NEWLINE.sub(" ", text[start:end]) + text[end:]
+        text = text[:start] + to_blanks(text[start:end]) + text[end:]
     problems = tuple(problem for one in broken for problem in one.problems)
     try:
         module = parse_blanked(source, replace(blanked, text=text))
@@ -121,16 +120,8 @@ def _marked(module: ast.Module, broken: Sequence[tuple[_Broken, ast.Span]]) -> a
             unit = _marked(unit, inside)
         elif isinstance(unit, ast.Theorem) and inside:
             span = inside[0][1]
-            proof = ast.Unreadable(
-                span=replace(
-                    unit.span,
-                    line=unit.span.end_line,
-                    column=unit.span.end_column,
-                    end_line=span.end_line,
-                    end_column=span.end_column,
-                )
-            )
-            unit = replace(unit, proof=proof, span=span)
+            rest = ast.Span(unit.span.end_line, unit.span.end_column, span.end_line, span.end_column)
+            unit = replace(unit, proof=ast.Unreadable(span=rest), span=span)
         units.append(unit)
     units.extend(_refused(*one) for one in todo)
     return replace(module, units=tuple(units))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from abc import abstractmethod
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from typing import Final
 
 from tree_sitter import Node
@@ -68,27 +68,21 @@ class Units(Expressions):
         self.leave()
         return result
 
-    def local_definition(self, node: Node) -> Unit:
-        return self.unit(node)
-
     def _separator(self, node: Node) -> Unit:
         self._check_line(node)
         return ast.Separator(span=self.span(node))
 
     def _variables(self, node: Node) -> Unit:
-        return ast.VariableDecl(
-            tuple(self._arity(child) for child in node.named_children), span=self.span(node)
-        )
+        return ast.VariableDecl(self._arities(node.named_children), span=self.span(node))
 
     def _constants(self, node: Node) -> Unit:
-        return ast.ConstantDecl(
-            tuple(self._arity(child) for child in node.named_children), span=self.span(node)
-        )
+        return ast.ConstantDecl(self._arities(node.named_children), span=self.span(node))
 
     def _recursive(self, node: Node) -> Unit:
-        return ast.RecursiveDecl(
-            tuple(self._arity(child) for child in node.named_children), span=self.span(node)
-        )
+        return ast.RecursiveDecl(self._arities(node.named_children), span=self.span(node))
+
+    def _arities(self, nodes: Iterable[Node]) -> tuple[Arity, ...]:
+        return tuple(map(self._arity, nodes))
 
     def _arity(self, node: Node) -> Arity:
         span = self.span(node)
@@ -105,10 +99,10 @@ class Units(Expressions):
         names = [child for child in head if child.type.endswith("_op_symbol")]
         if names:
             name = self.operator_name(names[0])
-            params = tuple(self._arity(child) for child in head if child is not names[0])
+            params = self._arities(child for child in head if child is not names[0])
         else:
             name = self.identifier(head[0])
-            params = tuple(self._arity(child) for child in head[1:])
+            params = self._arities(head[1:])
         expr = self.expression(body)
         span = join(self.span(node), expr.span)
         return ast.OpDef(name, params, expr, pragma=self._pragma(body), span=span)
@@ -135,7 +129,7 @@ class Units(Expressions):
 
     def _module_definition(self, node: Node) -> Unit:
         name, *params, _, instance = node.named_children
-        arities = tuple(self._arity(param) for param in params)
+        arities = self._arities(params)
         return self._instance_of(instance, self.identifier(name), arities, self.span(node))
 
     def instance(self, node: Node) -> ast.InstanceDef:
@@ -195,7 +189,7 @@ class Units(Expressions):
 
     def _assume_prove(self, node: Node) -> ast.AssumeProve:
         self.enter(node)
-        boxed = [self._is_boxed(child) for child in node.children if child.type in ("ASSUME", "PROVE")]
+        boxed = [self.start(word) in self.boxed for word in node.children if word.type in ("ASSUME", "PROVE")]
         if boxed[0] is not boxed[1]:
             self.fail(
                 "syntax",
@@ -208,9 +202,6 @@ class Units(Expressions):
         goal = self.expression(prove)
         self.leave()
         return ast.AssumeProve(context, goal, boxed[0], span=join(self.span(node), goal.span))
-
-    def _is_boxed(self, keyword: Node) -> bool:
-        return self.start(keyword) in self.boxed
 
     def _assume(self, node: Node) -> ast.NewDecl | Expr:
         if node.type == "new":

@@ -15,6 +15,7 @@ from msgspec import Struct, field
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.problems import did_you_mean
+from tlaverify.language.syntax.blank import comment_end
 from tlaverify.models.evaluate.values import Model, Value, boolean
 
 _TOKEN: Final = re.compile(
@@ -23,7 +24,6 @@ _TOKEN: Final = re.compile(
     | (?: (?!<-) [-+*/\\^|&%$#@?<>:.~] | (?<=[<>|:-]) = )+ )""",
     re.VERBOSE,
 )
-_COMMENT: Final = re.compile(r"\(\*|\*\)")
 _OPERATOR: Final = re.compile(r"\\[a-z]+|(?!<-$)[-+*/\\^|&%$#@?<>:.~][-+*/\\^|&%$#@?<>:.~=]*")
 """The symbol of an infix operator, which a configuration can replace: ``++ <- Plus``."""
 _SINGLE_NAME_SECTIONS: Final = {
@@ -134,16 +134,9 @@ class _Reader:
                 raise self._refused(f"unexpected {self._text[at]}", at)
             if found["token"]:
                 yield _Token(found["token"], at)
-            at = self._after_comment(at) if found["comment"] else found.end()
-
-    def _after_comment(self, start: int) -> int:
-        """The offset at which the comment that begins at ``start`` ends; comments can be nested."""
-        depth = 0
-        for found in _COMMENT.finditer(self._text, start):
-            depth += 1 if found[0] == "(*" else -1
-            if not depth:
-                return found.end()
-        raise self._refused("unterminated comment", start)
+            at = comment_end(self._text, at) if found["comment"] else found.end()
+            if not at:
+                raise self._refused("unterminated comment", found.start())
 
     def _peek(self) -> str:
         return self._tokens[self._at].text if self._at < len(self._tokens) else ""
@@ -216,9 +209,7 @@ class _Reader:
 
     def _several(self, section: str) -> None:
         found = self._others.setdefault(section, []) if section != "constants" else []
-        while (
-            self._peek() and self._peek() not in _SINGLE_NAME_SECTIONS and self._peek() not in _LIST_SECTIONS
-        ):
+        while self._peek() and self._peek() not in KEYWORDS:
             if section == "constants":
                 self._constant()
             else:
@@ -231,7 +222,7 @@ class _Reader:
             raise self._refuse_keyword(self._tokens[self._at - 1])
         if self._peek() == "!":
             raise self._refuse("a definition of one INSTANCE cannot be replaced; write Op <- [Module]Other")
-        arguments = self._arguments() if self._peek() == "(" else ()
+        arguments = self._bracketed(")") if self._peek() == "(" else ()
         given = self._next("=", "<-") == "=" if not arguments else bool(self._next("="))
         if self._peek() == "[":
             self._next()
@@ -245,10 +236,10 @@ class _Reader:
         else:
             self._replaced[name] = self._next() if _OPERATOR.fullmatch(self._peek()) else self._name()
 
-    def _arguments(self) -> tuple[Value, ...]:
-        self._next("(")
-        found = [self._value()]
-        while self._next(",", ")") == ",":
+    def _bracketed(self, closing: str, may_be_empty: bool = False) -> tuple[Value, ...]:
+        self._next()
+        found = [] if may_be_empty and self._peek() == closing else [self._value()]
+        while self._next(",", closing) == ",":
             found.append(self._value())
         return tuple(found)
 
@@ -256,7 +247,7 @@ class _Reader:
         """Read a value.  Like TLC, do not interpret backslashes in strings."""
         token = self._peek()
         if token == "{":
-            return frozenset(self._elements())
+            return frozenset(self._bracketed("}", may_be_empty=True))
         if token.removeprefix("-").isdecimal():
             return int(self._next())
         if token.startswith('"'):
@@ -268,12 +259,3 @@ class _Reader:
             raise self._refuse(f"expected a value, found {token or 'the end'}")
         self._names.setdefault(token)
         return Model(self._next())
-
-    def _elements(self) -> Iterator[Value]:
-        self._next("{")
-        if self._peek() == "}":
-            self._next()
-            return
-        yield self._value()
-        while self._next(",", "}") == ",":
-            yield self._value()
