@@ -7,7 +7,7 @@ from typing import Final
 
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, is_builtin, ref
+from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, is_builtin, is_builtin_of, ref
 from tlaverify.models.evaluate.evaluate import Interpretation, evaluate, truth
 from tlaverify.models.evaluate.show import tabulate
 from tlaverify.models.evaluate.values import ORDER, Boolean, Model, Undefined, Value, is_lazy
@@ -69,7 +69,7 @@ class AssumedConstraints:
                     return [] if is_lazy(value) else [value]  # no instance has an infinite constant
             elif is_builtin(part, "\\in") and part.args[0] == ref(symbol):
                 whole = part.args[1]
-                if is_builtin(whole, "SUBSET") and isinstance(whole, Apply):
+                if is_builtin(whole, "SUBSET"):
                     continue
                 found = self.value(whole, chosen)
                 if isinstance(found, frozenset) and not any(map(_has_parts, found)):
@@ -99,12 +99,8 @@ class AssumedConstraints:
 
     def is_typed(self, symbol: Symbol) -> bool:
         """Whether an ASSUME says which set the constant is an element or a subset of."""
-        return any(
-            (is_builtin(p, "\\in") or is_builtin(p, "\\subseteq"))
-            and isinstance(p, Apply)
-            and p.args[0] == ref(symbol)
-            for p, _ in self._parts
-        )
+        parts = (part for part, _ in self._parts if is_builtin_of(part, ("\\in", "\\subseteq")))
+        return any(part.args[0] == ref(symbol) for part in parts)
 
     def related(self, symbol: Symbol) -> set[Symbol]:
         """The other constants that occur in an ASSUME together with this one."""
@@ -130,7 +126,7 @@ def _superset(part: Term, symbol: Symbol) -> Term | None:
     if is_builtin(part, "\\subseteq"):
         return part.args[1]
     whole = part.args[1] if is_builtin(part, "\\in") else None
-    return whole.args[0] if isinstance(whole, Apply) and is_builtin(whole, "SUBSET") else None
+    return whole.args[0] if is_builtin(whole, "SUBSET") else None
 
 
 def _has_parts(value: Value) -> bool:

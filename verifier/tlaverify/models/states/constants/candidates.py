@@ -6,11 +6,11 @@ import itertools
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cached_property, lru_cache
 
-from tlaverify.kernel.term import Symbol, Term
+from tlaverify.kernel.term import Symbol
 from tlaverify.models.evaluate.sorts import Sort, Sorts
 from tlaverify.models.evaluate.values import ORDER, Boolean, Model, Value, boolean
 from tlaverify.models.states.constants.assumed import AssumedConstraints, Constants
-from tlaverify.models.states.constants.modelled import SystemWithExamples
+from tlaverify.models.states.constants.modelled import with_examples
 from tlaverify.models.states.constants.samples import Samples
 from tlaverify.models.states.constants.sorts import sorts_of
 from tlaverify.models.states.constants.uses import Uses
@@ -36,12 +36,8 @@ class Candidates:
     ) -> None:
         self.size, self._sizes, self._assumed = size, sizes, assumed
         self._constants = system.constants
-        self._examples: Mapping[Symbol, Value] = (
-            system.examples if isinstance(system, SystemWithExamples) else {}
-        )
-        self._computed: Mapping[Symbol, Term] = (
-            system.computed if isinstance(system, SystemWithExamples) else {}
-        )
+        known = with_examples(system)
+        self._examples, self._computed = known.examples, known.computed
         self._uses, self._sorts = _analyse(system)
         sets = (c for c in system.constants if self._sorts.of(c).shape == "set")
         self._names = _prefixes(dict.fromkeys((*sets, *system.constants)))

@@ -36,13 +36,9 @@ class SystemWithExamples(TransitionSystem, frozen=True, eq=False, dict=True):
     atoms: Mapping[Symbol, Value] = field(default_factory=dict)
     names: tuple[str, ...] = ()
 
-    @property
+    @cached_property
     def definitions(self) -> Mapping[Symbol, Definition]:
         """The module's definitions, and those of constant operators."""
-        return self._all
-
-    @cached_property
-    def _all(self) -> Mapping[Symbol, Definition]:
         return {**self.module.definitions, **self.operators} if self.operators else self.module.definitions
 
 

@@ -61,9 +61,7 @@ class Uses:
         r"""Whether the constant is added to a set that does not contain it, as in ``Nat \cup {NoTime}``."""
         single = builtin("{}", ref(symbol))
         return any(
-            is_builtin(t, "\\cup") and isinstance(t, Apply) and single in t.args
-            for body in self._bodies
-            for t in subterms(body)
+            is_builtin(t, "\\cup") and single in t.args for body in self._bodies for t in subterms(body)
         )
 
     def is_only_tested(self, symbol: Symbol) -> bool:
