@@ -116,7 +116,7 @@ class Instance:
         for symbol in constants:
             definitions.pop(symbol, None)
         facts = TermProperties(definitions, in_order, {*self.replaced, *constants}, like_tlc)
-        self.run: Final = TlcRun(self.order, {}, like_tlc)
+        self.run: Final = TlcRun(self.order, like_tlc)
         self._meaning = SymbolValues(
             self.constants, definitions, lambda: self._writer.names["step"](), self.run, facts
         )
@@ -127,7 +127,7 @@ class Instance:
             system.variables, facts, known, self._source, self._meaning, work=self.work
         )
         self._questions: dict[Callable[..., Any], Callable[..., Any]] = {}
-        self._functions: dict[tuple[Term, tuple[Symbol, ...], str], Any] = {}
+        self._functions: dict[tuple[Term, tuple[Symbol, ...], str], Callable[..., Any]] = {}
         self._sizes: dict[object, int] = {}
         """For each compiled function, the estimate of ``_size``."""
         self._initial: Callable[[None], Iterator[State]] | None = None
@@ -188,10 +188,10 @@ class Instance:
     @property
     def departures(self) -> tuple[str, ...]:
         """Describe in words what has been evaluated although TLC cannot, or to another value."""
-        return tuple(self._meaning.departures)
+        return tuple(self.run.departures)
 
     def note_departure(self, text: str) -> None:
-        self._meaning.departures[text] = None
+        self.run.departures[text] = None
 
     def notes(self) -> Notes:
         return Notes(
@@ -209,7 +209,7 @@ class Instance:
         return notes
 
     def note_all(self, notes: Notes) -> None:
-        self._meaning.departures.update(dict.fromkeys(notes.departures))
+        self.run.departures.update(dict.fromkeys(notes.departures))
         self._writer.facts.relied.update(dict.fromkeys(notes.relied))
         self.reach.cut |= notes.cut
         self.run.files.states.update(notes.files)
@@ -432,7 +432,7 @@ class Instance:
         Raises NotExplored if only a part of an infinite set was tried.  Neither that nor the order of the
         conjuncts is recorded as a departure.
         """
-        cut, reordered = self.reach.cut, REORDERED in self._meaning.departures
+        cut, reordered = self.reach.cut, REORDERED in self.run.departures
         try:
             self.reach.cut = False
             with uninterrupted(), self.allowing(count):  # no other job may see the flag meanwhile
@@ -442,7 +442,7 @@ class Instance:
         finally:
             self.reach.cut = cut
             if not reordered:
-                self._meaning.departures.pop(REORDERED, None)
+                self.run.departures.pop(REORDERED, None)
 
     def _generator(self, formula: Term, place: Place, initial: bool, params: Sequence[Symbol] = ()) -> Any:
         bound = {p: Var(self._writer.fresh("p")) for p in params}
@@ -479,13 +479,11 @@ class Instance:
         Its arguments are a state, the next state if the term refers to it, and the values of the free
         variables ``params``.
         """
-        found: Callable[..., Value] = self._function(term, params, self._writer.value)
-        return found
+        return self._function(term, params, self._writer.value)
 
     def predicate(self, term: Term, params: Sequence[Symbol] = ()) -> Callable[..., bool]:
         """Like ``function``, but for a formula: the result is Python's True or False."""
-        found: Callable[..., bool] = self._function(term, params, self._writer.truth)
-        return found
+        return self._function(term, params, self._writer.truth)
 
     def members(self, term: Term, params: Sequence[Symbol] = ()) -> Callable[..., Sequence[Value]]:
         """Like ``function``, but return a set's elements in order. ``reach`` bounds an infinite set."""
@@ -493,8 +491,7 @@ class Instance:
         def write(term: Term, here: CodeScope) -> str:
             return f"reached({self._writer.raw(term, here)})"
 
-        found: Callable[..., Sequence[Value]] = self._function(term, params, write)
-        return found
+        return self._function(term, params, write)
 
     def constant_elements(
         self, term: Term, bindings: Mapping[Symbol, Value], most: int
@@ -512,7 +509,9 @@ class Instance:
         elements: Sequence[Value] = self.call(lambda: list(self._writer.names["each"](found)))
         return elements
 
-    def _function(self, term: Term, params: Sequence[Symbol], write: Callable[..., str]) -> Any:
+    def _function(
+        self, term: Term, params: Sequence[Symbol], write: Callable[..., str]
+    ) -> Callable[..., Any]:
         w = self._writer
 
         def text() -> Any:

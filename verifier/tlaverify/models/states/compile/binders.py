@@ -25,7 +25,6 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
-from tlaverify.models.evaluate.lazy import INT, NAT
 from tlaverify.models.evaluate.recursive_functions import recursive_constructor
 from tlaverify.models.evaluate.values import LazySet
 from tlaverify.models.states.compile import tracked
@@ -181,8 +180,6 @@ def items(w: TermCompiler, domain: Term, here: CodeScope, ordered: bool) -> tupl
         if isinstance(found, LazySet) and (found.size() or 0) > _MAX_CACHED_SIZE:
             elements = f"{'reached' if ordered else 'items'}({w.raw(domain, here)})"
             return f"{w.keep(_charge_by_size)}({elements})", element_of(found)
-        if found in (INT, NAT):
-            return f"{'reached' if ordered else 'items'}({w.keep(found)})", element_of(found)
     elif is_builtin(domain, "..") and w.facts.definition(domain) is None:
         low, high = (w.value(a, here) for a in domain.args)
         return f"range({low}, {high} + 1)", Var("", kind="int", of="integer")
@@ -309,10 +306,10 @@ def _subsets(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     Returns an empty string for other filters.
     """
     domain, chosen = term.bounds[0].domain, ref(term.bounds[0].symbol)
-    if not isinstance(domain, Apply) or not is_builtin(domain, "SUBSET"):
+    if not is_builtin(domain, "SUBSET"):
         return ""
     for part in conjuncts(term.body):
-        sides = [part.args, part.args[::-1]] if isinstance(part, Apply) and is_builtin(part, "=") else []
+        sides = [part.args, part.args[::-1]] if is_builtin(part, "=") else []
         for count, size in sides:
             if not w.facts.calls(count, "FiniteSets", "Cardinality"):
                 continue

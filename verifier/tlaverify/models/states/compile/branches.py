@@ -14,7 +14,7 @@ from tlaverify.kernel.binders import open_first
 from tlaverify.kernel.rewrite import expand_call
 from tlaverify.kernel.term import Apply, Bind, Binder, Let, Symbol, Term, is_builtin, is_builtin_of
 from tlaverify.models.states.compile import binders, lets
-from tlaverify.models.states.compile.cases import is_guard, write_case
+from tlaverify.models.states.compile.cases import split_arms, write_case
 from tlaverify.models.states.compile.loop_caches import with_cache
 from tlaverify.models.states.compile.sieves import decide_by_sieve
 from tlaverify.models.states.compile.views import CodeScope
@@ -51,12 +51,10 @@ def _parts(w: TermCompiler, term: Term) -> tuple[Term, ...]:
         if evaluated_once:
             return ()
         return (expand_call(definition, term.args),)
-    if is_builtin_of(term, ("=>", "IF")):
-        return term.args[1:]
+    if is_builtin_of(term, ("=>", "IF", "CASE")):
+        return split_arms(term.args)[1]
     if is_builtin_of(term, ("[]_", "<<>>_")):
         return term.args[:1]
-    if is_builtin(term, "CASE"):
-        return tuple(part for i, part in enumerate(term.args) if not is_guard(term.args, i))
     return term.args if is_builtin(term, "/\\") else ()
 
 
@@ -107,7 +105,7 @@ def in_all_branches(w: TermCompiler, term: Term, here: CodeScope) -> str:
     assert isinstance(term, Apply)
     if (definition := w.facts.definition(term)) is not None:
         if definition.recursive:
-            return w.recursive_call(term, here, write)
+            return w.call(term, here, write, write)
         with w.source.inside(definition.symbol):
             return write(expand_call(definition, term.args))
     args = term.args

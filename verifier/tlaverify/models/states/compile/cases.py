@@ -11,15 +11,16 @@ if TYPE_CHECKING:
     from tlaverify.models.states.compile.expressions import TermCompiler, Write
 
 
-def is_guard(args: tuple[Term, ...], index: int) -> bool:
-    """Whether this argument of a CASE is the test of an arm, not a value."""
-    return index % 2 == 0 and index + 1 < len(args)
+def split_arms(args: tuple[Term, ...]) -> tuple[tuple[Term, ...], tuple[Term, ...]]:
+    """The tests and the values of a CASE.  IF is a CASE with one arm and OTHER."""
+    return args[:-1:2], (*args[1::2], *args[len(args) // 2 * 2 :])
 
 
 def write_case(w: TermCompiler, args: tuple[Term, ...], here: CodeScope, write: Write) -> str:
     """Translate a CASE.  ``write`` translates its values, of which the last may be that for OTHER."""
-    parts = [(w.truth if is_guard(args, i) else write)(part, here) for i, part in enumerate(args)]
-    if not w.facts.exclusive(args[: len(args) // 2 * 2 : 2]):
+    tests, _ = split_arms(args)
+    parts = [(write if i % 2 or i == len(args) - 1 else w.truth)(part, here) for i, part in enumerate(args)]
+    if not w.facts.exclusive(tests):
         return f"case({', '.join(f'lambda: {p}' for p in parts)})"
     arms = (f"{value} if {test} else " for test, value in zip(parts[::2], parts[1::2], strict=False))
     other = parts[-1] if len(parts) % 2 else "no_case()"

@@ -355,7 +355,6 @@ def runtime(run: TlcRun, reach: Reach) -> dict[str, Any]:
         "STRINGS": STRING,
         "NATURALS": NAT,
         "INTEGERS": INT,
-        "Function": Function,
         "function": function,
         "Delayed": Delayed,
         "DelayedFunction": DelayedFunction,

@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING
 
 from tlaverify.kernel.binders import open_first
 from tlaverify.kernel.rewrite import expand_call
-from tlaverify.kernel.term import Apply, Kind, Let, Term, is_builtin
+from tlaverify.kernel.term import Apply, Kind, Let, Term, is_builtin, is_builtin_of
 from tlaverify.models.states.compile import binders, lets
-from tlaverify.models.states.compile.cases import is_guard, write_case
+from tlaverify.models.states.compile.cases import split_arms, write_case
 from tlaverify.models.states.compile.facts import is_constructor
 from tlaverify.models.states.compile.views import CodeScope
 
@@ -37,11 +37,8 @@ def has_lazy_entries(w: TermCompiler, term: Term, here: CodeScope) -> bool:
         if definition.recursive:
             return False
         return has_lazy_entries(w, expand_call(definition, term.args), here)
-    if is_builtin(term, "IF"):
-        return any(has_lazy_entries(w, value, here) for value in term.args[1:])
-    if is_builtin(term, "CASE"):
-        values = (part for i, part in enumerate(term.args) if not is_guard(term.args, i))
-        return any(has_lazy_entries(w, value, here) for value in values)
+    if is_builtin_of(term, ("IF", "CASE")):
+        return any(has_lazy_entries(w, value, here) for value in split_arms(term.args)[1])
     if not is_builtin(term, "APPLY"):
         return False
     function, argument = term.args

@@ -42,8 +42,7 @@ class SymbolValues:
     count  called once for each unit of work (``computed.steps``).
     facts  says which of the definitions are replaced or overridden.
 
-    ``answers`` is the number of answers that may still be asked for, None for any number.  For ``departures``
-    see ``Instance``.
+    ``answers`` is the number of answers that may still be asked for, None for any number.
     """
 
     def __init__(
@@ -56,7 +55,6 @@ class SymbolValues:
     ) -> None:
         self.given: Final = constants
         self.run: Final = run
-        self.departures: Final = run.departures
         self.constants: Final = dict(constants)
         self.definitions: Final = dict(definitions)
         self.count: Final = count
@@ -115,7 +113,7 @@ class ExactTerm:
         found = self._cache[given]
         if isinstance(found, Undefined):
             raise Undecided(found.reason)
-        self._meaning.departures[INFINITE] = None
+        self._meaning.run.departures[INFINITE] = None
         return found
 
     def _ask(self, now: tuple[Value, ...], after: tuple[Value, ...], bound: tuple[Value, ...]) -> Any:

@@ -82,7 +82,7 @@ class TermCompiler:
         self.facts = facts
         self.like_tlc = facts.like_tlc
         self.constants = {symbol: explicit(value) for symbol, value in meaning.given.items()}
-        self.departures = meaning.departures
+        self.departures = meaning.run.departures
         self.branching: dict[Term, bool] = {}  # filled by branches.py
         self.names = names
         self.source = source
@@ -192,7 +192,7 @@ class TermCompiler:
         if (row := self.facts.override(term)) is not None:
             return call_override(self, row, term, here)
         if self.facts.definition(term) is not None:
-            return self._call(term, here, self.truth)
+            return self.call(term, here, self.truth)
         rule = FORMULAS.get(term.op.name)
         if rule is None:
             raise self.refuse(term)
@@ -239,7 +239,7 @@ class TermCompiler:
         if (row := self.facts.override(term)) is not None:
             return call_override(self, row, term, here)
         if self.facts.definition(term) is not None:
-            return self._call(term, here, self.raw)
+            return self.call(term, here, self.raw)
         if term.op.kind is Kind.BOUND:
             return self._reference(term, here)
         if term.op.kind is Kind.VARIABLE:
@@ -385,12 +385,8 @@ class TermCompiler:
         )
         return f"{var.text}({', '.join(given)})"
 
-    def recursive_call(self, term: Apply, here: CodeScope, write: Write) -> str:
-        """Like ``truth`` for a call of a recursive operator, whose body ``write`` translates as a formula."""
-        return self._call(term, here, write, write)
-
-    def _call(self, term: Apply, here: CodeScope, write: Write, write_body: Write | None = None) -> str:
-        """An application of a defined operator."""
+    def call(self, term: Apply, here: CodeScope, write: Write, write_body: Write | None = None) -> str:
+        """An application of a defined operator.  ``write_body`` translates a recursive one as a formula."""
         definition = self.facts.definition(term)
         assert definition is not None
         if definition.recursive and any(isinstance(a, Lambda) for a in term.args):
@@ -412,7 +408,7 @@ class TermCompiler:
             if here.after is None:
                 raise self.refuse(term, "it refers to the next state, which does not exist here")
             states.append(here.after.text)
-        name = self._function(definition, tuple(var for _, var in given), reads.now, reads.after, write_body)
+        name = self._function(definition, tuple(var for _, var in given), write_body)
         return f"{name}({', '.join([*states, *(text for text, _ in given)])})"
 
     def arguments(
@@ -446,19 +442,13 @@ class TermCompiler:
             return text, Var("", kind=self.kind(term, here), of=kind_in(self, term, here))
         return f"Delayed(lambda: {text})", Var("", delayed=True, harmless=self.is_harmless(term, here))
 
-    def _function(
-        self,
-        definition: Definition,
-        given: tuple[Var, ...],
-        now: object,
-        after: object,
-        write: Write | None = None,
-    ) -> str:
+    def _function(self, definition: Definition, given: tuple[Var, ...], write: Write | None) -> str:
         key = (definition.symbol, given, write is None)
         name = self._functions.get(key)
         if name is None:
             name = self._functions[key] = self.fresh("d")
-            states = [state for state, is_read in (("S", now), ("T", after)) if is_read]
+            reads = self.facts.body_reads(definition)
+            states = [state for state, is_read in (("S", reads.now), ("T", reads.after)) if is_read]
             names = [self.fresh("p") for _ in given]
             bound = {p: v.named(n) for p, n, v in zip(definition.params, names, given, strict=True)}
             try:

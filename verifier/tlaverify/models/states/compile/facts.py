@@ -33,6 +33,7 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.language.semantics.readings import is_project_copy
 from tlaverify.models.evaluate.recursive_functions import recursive_constructor
+from tlaverify.models.states.compile.cases import split_arms
 from tlaverify.models.states.compile.lets import inline, must_inline
 from tlaverify.models.states.overrides.run import FIXED_KEYS
 from tlaverify.models.states.overrides.table import OVERRIDES, Effect, Override, override_of
@@ -114,7 +115,6 @@ class TermProperties:
         self.relied: dict[str, None] = {}
         self._reads: dict[Term, Reads] = {}
         self._bodies: dict[Symbol, Reads] = {}
-        self._total: dict[Term, bool] = {}
         self._reads_run: dict[Term, bool] = {}
         self._does_io: dict[Term, bool] = {}
         self._random: dict[Term, bool] = {}
@@ -123,7 +123,8 @@ class TermProperties:
         self._open_recursions: set[Symbol] = set()
         self._varying: dict[Term, bool] = {}
         self._slow: dict[Term, bool] = {}
-        self._depths: dict[Term, int] = {}
+        self.total: Final = cache(self._find_total)
+        self.depth: Final = cache(self._find_depth)
 
     def definition(self, term: Term) -> Definition | None:
         """The definition of the term's outermost operator.
@@ -155,9 +156,7 @@ class TermProperties:
 
     def by_value(self, definition: Definition) -> bool:
         """Whether the result depends only on the arguments' values, and no parameter is an operator."""
-        return all(definition.leibniz or (True,) * len(definition.params)) and not any(
-            p.arity for p in definition.params
-        )
+        return all(definition.leibniz) and not any(p.arity for p in definition.params)
 
     def reads(self, term: Term) -> Reads:
         """The variables that the term reads, directly or through definitions."""
@@ -326,11 +325,8 @@ class TermProperties:
         definition = self.definition(term)
         if definition is not None:
             return not definition.recursive and self.formula(definition.body)
-        if is_builtin(term, "IF"):
-            return self.formula(term.args[1]) and self.formula(term.args[2])
-        if is_builtin(term, "CASE"):
-            values = (*term.args[1::2], *(term.args[-1:] if len(term.args) % 2 else ()))
-            return all(map(self.formula, values))
+        if is_builtin_of(term, ("IF", "CASE")):
+            return all(map(self.formula, split_arms(term.args)[1]))
         return is_builtin_of(term, PREDICATES)
 
     def exclusive(self, tests: Sequence[Term]) -> bool:
@@ -442,9 +438,7 @@ class TermProperties:
             )
         ):
             return True
-        if (is_builtin(term, "=") or is_builtin(term, "\\subseteq")) and any(
-            map(self.infinite, children(term))
-        ):
+        if is_builtin_of(term, ("=", "\\subseteq")) and any(map(self.infinite, term.args)):
             return True
         if is_builtin(term, "ENABLED"):
             return any(map(self.infinite, self.all_of(term)))
@@ -464,14 +458,8 @@ class TermProperties:
                     seen.add(inner.symbol)
                     todo.append(inner.body)
 
-    def total(self, term: Term) -> bool:
-        """Whether the term has a value in every state, so that it can be evaluated before it is needed."""
-        found = self._total.get(term)
-        if found is None:
-            found = self._total[term] = self._find_total(term)
-        return found
-
     def _find_total(self, term: Term) -> bool:
+        """Whether the term has a value in every state, so that it can be evaluated before it is needed."""
         if not isinstance(term, Apply):
             return isinstance(term, Num | Str)
         if self.definition(term) is not None:
@@ -539,8 +527,5 @@ class TermProperties:
             return strict(test) or all(map(strict, values))
         return any(map(strict, term.args))
 
-    def depth(self, term: Term) -> int:
-        found = self._depths.get(term)
-        if found is None:
-            found = self._depths[term] = 1 + max(map(self.depth, children(term)), default=0)
-        return found
+    def _find_depth(self, term: Term) -> int:
+        return 1 + max(map(self.depth, children(term)), default=0)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from functools import lru_cache
 from typing import TYPE_CHECKING, Final
 
@@ -17,13 +17,12 @@ from tlaverify.models.states.compile.tracked import is_alias
 from tlaverify.models.states.compile.views import CodeScope, Var
 
 if TYPE_CHECKING:
-    from tlaverify.models.states.compile.expressions import TermCompiler
+    from tlaverify.models.states.compile.expressions import TermCompiler, Write
 
-_Write = Callable[[Term, CodeScope], str]
-_ABOUT_STEPS: Final = ("'", "UNCHANGED", "ENABLED", "\\cdot", "[]_", "<<>>_")
+ON_STEPS: Final = ("'", "UNCHANGED", "ENABLED", "\\cdot", "[]_", "<<>>_")
 
 
-def let(w: TermCompiler, term: Let, here: CodeScope, write: _Write, write_truth: _Write | None = None) -> str:
+def let(w: TermCompiler, term: Let, here: CodeScope, write: Write, write_truth: Write | None = None) -> str:
     """Translate ``LET x == e IN b`` to ``(lambda x: b)(e)``.
 
     write        translates b.
@@ -32,10 +31,7 @@ def let(w: TermCompiler, term: Let, here: CodeScope, write: _Write, write_truth:
     first, rest = open_first(term)
     if must_inline(first, rest, w.facts.definitions) or (is_alias(w, first.body) and not first.recursive):
         return write(inline(first, rest), here)
-    if first.params:
-        text, var = _operator(w, first, w.fresh("v"), here, write_truth or w.truth)
-    else:
-        text, var = defined(w, first, rest, here)
+    text, var = defined(w, first, rest, here, write_truth)
     return f"(lambda {var.text}: {write(rest, here.binding({first.symbol: var}))})({text})"
 
 
@@ -62,7 +58,7 @@ def _primed(term: Term, definitions: Mapping[Symbol, Definition]) -> set[Symbol]
     found: set[Symbol] = set()
     # Each of many nested LETs asks about all inside it, and mostly nothing with a bound symbol is primed.
     known_calls = ((op, definitions.get(op)) for op in _list_open_calls(term))
-    if not any(op.name in _ABOUT_STEPS or (known and not all(known.leibniz)) for op, known in known_calls):
+    if not any(op.name in ON_STEPS or (known and not all(known.leibniz)) for op, known in known_calls):
         return found
     inner: list[LetDef] = []
     calls: list[Apply] = []
@@ -118,11 +114,13 @@ def inline(d: LetDef, rest: Term) -> Term:
     return substitute(rest, {d.symbol: lambda_(d.params, d.body) if d.params else d.body})
 
 
-def defined(w: TermCompiler, d: LetDef, rest: Term, here: CodeScope) -> tuple[str, Var]:
+def defined(
+    w: TermCompiler, d: LetDef, rest: Term, here: CodeScope, write_truth: Write | None = None
+) -> tuple[str, Var]:
     """Translate a LET definition. Returns its source and the ``Var`` that ``rest`` uses."""
     name = w.fresh("v")
     if d.params:
-        return _operator(w, d, name, here, w.truth)
+        return _operator(w, d, name, here, write_truth or w.truth)
     if not w.may_be_raw(d.body, here) and (delayed := w.delayed_function(d.body, here)) is not None:
         return delayed, Var(name, delayed=True, entries=True, let=_closure(d, here))
     if w.facts.formula(d.body):
@@ -142,7 +140,7 @@ def _closure(d: LetDef, here: CodeScope) -> tuple[LetDef, dict[Symbol, Var]]:
     return d, {s: v for s, v in here.bound.items() if s in d.body.free and s not in own}
 
 
-def _operator(w: TermCompiler, d: LetDef, name: str, here: CodeScope, write_truth: _Write) -> tuple[str, Var]:
+def _operator(w: TermCompiler, d: LetDef, name: str, here: CodeScope, write_truth: Write) -> tuple[str, Var]:
     if d.recursive and d.symbol in _primed(d.body, w.facts.definitions):
         raise w.refuse(d.body, f"{d.symbol.name} primes its own recursive call")
     if d.recursive and hides_primed_parameter(d, w.facts.definitions):

@@ -17,6 +17,7 @@ from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, is_builtin, is_builtin_of, ref
 from tlaverify.models.evaluate.values import Function, Value, pairs
 from tlaverify.models.states.compile.facts import TermProperties, function_of_range
+from tlaverify.models.states.compile.lets import ON_STEPS
 from tlaverify.models.states.compile.updates import bound_by, new_entry
 from tlaverify.models.states.compile.views import CodeScope
 from tlaverify.models.states.problems import FAILURES
@@ -30,7 +31,6 @@ _MIN_HITS_PER_MISS: Final = 0.5
 _MAX_RESULTS: Final = 16_000
 _MAX_LISTED: Final = 100_000
 """The elements in all cached lists.  If each is a set of its own, they take about 60 MB."""
-ON_STEPS: Final = ("'", "UNCHANGED", "ENABLED", "[]_", "<<>>_", "\\cdot")
 
 
 def with_cache(w: TermCompiler, term: Term, here: CodeScope, text: str) -> str:

@@ -176,11 +176,6 @@ def _of_sets(name: str, operator: str) -> Rule:
     return rule
 
 
-def _truth_if(w: TermCompiler, args: Args, here: CodeScope) -> str:
-    test, yes, no = (w.truth(a, here) for a in args)
-    return f"({yes} if {test} else {no})"
-
-
 def _unchanged(w: TermCompiler, args: Args, here: CodeScope) -> str:
     # The definitions of a refinement mapping remember their values, but only if they are called.
     parts = components(args[0], w.facts.definitions, keep_names=True)
@@ -215,7 +210,7 @@ FORMULAS: Final[dict[str, Rule]] = {
     "\\subseteq": _of_sets("subset", "<="),
     "<": _numbers("({0} < {1})"),
     "<=": _numbers("({0} <= {1})"),
-    "IF": _truth_if,
+    "IF": lambda w, a, h: write_case(w, a, h, w.truth),
     "CASE": lambda w, a, h: write_case(w, a, h, w.truth),
     "UNCHANGED": _unchanged,
     "[]_": _box,

@@ -34,7 +34,6 @@ from tlaverify.kernel.term import (
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.compile import lets
 from tlaverify.models.states.compile.facts import NOTHING
-from tlaverify.models.states.compile.loop_caches import ON_STEPS
 from tlaverify.models.states.compile.views import CodeScope, StateView, Var
 from tlaverify.models.states.problems import FAILURES
 
@@ -141,7 +140,7 @@ def _is_fixed(w: TermCompiler, condition: Term, term: Bind, here: CodeScope) -> 
         condition
     ):  # it may take very long for an element that the loop never reaches
         return False
-    if any(is_builtin_of(part, ON_STEPS) for part in w.facts.all_of(condition)):
+    if any(is_builtin_of(part, lets.ON_STEPS) for part in w.facts.all_of(condition)):
         return False
     return w.is_harmless(condition, inside)
 

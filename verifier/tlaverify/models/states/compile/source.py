@@ -27,25 +27,21 @@ class GeneratedCode:
         self._places = places
         self._marks: list[tuple[Term, Symbol | None]] = []
         self._texts: dict[str, tuple[list[str], Symbol | None]] = {}
-        self._owner: Symbol | None = None
+        self.owner: Symbol | None = None
+        """The definition that generated code currently belongs to."""
 
     @contextmanager
     def inside(self, symbol: Symbol | None) -> Iterator[None]:
         """Inside the ``with``, generated code belongs to the definition of the symbol."""
-        saved, self._owner = self._owner, symbol
+        saved, self.owner = self.owner, symbol
         try:
             yield
         finally:
-            self._owner = saved
-
-    @property
-    def owner(self) -> Symbol | None:
-        """The definition that generated code currently belongs to."""
-        return self._owner
+            self.owner = saved
 
     def mark(self, term: Term) -> str:
         """A comment to end a line with, which marks it as the code for the term."""
-        self._marks.append((term, self._owner))
+        self._marks.append((term, self.owner))
         return f" #{len(self._marks) - 1}\n"
 
     def compiled(self, text: str) -> CodeType:
@@ -55,7 +51,7 @@ class GeneratedCode:
         function, and the body of h afterwards, at the top level.
         """
         name = f"<states {len(self._texts)}>"
-        self._texts[name] = (text.split("\n"), self._owner)
+        self._texts[name] = (text.split("\n"), self.owner)
         if "(): ...\n" not in text:
             return compile(text, name, "exec")
         module = ast.parse(text, name)
@@ -68,7 +64,7 @@ class GeneratedCode:
 
     def place(self, term: Term) -> Place | None:
         """The place of a term in the current definition."""
-        return None if self._owner is None else self._places.of(term, self._owner)
+        return None if self.owner is None else self._places.of(term, self.owner)
 
     def place_of(self, error: BaseException) -> tuple[Term | None, Place | None]:
         """The innermost conjunct whose code failed, and its place.  One of the user's comes first."""

@@ -21,6 +21,7 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Str, Symbol, T
 from tlaverify.models.evaluate.values import FALSE, TRUE
 from tlaverify.models.states.compile import binders, lets, tracked
 from tlaverify.models.states.compile.branches import has_branches, in_all_branches
+from tlaverify.models.states.compile.cases import split_arms
 from tlaverify.models.states.compile.facts import is_constructor
 from tlaverify.models.states.compile.loop_caches import cache_by_inputs
 from tlaverify.models.states.compile.membership import element_of
@@ -478,8 +479,7 @@ class _Writer:
 
     def _cases(self, item: _Item, rest: _Todo, state: StateView, depth: int) -> bool:
         """Translate IF and CASE."""
-        args = item.term.args  # type: ignore[attr-defined]
-        tests, values = args[: len(args) // 2 * 2 : 2], (*args[1::2], *args[len(args) // 2 * 2 :])
+        tests, values = split_arms(item.term.args)  # type: ignore[attr-defined]
         if any(self._missing(t, state) for t in tests):
             return False
         here = self._here(item, state)
@@ -536,12 +536,9 @@ class _Writer:
             bound: dict[Symbol, Var] = {}
             given = w.arguments(definition, term.args, here)
             for p, a, (text, var) in zip(definition.params, term.args, given, strict=True):
+                bound[p] = var.named(text if text.isidentifier() else w.fresh("p"))
                 if not text.isidentifier():
-                    name = w.fresh("p")
-                    self.line(depth, f"{name} = {text}", a)
-                    bound[p] = var.named(name)
-                else:
-                    bound[p] = var.named(text)
+                    self.line(depth, f"{bound[p].text} = {text}", a)
             opened = _Item(definition.body, bound, definition.symbol)
         self.emit((*before, opened, *after), state, depth)
         return True

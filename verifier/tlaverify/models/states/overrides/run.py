@@ -48,15 +48,15 @@ class Moment(Struct, frozen=True):
 class TlcRun:
     """The surroundings of an instance.  All methods raise Unlisted for a value that only TLC knows.
 
-    departures  as in ``Instance``.
-    like_tlc    whether this is the run of a TLC model.  Any other prints and stores nothing.
+    like_tlc  whether this is the run of a TLC model.  Any other prints and stores nothing.
     """
 
-    def __init__(self, order: Order, departures: dict[str, None], like_tlc: bool) -> None:
+    def __init__(self, order: Order, like_tlc: bool) -> None:
         self.order: Final = order
-        self.departures: Final = departures
+        self.departures: Final[dict[str, None]] = {}
+        """As in ``Instance``."""
         self.like_tlc: Final = like_tlc
-        self.dice: Final = RandomChoices(order, departures)
+        self.dice: Final = RandomChoices(order, self.departures)
         self.files = DataFiles()
         self.config: dict[Value, Value] = {}
         self.statistics: Callable[[], dict[Value, Value]] = dict
