@@ -253,7 +253,7 @@ class ModelChecker:
         else:
             finding = Finding(Status.VIOLATED, coverage, reason=f"{check.name} is false")
         self._checks.findings[check] = finding
-        return self._checks.findings[check]
+        return finding
 
     def stop_liveness(self, checks: Iterable[Check]) -> None:
         """Search no larger graph for lassos of these checks.  Their other parts are still evaluated."""

@@ -160,7 +160,8 @@ class Exploration:
         terms = self._evaluated_terms(finite)
         finite.instance.run.only_shows_texts = only_shows_texts(terms, finite.instance.definitions)
         self._check_copies(finite, terms)
-        self._check_operators(finite)
+        if why := stub_problem(terms, finite.instance.definitions, finite.instance.replaced):
+            self._add_problem(MODEL, why, (FREE_CHOICE, "verify check --symbolic tries all choices"))
         if not self._check_assumptions(finite):
             return
         added = evaluate_assumptions(finite.instance, assumed)
@@ -173,12 +174,6 @@ class Exploration:
         for warning in replaced_in_instances(self.model):
             self._add_problem(MODEL, f"TLC would check a different model: {warning.message}")
         self._start(finite)
-
-    def _check_operators(self, finite: FiniteModel) -> None:
-        """Note a problem if the model has an operator whose values the search would not cover."""
-        terms = self._evaluated_terms(finite)
-        if why := stub_problem(terms, finite.instance.definitions, finite.instance.replaced):
-            self._add_problem(MODEL, why, (FREE_CHOICE, "verify check --symbolic tries all choices"))
 
     def _start(self, finite: FiniteModel) -> None:
         name = self.model.name
@@ -244,17 +239,8 @@ class Exploration:
         return self._unexplored
 
     def _add_problem(self, check: Check, reason: str, hints: tuple[str, ...] = ()) -> None:
-        self._problems.setdefault(
-            check,
-            Finding(
-                status=Status.NOT_CHECKED,
-                coverage=self.coverage,
-                violation=None,
-                reason=reason,
-                place=None,
-                hints=hints,
-            ),
-        )
+        finding = Finding(Status.NOT_CHECKED, self.coverage, reason=reason, hints=hints)
+        self._problems.setdefault(check, finding)
 
     def _warn(self, message: str, note: str, severity: Severity = "warning") -> None:
         self._warnings.append(Diagnostic("configuration", message, severity=severity, notes=(note,)))

@@ -6,6 +6,7 @@ from collections.abc import Callable, Collection
 from typing import Final, TypeAlias
 
 from tlaverify.kernel.term import Symbol
+from tlaverify.models.modelcheck.resources import CELLS_FROM
 from tlaverify.models.modelcheck.trees import Forest
 from tlaverify.models.states.cells import CellSet, Projection, StateLayout
 from tlaverify.models.states.instance import Instance
@@ -25,10 +26,17 @@ _RECENT_STATES: Final = 1024
 
 
 class KeySpace:
-    """Turns states into keys and back, and holds the caches.  For the arguments see ``StateSpace``."""
+    """Turns states into keys and back, and holds the caches.
+
+    moment_of   gives the moment of an explored key.  Without it, an action that reads the level fails.
+    cells_from  as in ``Resources``.
+    """
 
     def __init__(
-        self, instance: Instance, cells_from: float, moment_of: Callable[[int], Moment] | None
+        self,
+        instance: Instance,
+        moment_of: Callable[[int], Moment] | None = None,
+        cells_from: float = CELLS_FROM,
     ) -> None:
         self.moment_of: Final = moment_of
         self.instance: Final = instance

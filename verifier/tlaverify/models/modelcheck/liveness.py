@@ -15,7 +15,7 @@ from collections import defaultdict, deque
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import reduce
-from itertools import compress, pairwise
+from itertools import compress, groupby, pairwise
 from math import inf
 from operator import and_
 from typing import Final, TypeAlias
@@ -313,8 +313,9 @@ class _Product:
         for source, target in required:
             cycle += [*_path(edges, cycle[-1], source), target]
         cycle += _path(edges, cycle[-1], start)
-        before = _without_stuttering(self._keys[n] for n in reversed(prefix))
-        repeated = _without_stuttering(self._keys[n] for n in cycle)
+        # Equal neighbours are stuttering steps.
+        before = [key for key, _ in groupby(self._keys[n] for n in reversed(prefix))]
+        repeated = [key for key, _ in groupby(self._keys[n] for n in cycle)]
         return StateLasso((*before, *repeated[1:]), len(before) - 1)
 
     def _accepted(
@@ -464,11 +465,3 @@ def _path(edges: _Edges, source: int, goal: int) -> list[int]:
         path.append(goal)
         goal = parents[goal]
     return path[::-1]
-
-
-def _without_stuttering(keys: Iterable[int]) -> list[int]:
-    out: list[int] = []
-    for key in keys:
-        if not out or out[-1] != key:
-            out.append(key)
-    return out

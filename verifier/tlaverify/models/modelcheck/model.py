@@ -241,11 +241,9 @@ class TlcModel(Struct, frozen=True):
         if not system.variables:
             return tuple(named)
         deadlock = self.configuration.named("check_deadlock") != ("FALSE",)
-        replacements = map(self.module.scope.lookup, self.configuration.replaced.values())
-        bodies = [entry.definition.body for entry in replacements if isinstance(entry, Defined)]
-        names = (*self.configuration.named("constraints"), *self.configuration.named("action_constraints"))
-        limits = map(self.module.scope.lookup, names)
-        bodies += [entry.definition.body for entry in limits if isinstance(entry, Defined)]
+        limits = (*self.configuration.named("constraints"), *self.configuration.named("action_constraints"))
+        entries = map(self.module.scope.lookup, (*self.configuration.replaced.values(), *limits))
+        bodies = [entry.definition.body for entry in entries if isinstance(entry, Defined)]
         used = symbols_under([system.init, system.next, *bodies], self.module.definitions)
         asserts = any(name_in_tlc(symbol) == ("TLC", "Assert") for symbol in used)
         if deadlock:

@@ -14,26 +14,11 @@ from tlaverify.kernel.term import Term
 from tlaverify.models.modelcheck.formulas import CachedTerm
 from tlaverify.models.modelcheck.ground import Bindings
 from tlaverify.models.modelcheck.keys import KeySpace
-from tlaverify.models.modelcheck.resources import CELLS_FROM
 from tlaverify.models.modelcheck.transitions import CachedTransitions, OnFailure
-from tlaverify.models.states.instance import Instance
-from tlaverify.models.states.overrides.run import Moment
 
 
 class StateSpace(KeySpace):
-    """Evaluates actions and formulas on keys.
-
-    moment_of   gives the moment of an explored key.  Without it, an action that reads the level fails.
-    cells_from  as in ``Resources``.
-    """
-
-    def __init__(
-        self,
-        instance: Instance,
-        moment_of: Callable[[int], Moment] | None = None,
-        cells_from: float = CELLS_FROM,
-    ) -> None:
-        super().__init__(instance, cells_from, moment_of)
+    """Evaluates actions and formulas on keys."""
 
     @cached_property
     def transitions(self) -> CachedTransitions:
@@ -47,14 +32,12 @@ class StateSpace(KeySpace):
         """The second states of ``CachedTransitions.steps``."""
         return [key ^ change for _, change in self.transitions.steps(key, failed)]
 
-    def evaluator(
-        self, term: Term, bindings: Bindings = (), formula: bool = True
-    ) -> Callable[[int, int], Any]:
+    def evaluator(self, term: Term, formula: bool = True) -> Callable[[int, int], Any]:
         """A function that evaluates the term on a step from one key to another.  Raises NotExplored.
 
         It ignores the second key if the term is a state function.  The result for a ``formula`` is a bool.
         """
-        return CachedTerm(self, term, bindings, formula, invariant=False).value
+        return CachedTerm(self, term, (), formula, invariant=False).value
 
     def invariant(self, formula: Term, bindings: Bindings = ()) -> CachedTerm:
         """Like ``evaluator``, for a formula that is almost always true."""

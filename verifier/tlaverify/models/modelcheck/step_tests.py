@@ -43,14 +43,12 @@ class StepTests:
         self.instance: Final = space.instance
         self._atom = cache(partial(CachedTerm, space, formula=True, invariant=False))
         self._generated, self._cells_from = cache(partial(_GeneratedSteps, space)), space.cells_from
-        self._tests: dict[Ltl, StepTest] = {}
+        self._tests = cache(self._compiled)
         self.unfair_stops: Final[defaultdict[StreettPair, set[int]]] = defaultdict(set)
         """For a fairness condition, keys in which stuttering violates it.  Each product meets them."""
 
     def __call__(self, formula: Ltl) -> StepTest:
-        if formula not in self._tests:
-            self._tests[formula] = self._compiled(formula)
-        return self._tests[formula]
+        return self._tests(formula)
 
     def is_action(self, formula: Ltl) -> bool:
         """Whether the test looks at the second key."""

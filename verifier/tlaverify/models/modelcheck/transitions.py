@@ -16,7 +16,7 @@ from typing import Final, TypeAlias
 
 from msgspec import Struct, field
 
-from tlaverify.kernel.rewrite import children, expand_call, subterms
+from tlaverify.kernel.rewrite import children, expand_call
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, is_builtin, is_builtin_of
 from tlaverify.models.modelcheck.ground import (
@@ -27,6 +27,7 @@ from tlaverify.models.modelcheck.ground import (
     tlc_actions,
 )
 from tlaverify.models.modelcheck.keys import CaseName, CaseResult, KeySpace, Steps
+from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.modelcheck.trees import GUARD_BITS, Tree, TreeNode
 from tlaverify.models.states.cells import Projection
 from tlaverify.models.states.explore import State
@@ -147,7 +148,8 @@ class CachedTransitions:
     def _compile(self, number: int) -> _Action:
         instance = self._space.instance
         formula, variables = instance.system.actions[number].closed, instance.system.variables
-        used = set(_active(formula, instance.definitions, set()))
+        mentioned = symbols_under(_active_parts(formula, instance.definitions), instance.definitions)
+        used = {symbol for symbol in mentioned if symbol.kind is Kind.VARIABLE}
         reads_run = instance.reads_run(formula)
         action = _Action(
             number,
@@ -361,12 +363,10 @@ def _alike(cases: Iterable[_Case]) -> list[list[GroundCode]]:
     return runs
 
 
-def _active(action: Term, definitions: Mapping[Symbol, Definition], seen: set[Symbol]) -> Iterator[Symbol]:
-    """The variables that the action mentions, other than in its UNCHANGED conjuncts.
+def _active_parts(action: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
+    """The parts of the action, without the variables in its UNCHANGED conjuncts.
 
-    Every step leaves the others as they are, and their values do not affect it.
-
-    seen  the definitions whose variables were all yielded.
+    Every step keeps a variable that none of these parts mentions, and its value does not affect the step.
     """
     steps: Iterable[Term] = ()
     tests: Iterable[Term] = ()
@@ -385,15 +385,8 @@ def _active(action: Term, definitions: Mapping[Symbol, Definition], seen: set[Sy
     elif not (is_builtin(action, "=") and _is_copy(*action.args)):
         tests = (action,)
     for step in steps:
-        yield from _active(step, definitions, seen)
-    todo = list(tests)
-    while todo:
-        for op in (t.op for t in subterms(todo.pop()) if isinstance(t, Apply)):
-            if op.kind is Kind.VARIABLE:
-                yield op
-            elif op in definitions and op not in seen:
-                seen.add(op)
-                todo.append(definitions[op].body)
+        yield from _active_parts(step, definitions)
+    yield from tests
 
 
 def _is_copy(left: Term, right: Term) -> bool:
