@@ -101,9 +101,7 @@ class Matcher:
             if atom := _choose_source(quantifier, parts, unset):
                 own = [variable for variable in unset if variable in atom.args]
                 atoms = [atom, *_list_uses(quantifier, own)] if rank(atom, True) else [atom]
-                source: _Reader = partial(
-                    _chain, [self._compile_source(one, own, unset, slots) for one in atoms]
-                )
+                source: _Reader = partial(_chain, [self._compile_source(a, own, unset, slots) for a in atoms])
             else:
                 own = unset[:1]
                 domain = self._structure.domains[self._classes.of_variable(quantifier, own[0])]
