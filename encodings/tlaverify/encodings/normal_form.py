@@ -33,12 +33,13 @@ def normalise(e: Expr, positive: bool = True) -> Expr:
         return _quantify((e.op is smt.FORALL) == positive, e, normalise(e.args[0], positive))
     if e.op is smt.ITE:
         test, yes, no = e.args
-    elif e.op is smt.EQ and e.args[0].sort == BOOL:
-        test, yes, no = *e.args, smt.not_(e.args[1])
-    else:
-        return e if positive else smt.not_(e)
-    # A formula and its negation get dual forms, so that a search sees when a goal repeats a hypothesis.
-    return normalise(smt.conj((smt.implies(test, yes), smt.disj((test, no)))), positive)
+        # The formula and its negation get dual forms, so that a search sees when a goal repeats a hypothesis.
+        return normalise(smt.conj((smt.implies(test, yes), smt.disj((test, no)))), positive)
+    if e.op is smt.EQ and e.args[0].sort == BOOL:
+        left, right = e.args
+        first = smt.disj((normalise(left, False), normalise(right, positive)))
+        return smt.conj((first, smt.disj((normalise(left), normalise(right, not positive)))))
+    return e if positive else smt.not_(e)
 
 
 def _quantify(is_universal: bool, quantifier: Expr, body: Expr) -> Expr:

@@ -10,6 +10,7 @@ import pytest
 import z3
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from lasso_truth import holds
 
 from tlaverify.obligations.ptl.certificate import Layer, certificate_query
 from tlaverify.obligations.ptl.decide import Closed, Exhausted, Satisfiable, decide
@@ -28,7 +29,7 @@ from tlaverify.obligations.ptl.formula import (
     not_,
     until,
 )
-from tlaverify.obligations.ptl.lasso import Lasso, holds, nodes
+from tlaverify.obligations.ptl.lasso import Lasso, nodes
 
 pytestmark = pytest.mark.mostly_slow(3)
 

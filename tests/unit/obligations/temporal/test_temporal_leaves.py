@@ -6,6 +6,7 @@ from collections.abc import Iterable
 
 import pytest
 import z3
+from lasso_truth import holds
 
 from tlaverify.kernel.binders import fresh, lambda_
 from tlaverify.kernel.diagnostic import DiagnosticError
@@ -15,7 +16,6 @@ from tlaverify.kernel.sequent import Definition, Hypothesis, New, Obligation, Pl
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Level, Num, Symbol, Term, builtin, ref
 from tlaverify.obligations.ptl.decide import Closed, Exhausted, Satisfiable, decide
-from tlaverify.obligations.ptl.lasso import holds
 from tlaverify.obligations.temporal.abstraction import abstract_obligation
 from tlaverify.obligations.temporal.leaf import decide_temporal
 
