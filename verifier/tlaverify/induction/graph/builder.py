@@ -8,25 +8,14 @@ from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
-from tlaverify.induction.graph.cells import (
-    AND,
-    INIT,
-    NEXT,
-    WHOLE,
-    CellKey,
-    CellPlan,
-    CellProof,
-    deduplicate,
-    join_steps,
-)
+from tlaverify.induction.graph.cells import AND, INIT, NEXT, WHOLE, CellKey, CellPlan, CellProof, deduplicate
 from tlaverify.induction.graph.graph import ProofGraph, Role
 from tlaverify.induction.graph.operator_theorems import OperatorTheorems
 from tlaverify.induction.graph.outline import THEOREMS, InductionLemmas, StepLemma
-from tlaverify.induction.graph.scope import AT_MOST_ONE, ProofScope
+from tlaverify.induction.graph.scope import ProofScope
 from tlaverify.induction.graph.sizes import SizeFacts
 from tlaverify.induction.graph.writer import find_cell_id, write_proof
 from tlaverify.induction.graph.written import WrittenGraph, WrittenRow
-from tlaverify.induction.problem.counting import eliminate_counting
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import symbols_in
@@ -141,22 +130,7 @@ class CellBuilder:
             *self.scope.list_definitions(terms[:1]),
             *self.list_definitions(_list_conjuncts(key, plan)),
         ]
-        proof = self.scope.cite(plan, terms, definitions, is_action=key.column != INIT)
-        if plan.implied and key.column == NEXT and AT_MOST_ONE in plan.facts:
-            return self._prove_by_uniqueness(key.conjunct, plan, proof)
-        return proof
-
-    def _prove_by_uniqueness(self, conjunct: str, plan: CellPlan, proof: ByProof) -> Draft:
-        """For ``Cardinality(S) <= 1``, first show that any two elements are equal."""
-        unique = eliminate_counting(self.graph.rows[conjunct].formula, self.problem.system.definitions)
-        if unique is None:
-            return proof
-        theorem = self.scope.add_set_fact(AT_MOST_ONE)
-        proof = replace(proof, facts=tuple(fact for fact in proof.facts if fact != theorem))
-        first = CellProof(f"({self.scope.print_line(unique)})", primed=plan.primed, proof=proof)
-        return join_steps(
-            [first.as_step("1")], deduplicate(self.list_definitions([conjunct])), [theorem], level=2
-        )
+        return self.scope.cite(plan, terms, definitions, is_action=key.column != INIT)
 
     def prove_stuttering(self, conjuncts: Collection[str]) -> ByProof:
         subscript = self.scope.list_definitions([self.problem.system.subscript])
