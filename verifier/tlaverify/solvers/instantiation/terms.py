@@ -147,4 +147,6 @@ class Ages:
         name = e.name
         if name == "app!":
             name = e.args[1].name if e.args[1].name.startswith('"') else e.args[0].name
+        if " witness " in name:  # n quorums have n * n common members
+            age = max(age, sum(self.of[argument] for argument in set(e.args) if " witness " in argument.name))
         return age + 1 + (PENALTY if name in symbols else 0), symbols | {name}
