@@ -183,7 +183,6 @@ def ablate(rows: Sequence[dict[str, str]], folder: Path, limit: float) -> bool:
     from ablate import TACTICS
 
     users: dict[str, list[tuple[Outcome, dict[str, str]]]] = {f"tactic:{t.__name__}": [] for t in TACTICS}
-    del users["tactic:recall_last_round"]
     for row in rows:
         with tempfile.NamedTemporaryFile("r", encoding="utf-8") as log:
             outcome = measure(row, folder, limit, (*ABLATE, log.name))

@@ -15,7 +15,7 @@ from tlaverify.induction.table.open_table import OpenTable
 
 CellTactic: TypeAlias = Callable[[OpenTable, CellKey], Iterator[CellPlan]]
 
-FIRST: Final[list[CellTactic]] = [tactics.recall_last_round, tactics.cite_stated_cell, tactics.prove_column]
+FIRST: Final[list[CellTactic]] = [tactics.reuse_proof, tactics.prove_column]
 CHEAP: Final[list[CellTactic]] = [tactics.assume_no_witnesses, tactics.assume_all_conjuncts]
 WITH_CORES: Final[list[CellTactic]] = [
     tactics.assume_core,
@@ -25,7 +25,11 @@ WITH_CORES: Final[list[CellTactic]] = [
     tactics.derive_in_one_state,
     tactics.instantiate_at_constants,
 ]
-PATIENT: Final[list[CellTactic]] = [tactics.keep_quantifiers, tactics.assume_next_state]
+PATIENT: Final[list[CellTactic]] = [
+    tactics.instantiate_longer,
+    tactics.keep_quantifiers,
+    tactics.assume_next_state,
+]
 COSTLY: Final[list[CellTactic]] = [tactics.wait_longer]
 
 _PATIENCE: Final = 3.0

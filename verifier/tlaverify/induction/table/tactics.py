@@ -34,15 +34,11 @@ _LONG_SEARCH: Final = replace(FROM_MODELS, factor=0.95)
 """Each effort is below the budget of its pass, so that ``verify check`` succeeds, too."""
 
 
-def recall_last_round(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
-    """After an edit, most plans of the last run still work, and their results are cached."""
+def reuse_proof(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """After an edit, most plans of the last run still work.  So does a cell that the user has proved."""
     plan = table.last.plans.get(key)
     if plan and set(plan.premises) <= table.graph.rows.keys():
         yield replace(plan, quorums=plan.quorums and table.has_quorums)
-
-
-def cite_stated_cell(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
-    """The user has proved a cell by hand only because all else has failed."""
     if key.conjunct != WHOLE:
         yield from table.theorems.list_direct_plans(key)
 
@@ -129,11 +125,15 @@ def cite_theorems(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     return table.theorems.list_plans(key)
 
 
+def instantiate_longer(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """A few seconds more for each cell cost less than the structured proofs that follow."""
+    if _suits_models(table, key):
+        yield from _choose_instances(table, key, _LONG_SEARCH)
+
+
 def keep_quantifiers(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """An argument about quorums follows a chain of messages, whose numbers no trigger matches."""
-    if _suits_models(table, key):  # this takes less time than the structured proofs
-        yield from _choose_instances(table, key, _LONG_SEARCH)
-    yield from table.structured.keep_quantifiers(key)
+    return table.structured.keep_quantifiers(key)
 
 
 def assume_next_state(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
@@ -176,15 +176,14 @@ def _has_counts(table: OpenTable, key: CellKey) -> bool:
 
 def _suits_models(table: OpenTable, key: CellKey) -> bool:
     """For queues, and for counts that no theorem about quorums hides, structured proofs do better."""
-    if table.has_queues:
-        return False
-    if not _has_counts(table, key):
-        return True
-    return bool(_open_cell(table, key, replace(table.graph.plans[key], quorums=table.has_quorums)).quorum_facts)
+    if table.has_queues or not _has_counts(table, key):
+        return not table.has_queues
+    plan = replace(table.graph.plans[key], quorums=table.has_quorums)
+    return bool(_open_cell(table, key, plan).quorum_facts)
 
 
 def _choose_instances(table: OpenTable, key: CellKey, effort: Effort) -> Iterator[CellPlan]:
-    """A search that runs out of instances lacks a premise, and one that runs out of time may have too many."""
+    """A search that runs out of instances lacks a premise.  One that runs out of time may have too many."""
     # Without an answer for fixed constants, nothing tells which conjuncts the cell needs.
     core = table.graph.plans[key].premises if table.fixed.is_unrefuted(key) else ()
     quorums = _has_counts(table, key)

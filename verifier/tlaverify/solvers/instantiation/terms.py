@@ -28,8 +28,8 @@ class _Part(NamedTuple):
 class Classes:
     """Integers fall into classes, such as ballots and slots, by what the formulas compare with what.
 
-    All sets share one symbol for membership, and all functions one for application.  So those places belong to
-    the set or function, or else all classes would become one.
+    All sets share one symbol for membership, and all functions one for application.  So those places belong
+    to the set or function, or else all classes would become one.
 
     Source: Y. Ge and L. de Moura, "Complete instantiation for quantified formulas in SMT", CAV 2009.
     """
