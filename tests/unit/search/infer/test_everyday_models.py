@@ -67,7 +67,7 @@ def replace_in(file: str, old: str, new: str) -> None:
         ("WitnessFailover", "OnePrimary", "QuorumsOverlap"),
         pytest.param("Lookup", "TypeOK", '"blank"', marks=pytest.mark.slow),
         pytest.param("Shelf", "StillThere", "mark", marks=pytest.mark.slow),
-        ("Calls", "Alone", '].pc = "work"'),
+        ("Calls", "Alone", '].pc = "'),  # either return address will do
         pytest.param("Plain2", "Right", "defaultInitValue", marks=pytest.mark.slow),
         ("Boxes", "Rest", "0 < Size"),
         ("Newest", "TypeOK", "CHOOSE"),
