@@ -166,7 +166,8 @@ def read_sum(unfolding: Unfolding) -> SumDefinition | None:
     if isinstance(fold.removal.rest, Bind):  # solvers do not equate the calls for a filter and a difference
         return None
     # One that returns its collection is a search.  Its false premise would disable the laws of all sums.
-    ends = (arm for arm in (body.args[1], body.args[-1]) if calls.keys().isdisjoint(subterms(arm)))
+    _, *arms = children(body)
+    ends = (arm for arm in (arms[0], arms[-1]) if calls.keys().isdisjoint(subterms(arm)))
     if any(fold.collection in end.free for end in ends):
         return None
     unites = find_summand(fold.step) is None

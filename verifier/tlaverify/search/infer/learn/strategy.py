@@ -75,6 +75,7 @@ class InferenceStrategy(Struct, frozen=True):
     first_rounds: float = math.inf
     first_share: float = 0.0
     max_rounds: float = math.inf
+    refinements: int = 0
     quorum_facts: bool = False
     reported: bool = True
     shared: bool = True

@@ -9,6 +9,7 @@ from enum import Enum, auto
 from itertools import chain
 from typing import Final
 
+from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.problem import Problem
@@ -184,6 +185,14 @@ class Synthesis:
     def is_inductive(self, graph: LemmaProposal) -> bool:
         """Whether the SAT solver has shown the candidate inductive in every instance it was asked."""
         return not self._undecided and all(graph.check(o) is Consecution.HOLDS for o in self.oracles)
+
+    def add_instance(self, counterexample: Counterexample) -> bool:
+        """Add the instance in which a step of the proof was refuted. Returns False if that is impossible."""
+        if (sample := self.instances.sample_like(counterexample)) is not None:
+            with suppress(*TOO_LARGE):
+                self._join(self._get_oracle(sample), self.state.lemmas)
+                return True
+        return False
 
     def _find_next_cti(self) -> CTI | None:
         lemmas, assumed = self.state.lemmas, self.state.assumed

@@ -8,6 +8,7 @@ from copy import copy
 from functools import cached_property, partial
 from typing import Final
 
+from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import subterms
@@ -34,6 +35,8 @@ from tlaverify.search.infer.samples.sizes import (
     list_subterms,
 )
 
+_MAX_WRITTEN: Final = 1_000
+"""The largest number that is taken from a counterexample.  Circuits and samples grow quickly with it."""
 SEARCH_STATES: Final = 4000
 """The states of an instance in which lemmas are sought.  Each ground atom is evaluated in all of them."""
 _MAX_MODEL_NUMBERS: Final = 10
@@ -71,7 +74,8 @@ class Instances:
         texts = (system.init, system.next, problem.goal, *problem.related, *problem.typing.types.values())
         written = {n.value for n in numerals_in(system, texts)}
         self._counts: Final = bool(used & {"Nat", "Int", "Seq"}) or any(n > 1 for n in written)
-        self._written = frozenset(n for n in written if n >= MAX_NUMBERS)
+        self._large: Final = frozenset(n for n in written if n >= MAX_NUMBERS)
+        self._written = self._large
         self._lowest: Final = self._find_least_number()
         self._made: Final[dict[Size, Sample | None]] = {}
         self._seen: Final[set[tuple[object, ...]]] = set()
@@ -294,6 +298,22 @@ class Instances:
             width=width,
         )
         return self._explore_instance(found.constants, bounds, size, limit, partly)
+
+    def sample_like(self, found: Counterexample) -> Sample | None:
+        """Sample the instance of a counterexample, with bounds that include its numbers.
+
+        None as for ``sample``.  Raises Violated.
+        """
+        given = {c: v for c, v in found.constants.items() if c in self.problem.system.constants}
+        states = (*found.state.values(), *found.next_state.values())
+        numbers = {n for v in states for n in numbers_in(v) if n <= _MAX_WRITTEN}
+        try:
+            constants = small_instances(self.problem.system, 2, given)[0].constants
+        except NotExplored:
+            return None
+        least = max(min((self._lowest, *numbers)), -MAX_NUMBERS)
+        bounds = StateBounds.of(self.largest.numbers, constants, least, self._large | numbers)
+        return self._explore_instance(constants, bounds, self.largest.numbers, self.limit)
 
     def _explore_instance(
         self, constants: Mapping[Symbol, Value], bounds: StateBounds, size: Size, limit: int, partly: bool

@@ -9,6 +9,8 @@ from typing import Final
 
 from msgspec import Struct
 
+from tlaverify.explain.counterexample.finite_search import Counterexample
+from tlaverify.explain.refute import Refutation
 from tlaverify.induction.engine.turns import Cost, get_seconds_spent, get_share_left, note_progress, pause
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.problem.dependencies import get_dependencies
@@ -23,6 +25,7 @@ from tlaverify.induction.question.types import TypeCandidates, TypeChoice
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, conjunction
+from tlaverify.kernel.verdict import Refuted
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.traces.trace import Trace, Violated, search_instance
@@ -152,6 +155,7 @@ def _search_variant(
         return  # a later turn resumes it
 
     run.syntheses[key] = None
+    failure = yield from _refine(run, synthesis, failure)
     result = yield from propose_search(run, failure)
     has_invariant = isinstance(result, Synthesised)
     if has_invariant and not strategy.requires:  # the proof failed, not the search
@@ -176,6 +180,10 @@ def _start(run: InferenceRun, strategy: InferenceStrategy, problem: Problem) -> 
     if run.widened and strategy.sizes.sequences:
         problem = widen_indices(problem)
     run.on_status("exploring small instances")
+    return _make_synthesis(run, problem, strategy)
+
+
+def _make_synthesis(run: InferenceRun, problem: Problem, strategy: InferenceStrategy) -> Synthesis:
     space = run.shared.get_space(problem, strategy)
     return Synthesis(problem, strategy, run.budget, run.on_stage, space, proved=run.shared.proved.lemmas)
 
@@ -191,6 +199,30 @@ def _extend_trace(problem: Problem, trace: Trace) -> Trace | None:
     return search_instance(
         problem.goal, whole, keep=lambda state: tuple(state[i] for i in read) in path
     ).trace
+
+
+def _refine(run: InferenceRun, synthesis: Synthesis, failure: Failure) -> Proposals[Failure]:
+    """While the prover refutes steps, widen the types or add the refuting instance, and search again."""
+    for _ in range(synthesis.strategy.refinements):
+        result = failure.result
+        if not isinstance(result, Synthesised) or not (refuted := _list_refuted_steps(result)):
+            break
+        problem = synthesis.problem
+        wider = TypeChoice().read(problem.typing, problem.system)  # as if all candidates had failed
+        if result.checked.proof.loses_types and wider != problem.typing:
+            synthesis = _make_synthesis(run, replace(problem, typing=wider), synthesis.strategy)
+        elif not any(map(synthesis.add_instance, refuted)):
+            break
+        run.on_stage("a step of the proof fails with other values: the search continues")
+        failure = (yield from propose_learned(run, synthesis)) or failure
+    return failure
+
+
+def _list_refuted_steps(result: Synthesised) -> list[Counterexample]:
+    """The prover's counterexamples to consecution."""
+    verdicts = () if result.checked.interrupted else (r.verdict for r in result.checked.unproved)
+    refutations = (v.counterexample for v in verdicts if isinstance(v, Refuted))
+    return [r.counterexample for r in refutations if isinstance(r, Refutation) and r.reading.stepwise]
 
 
 def propose_search(run: InferenceRun, failure: Failure) -> Proposals[Synthesised | Inconclusive]:
