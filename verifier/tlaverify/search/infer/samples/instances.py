@@ -297,7 +297,8 @@ class Instances:
             longest=size.longest,
             width=width,
         )
-        return self._explore_instance(found.constants, bounds, size, limit, partly)
+        reach = size.longest or size.numbers
+        return self._explore_instance(found.constants, bounds, reach, limit, size.longest, partly=partly)
 
     def sample_like(self, found: Counterexample) -> Sample | None:
         """Sample the instance of a counterexample, with bounds that include its numbers.
@@ -316,14 +317,20 @@ class Instances:
         return self._explore_instance(constants, bounds, self.largest.numbers, self.limit)
 
     def _explore_instance(
-        self, constants: Mapping[Symbol, Value], bounds: StateBounds, size: Size, limit: int, partly: bool
+        self,
+        constants: Mapping[Symbol, Value],
+        bounds: StateBounds,
+        reach: int,
+        limit: int,
+        longest: int = 0,
+        partly: bool = True,
     ) -> Sample | None:
         """Explore an instance. Returns None if it was explored before, or has no state.
 
         partly  whether to return a partial sample if there are more than ``limit`` states, instead of None.
         """
-        system, reach = self.problem.system, size.longest or size.numbers
-        key = (tuple(constants.items()), bounds.numbers, size.longest)
+        system = self.problem.system
+        key = (tuple(constants.items()), bounds.numbers, longest)
         if key in self._seen:
             return None
         self._seen.add(key)
@@ -355,7 +362,7 @@ class Instances:
             known = smaller[-1].states if smaller else []
             start = states[:: max(1, _STATES_PER_START * len(states) // limit)]
             states = list(dict.fromkeys([*known, *spread(instance, limit, bounds, start)]))
-        self._checked.add(sample := Sample(instance, states, reached.complete, bounds, size.longest))
+        self._checked.add(sample := Sample(instance, states, reached.complete, bounds, longest))
         return sample
 
 
