@@ -139,7 +139,7 @@ def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -
         if kind == "block":
             if not (end := comment_end(text, start)):
                 hint = "comments (* ... *) nest: each (* needs its own *)"
-                raise _error(source, view, start, start + 2, "unterminated comment", hint)
+                raise _error(source, view, start, start + 2, "unterminated comment", hint=hint)
             blocks.append(view.span(start, end))
             if text.startswith("(*{", start) and text.endswith("}*)", start, end) and end - start >= 6:
                 pragmas.append(Pragma(start, text[start + 3 : end - 3].strip()))
