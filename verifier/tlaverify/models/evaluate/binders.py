@@ -145,11 +145,17 @@ def _arguments(machine: Machine, term: Bind, env: Env, frame: Frame) -> tuple[Re
     """
     symbols = [b.symbol for b in term.bounds]
     domains = []
+    unknown: Undefined | None = None
     for bound in term.bounds:
         found = _domain(machine, bound, env, frame)
         if isinstance(found, Undefined):
-            return found, lambda x: env
-        domains.append(found)
+            unknown = found
+        elif isinstance(found, frozenset) and not found:
+            return found, lambda x: env  # as for a quantifier, the other domains do not matter
+        else:
+            domains.append(found)
+    if unknown is not None:
+        return unknown, lambda x: env
     if len(symbols) == 1:
         return domains[0], lambda x: {**env, symbols[0]: x}
 

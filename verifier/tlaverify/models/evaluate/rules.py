@@ -105,13 +105,12 @@ def _union(args: tuple[Value, ...], work: Work) -> Result:
 
 
 def _product(args: tuple[Value, ...], work: Work) -> Result:
-    return Product(args) if all(compare.is_set(a) for a in args) else _no_set(*args)
+    """Like the other sets of functions, it asks for the elements of an operand only where they matter."""
+    return Product(args)
 
 
 def _record_set(args: tuple[Value, ...], work: Work) -> Result:
     names, sets = args[::2], args[1::2]
-    if not all(map(compare.is_set, sets)):
-        return _no_set(*sets)
     fields = ((f, s) for f, s in zip(names, sets, strict=True) if isinstance(f, str))
     return RecordSet(tuple(sorted(fields, key=lambda field: field[0])))
 
@@ -130,7 +129,7 @@ def _domain(args: tuple[Value, ...], work: Work) -> Result:
 
 
 def _function_set(args: tuple[Value, ...], work: Work) -> Result:
-    return FunctionSet(*args) if all(compare.is_set(a) for a in args) else _no_set(*args)
+    return FunctionSet(*args)
 
 
 def _numbers(name: str, compute: Callable[[int, int], int | None]) -> Rule:
@@ -227,7 +226,7 @@ def _subseq(s: _Items, m: Value, n: Value) -> Result:
 
 
 def _seq(args: tuple[Value, ...], work: Work) -> Result:
-    return Sequences(args[0]) if compare.is_set(args[0]) else _no_set(args[0])
+    return Sequences(args[0])
 
 
 STRICT: Final[dict[str, Rule]] = {
