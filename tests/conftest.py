@@ -23,6 +23,7 @@ import pytest
 import sampling
 import shared_work
 from hypothesis import HealthCheck, settings
+from hypothesis.internal.conjecture import providers
 
 from tlaverify.kernel.deep import with_room_for_frames
 from tlaverify.solvers.pool import _interrupts_blocked
@@ -49,6 +50,9 @@ settings.register_profile(
     "no clock", settings.default, deadline=None, suppress_health_check=[HealthCheck.too_slow]
 )
 settings.load_profile("no clock")
+# Hypothesis also draws the literals of all imported modules.  A seed would then give other examples after any
+# edit, and after other tests in the same process.  There is no setting for this.
+providers._get_local_constants = lambda: providers._local_constants
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

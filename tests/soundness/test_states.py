@@ -37,7 +37,8 @@ def listed(module: ModuleInfo, obligation: Obligation, meaning: Interpretation) 
     """The goal's truth value in generated code, None where it has none there."""
     constants = {s: v for s, v in meaning.constants.items() if isinstance(v, Value)}
     try:
-        instance = Instance(system_of(module, builtin("TRUE"), builtin("TRUE")), constants)
+        system = system_of(module, builtin("TRUE"), builtin("TRUE"))
+        instance = Instance(system, constants, names=("a", "b"))  # the evaluator's order, not the module's
         states = [
             tuple(explicit(state[v]) if v in state else None for v in module.variables)
             for state in (meaning.state, meaning.next_state or {})
@@ -102,3 +103,13 @@ def test_membership_compares_the_kinds_inside_a_value(
     (obligation,) = (o for t in obligations_of(program.main, program) for o in t.obligations)
     for meaning in interpretations(obligation, 1):
         assert listed(program.main, obligation, meaning) is expected
+
+
+def test_python_does_not_warn_of_generated_code(tmp_path: Path, recwarn: pytest.WarningsRecorder) -> None:
+    path = tmp_path / "R.tla"
+    path.write_text("---- MODULE R ----\nVARIABLE v\nTHEOREM <<v, 2>>.a = 1 OBVIOUS\n====", encoding="utf-8")
+    program = load_module(path, known=LIBRARY)
+    (obligation,) = (o for t in obligations_of(program.main, program) for o in t.obligations)
+    for meaning in interpretations(obligation, 1):
+        assert listed(program.main, obligation, meaning) is None
+    assert not [warning for warning in recwarn if warning.category is SyntaxWarning]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ast
 import re
+import warnings
 from collections.abc import Iterator
 from contextlib import contextmanager
 from types import CodeType, TracebackType
@@ -53,14 +54,14 @@ class GeneratedCode:
         name = f"<states {len(self._texts)}>"
         self._texts[name] = (text.split("\n"), self.owner)
         if "(): ...\n" not in text:
-            return compile(text, name, "exec")
+            return _compile(text, name)
         module = ast.parse(text, name)
         bodies = {part.name: part.body for part in module.body[1:] if isinstance(part, ast.FunctionDef)}
         for node in list(ast.walk(module)):
             if isinstance(node, ast.FunctionDef):
                 node.body = bodies.get(node.name, node.body)
         del module.body[1:]
-        return compile(module, name, "exec")
+        return _compile(module, name)
 
     def place(self, term: Term) -> Place | None:
         """The place of a term in the current definition."""
@@ -95,3 +96,9 @@ class GeneratedCode:
             return None, None if owner is None else self._places.of(None, owner)
         term, symbol = self._marks[int(mark[1])]
         return term, None if symbol is None else self._places.origin(term, symbol)
+
+
+def _compile(source: str | ast.Module, name: str) -> CodeType:
+    """Python would warn of ``<<x, y>>.a``.  If the model ever evaluates that, the user gets a diagnostic."""
+    with warnings.catch_warnings(action="ignore", category=SyntaxWarning):
+        return compile(source, name, "exec")
