@@ -36,6 +36,7 @@ def normalise(e: Expr, positive: bool = True) -> Expr:
         # The formula and its negation get dual forms, so that a search sees when a goal repeats a hypothesis.
         return normalise(smt.conj((smt.implies(test, yes), smt.disj((test, no)))), positive)
     if e.op is smt.EQ and e.args[0].sort == BOOL:
+        # Both forms are conjunctions.  With dual ones, Z3's own instantiation no longer proves mypyvy's Raft.
         left, right = e.args
         first = smt.disj((normalise(left, False), normalise(right, positive)))
         return smt.conj((first, smt.disj((normalise(left), normalise(right, not positive)))))

@@ -41,8 +41,11 @@ _LIMITS: Final = (Limits(length=3), Limits(length=2, listed=64, elements=3))
 """If the first circuit is too large, the second has only a few elements in each set of messages."""
 _MAX_BRIEF_FAILURES: Final = 5
 _OTHER_CHOICE: Final = "it needs another choice or witness"
-_SMALL: Final = Limits(length=2, numbers=range(-1, 3))
-"""For a first look at a state that is cut anyway.  Without integers, it takes a fraction of the time."""
+_SMALL: Final = Limits(length=2, elements=4, numbers=range(-1, 3))
+"""For a first look at a state that is cut anyway.  Without integers, it takes a fraction of the time.
+
+Two majorities of three processes send four messages.  With fewer, a core lacks the conjuncts about both.
+"""
 
 
 class FiniteResult(Enum):

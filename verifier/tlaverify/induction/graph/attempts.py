@@ -30,7 +30,7 @@ _ACTION_FACTOR: Final = 1.5
 LONGER: Final = Effort("first", 4.75, ("typed-def",))
 """Just below what the first pass has in the whole portfolio, so that ``verify check`` succeeds, too."""
 UNTYPED: Final = Effort("", 0.1, ("untyped",))
-FROM_MODELS: Final = Effort("", 0.4, (INSTANTIATED,))
+FROM_MODELS: Final = Effort("", 0.3, (INSTANTIATED,))
 MOST_PASSES: Final = Effort("", 0.3)
 """A failure with this effort takes about one turn of a search."""
 

@@ -148,7 +148,9 @@ def wait_longer(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """A solver that ran out of resources may only need more, and a core may lack a premise."""
     plan = replace(_make_core_plan(table, key), quorums=table.has_quorums)
     yield plan
-    yield replace(plan, facts=(), effort=_LONG_SEARCH)
+    if not _suits_models(table, key):
+        yield replace(plan, facts=(), effort=_LONG_SEARCH)
+    yield replace(_make_plain_plan(table, key, [*table.graph.rows], _LONG_SEARCH), quorums=plan.quorums)
     yield from attempts.cite_triggered_facts(cell := _open_cell(table, key, plan))
     yield from attempts.try_harder(cell)
     yield replace(plan, effort=MOST_PASSES)
@@ -176,8 +178,10 @@ def _has_counts(table: OpenTable, key: CellKey) -> bool:
 
 def _suits_models(table: OpenTable, key: CellKey) -> bool:
     """For queues, and for counts that no theorem about quorums hides, structured proofs do better."""
-    if table.has_queues or not _has_counts(table, key):
-        return not table.has_queues
+    if table.has_queues:
+        return False
+    if not _has_counts(table, key):
+        return True
     plan = replace(table.graph.plans[key], quorums=table.has_quorums)
     return bool(_open_cell(table, key, plan).quorum_facts)
 

@@ -3,7 +3,8 @@
     search     the loop
     structure  the part of a model that makes the formulas true
     matching   the tuples for which that part does not satisfy a quantifier
-    terms      the classes and the ages of terms
+    terms      the classes of terms
+    costs      which instances come first
     record     the instances as a hint
     z3_ground  Z3 without text, because the loop reads many small parts of many models
 

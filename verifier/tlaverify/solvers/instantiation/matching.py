@@ -13,7 +13,7 @@ from itertools import chain
 from typing import Any, Final, NamedTuple, TypeAlias
 
 from tlaverify.encodings import smt
-from tlaverify.encodings.instantiation import Quantifier
+from tlaverify.encodings.instantiation import GroundProblem, Quantifier
 from tlaverify.encodings.normal_form import normalise
 from tlaverify.encodings.smt import Expr
 from tlaverify.encodings.statement import list_subterms
@@ -39,10 +39,11 @@ class _Stage(NamedTuple):
 class Matcher:
     """Compiles each quantifier once, for all models of one structure."""
 
-    def __init__(self, quantifiers: Mapping[str, Quantifier], classes: Classes, structure: Structure) -> None:
-        self._quantifiers, self._classes, self._structure = quantifiers, classes, structure
+    def __init__(self, problem: GroundProblem, classes: Classes, structure: Structure) -> None:
+        self._quantifiers, self._classes, self._structure = problem.quantifiers, classes, structure
+        self._goals: Final = [goal.name for goal in problem.assertions[-1:]]
         self._joins: Final[dict[tuple[str, bool], list[_Stage]]] = {}
-        self._probes: Final[dict[str, list[tuple[str, _Reader]]]] = {}
+        self._probes: Final[dict[str, list[_Reader]]] = {}
         self._blind: Final[set[str]] = set()
 
     def list_rows(self, name: str, arguments: Row, is_false: bool) -> Iterator[Row]:
@@ -62,21 +63,22 @@ class Matcher:
             derived[key] = (next(self.list_rows(name, arguments, not value), None) is None) == value
         return bool(derived[key])
 
-    def count_doubts(self, name: str, values: Row) -> int:
-        """An instance seldom helps if a variable ranges over all of U, or if all its terms are new."""
+    def is_doubtful(self, name: str, values: Row) -> bool:
+        """An instance seldom helps if a variable ranges over all of U, or if its numbers are all new."""
+        quantifier = self._quantifiers[name]
         if name not in self._probes:
-            quantifier = self._quantifiers[name]
+            has_numbers = any(variable.sort == smt.INT for variable in quantifier.bound)
             terms = [e for e in list_subterms(quantifier.body) if not e.free.isdisjoint(quantifier.bound)]
             own = [e for e in terms if e.op is smt.APPLY and not _is_about_types(e) and not rank(e, True)]
-            atoms = [e for e in terms if own and e.name in self._quantifiers]
-            self._probes[name] = [
-                (e.name, self._compile_row(e.args, _number(quantifier))) for e in own + atoms
-            ]
-        probes, tables = self._probes[name], self._structure.tables
-        is_new = bool(probes) and not any(
-            read_row([*values]) in tables[symbol] for symbol, read_row in probes
-        )
-        return is_new + (name in self._blind)
+            atoms = [e for e in terms if e.name in self._quantifiers]
+            wanted = own + atoms if own and has_numbers else []
+            if (
+                quantifier.trigger
+            ):  # a hypothesis about all elements of a set may need one that no formula names
+                wanted = [term for term in quantifier.trigger if term.name == "in!"]
+            self._probes[name] = [self._compile_existence(e, _number(quantifier)) for e in wanted]
+        probes = self._probes[name]
+        return name in self._blind or bool(probes and not _any(probes, [*values]))
 
     def _run(self, stages: Sequence[_Stage], depth: int, env: _Env) -> Iterator[None]:
         source, slots, tests = stages[depth]
@@ -98,33 +100,41 @@ class Matcher:
         slots, body, unset, stages = _number(quantifier), quantifier.body, list(quantifier.bound), []
         parts = sorted(body.args if body.op is smt.OR else [body], key=lambda part: rank(part, True) > 0)
         while unset:
-            if atom := _choose_source(quantifier, parts, unset):
-                own = [variable for variable in unset if variable in atom.args]
-                atoms = [atom, *_list_uses(quantifier, own)] if rank(atom, True) else [atom]
+            atom = _choose_source(quantifier, parts, unset)
+            own = [variable for variable in unset if variable in atom.args] if atom else unset[:1]
+            atoms = [atom] if atom else []
+            if (atom is None or rank(atom, True)) and own[0].sort == smt.U and not quantifier.trigger:
+                atoms += _list_uses(quantifier, own)
+            if atoms:
                 source: _Reader = partial(_chain, [self._compile_source(a, own, unset, slots) for a in atoms])
             else:
-                own = unset[:1]
                 domain = self._structure.domains[self._classes.of_variable(quantifier, own[0])]
-                source = partial(lambda values, _: zip(values), domain)
+                default = (
+                    [0] if own[0].sort == smt.INT else []
+                )  # ``\E n \in Nat`` may be all that has numbers
+                source = partial(lambda values, default, _: zip(values or default), domain, default)
                 if own[0].sort == smt.U and not quantifier.trigger:
                     self._blind.add(quantifier.name)
             unset = [variable for variable in unset if variable not in own]
-            tests = [self._compile_filter(p, is_false, slots) for p in parts if p.free.isdisjoint(unset)]
+            tests = [self._compile_filter(p, is_false, quantifier) for p in parts if p.free.isdisjoint(unset)]
             parts = [part for part in parts if not part.free.isdisjoint(unset)]
+            if not (unset or is_false):  # an axiom is only wanted for the terms that exist
+                terms = (t for t in quantifier.trigger if t.op is smt.APPLY and t.name != "in!")
+                tests += (self._compile_existence(term, slots) for term in terms)
             stages.append(_Stage(source, tuple(slots[variable] for variable in own), tuple(tests)))
         return stages
 
-    def _compile_filter(self, part: Expr, is_false: bool, slots: Mapping[Expr, int]) -> _Reader:
+    def _compile_filter(self, part: Expr, is_false: bool, quantifier: Quantifier) -> _Reader:
+        slots = _number(quantifier)
         if is_false:
             return self._compile_test(part, False, slots)
         if part.op is smt.NOT and part.args[0].op is smt.APPLY and not rank(part, True):
-            # A guard about an unknown term fails.  But a cast is only made by the instance that it guards.
-            read_row, table = (
-                self._compile_row(part.args[0].args, slots),
-                self._structure.tables[part.args[0].name],
-            )
-            is_cast = part.args[0].name == "isint!"
-            return lambda env: table.get(row := read_row(env), False) or (is_cast and None in row)
+            # A guard about an unknown term fails.  But a cast is only made by the instance that it guards,
+            # and so is the ``F(n)`` of a goal ``\E n : x \in F(n)``.
+            (guard,) = part.args
+            read_row, table = self._compile_row(guard.args, slots), self._structure.tables[guard.name]
+            may_create = guard.name == "isint!" or quantifier.name in self._goals
+            return lambda env: table.get(row := read_row(env), False) or (may_create and None in row)
         return _negate(self._compile_test(part, True, slots))
 
     def _compile_source(
@@ -152,6 +162,11 @@ class Matcher:
             return index.get(read_known(env), ())  # type: ignore[no-any-return]
 
         return list_rows
+
+    def _compile_existence(self, e: Expr, slots: Mapping[Expr, int]) -> _Reader:
+        """Whether the structure has a value for the application."""
+        read_row, table = self._compile_row(e.args, slots), self._structure.tables[e.name]
+        return lambda env: read_row(env) in table
 
     def _compile_row(self, terms: Sequence[Expr], slots: Mapping[Expr, int]) -> _Reader:
         if len(terms) > 1 and all(term in slots for term in terms):
@@ -225,7 +240,6 @@ def _choose_source(quantifier: Quantifier, parts: Sequence[Expr], unset: Sequenc
     def is_direct(atom: Expr) -> bool:
         return all(argument in unset or argument.free.isdisjoint(unset) for argument in atom.args)
 
-    # An axiom about a constructor is only wanted for its existing terms.
     for term in reversed(list_subterms(*quantifier.trigger)):
         if term.op is smt.APPLY and term.sort != smt.BOOL and count_unset(term):
             return term
@@ -239,7 +253,7 @@ def _choose_source(quantifier: Quantifier, parts: Sequence[Expr], unset: Sequenc
 
 
 def _list_uses(quantifier: Quantifier, variables: Sequence[Expr]) -> list[Expr]:
-    """Terms such as ``Cardinality(Q)``.  A set with a known count may have its type in other words."""
+    """Terms such as ``Cardinality(Q)``.  A lemma about all sets is needed for the sets that occur in them."""
     terms = (e for e in list_subterms(quantifier.body) if e.op is smt.APPLY and e.sort != smt.BOOL)
     return [e for e in terms if e.args == tuple(variables)]
 

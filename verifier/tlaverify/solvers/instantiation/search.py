@@ -3,7 +3,7 @@ r"""Give Z3 only ground formulas, and add the instances that its model breaks un
 1. Keep only the part of the model that makes the formulas true.
 2. Instantiate a ``\A`` only with terms of that part, and only where it does not satisfy the body.
 3. Create a witness for an ``\E`` only if that part has none.
-4. Add the oldest terms first.
+4. Add the cheapest instances first (``costs``).
 
 The search need not end on a satisfiable problem, and it fails where many hypotheses create terms.
 
@@ -23,17 +23,22 @@ from tlaverify.encodings import smt
 from tlaverify.encodings.instantiation import GroundInstance, GroundProblem, Quantifier
 from tlaverify.encodings.smt import Expr
 from tlaverify.kernel.verdict import Answer, Cause
+from tlaverify.solvers.instantiation.costs import ZERO, Costs
 from tlaverify.solvers.instantiation.matching import Matcher
 from tlaverify.solvers.instantiation.structure import Row, Structure
-from tlaverify.solvers.instantiation.terms import PENALTY, Ages, Classes
+from tlaverify.solvers.instantiation.terms import Classes
 from tlaverify.solvers.instantiation.z3_ground import GroundSolver
 
 _MAX_ROWS: Final = 300
 """Of one quantifier in one model."""
 _MAX_INSTANCES: Final = 60
 """Of one round.  The next model makes most others needless."""
-_SLACK: Final = 2
+_SLACK: Final = 1
 """A round also adds the instances that cost so much more than the cheapest.  That saves rounds."""
+_DOUBT: Final = 10
+"""An instance that seldom helps waits until witnesses and functions have been nested a few times."""
+_FAIR_SHARE: Final = 4
+"""So many instances of a quantifier make its next one cost more, so that no hypothesis takes all the time."""
 _UNITS_PER_STEP: Final = 8
 """Z3's resource units that take as long as one of our steps."""
 _STEPS_PER_TERM: Final = 12
@@ -44,9 +49,9 @@ class InstanceSearch:
 
     def __init__(self, problem: GroundProblem, solver: GroundSolver) -> None:
         self._problem, self._solver, self._began = problem, solver, solver.count_work()
-        self._classes, self._ages = Classes(problem), Ages()
-        self._structure: Final = Structure(solver.evaluate, self._classes, self._ages)
-        self._matcher: Final = Matcher(problem.quantifiers, self._classes, self._structure)
+        self._classes, self._costs = Classes(problem), Costs(problem)
+        self._structure: Final = Structure(solver.evaluate, self._classes, self._costs)
+        self._matcher: Final = Matcher(problem, self._classes, self._structure)
         self._bodies: Final[dict[GroundInstance, Expr]] = {}
         self._by_name: Final[defaultdict[str, list[GroundInstance]]] = defaultdict(list)
         self._by_atom: Final[defaultdict[Expr, list[GroundInstance]]] = defaultdict(list)
@@ -59,7 +64,7 @@ class InstanceSearch:
 
     def count_work(self) -> int:
         """In Z3's resource units."""
-        steps = self._structure.steps + _STEPS_PER_TERM * len(self._ages.of)
+        steps = self._structure.steps + _STEPS_PER_TERM * len(self._costs)
         return self._solver.count_work() - self._began + _UNITS_PER_STEP * steps
 
     def run(self, budget: int) -> list[GroundInstance] | Cause:
@@ -76,7 +81,7 @@ class InstanceSearch:
             limit = min(costs.values())[0] + _SLACK
             for instance in sorted(costs, key=costs.__getitem__)[:_MAX_INSTANCES]:
                 if costs[instance][0] <= limit:
-                    self._add(instance)
+                    self._add_axioms(self._add(instance))
         return Cause.BUDGET
 
     def _begin(self) -> None:
@@ -88,39 +93,42 @@ class InstanceSearch:
                 is_constructor = trigger.sort != smt.BOOL or trigger.name == "isint!"
                 if is_constructor and set(trigger.args) == set(own.bound):
                     self._axioms[trigger.name].append(assertion)
-        for assertion in self._problem.assertions:
-            self._enter(assertion, is_given=True)
-            if assertion.op is smt.NOT:
-                self._name_witnesses(assertion.args[0])
+        self._add_axioms(
+            [term for own in self._problem.assertions for term in self._costs.enter_assertion(own)]
+        )
+        for goal in self._problem.assertions[-1:]:
+            if goal.op is smt.NOT:
+                self._name_witnesses(goal.args[0])
 
-    def _name_witnesses(self, denied: Expr) -> None:
-        """The outermost witnesses are needed in every model, and count as given."""
-        if denied.op is smt.OR:
-            for part in denied.args:
+    def _name_witnesses(self, goal: Expr) -> None:
+        """The outermost witnesses of the goal are needed in every model, and cost nothing."""
+        if goal.op is smt.OR:
+            for part in goal.args:
                 self._name_witnesses(part)
-        elif denied.name in self._problem.quantifiers:
-            self._name_witnesses(self._add(GroundInstance(denied), is_given=True))
+        elif goal.name in self._problem.quantifiers:
+            self._add_axioms(self._add(instance := GroundInstance(goal), is_free=True))
+            self._name_witnesses(self._bodies[instance])
 
-    def _add(self, instance: GroundInstance, is_given: bool = False, is_axiom: bool = False) -> Expr:
-        if instance not in self._bodies:
-            body = self._bodies[instance] = self._problem.substitute(instance)
-            self._by_atom[instance.atom].append(instance)
-            self._by_name[instance.atom.name].append(instance)
-            self._solver.add(self._problem.state_lemma(instance, body))
-            self._enter(body, is_given, is_axiom)
-        return self._bodies[instance]
+    def _add(self, instance: GroundInstance, is_free: bool = False) -> list[Expr]:
+        """Give the instance to the solver.  Returns its new terms."""
+        if instance in self._bodies:
+            return []
+        body = self._bodies[instance] = self._problem.substitute(instance)
+        self._by_atom[instance.atom].append(instance)
+        self._by_name[instance.atom.name].append(instance)
+        self._solver.add(self._problem.state_lemma(instance, body))
+        return self._costs.enter_instance(instance, body, is_free)
 
-    def _enter(self, formula: Expr, is_given: bool, is_axiom: bool = False) -> None:
-        """A new term gets the axioms of its constructor at once, which saves a round."""
-        terms: list[Expr] = []
-        self._ages.enter(formula, is_given, terms)
-        for term in () if is_axiom else terms:  # the axioms of casts would feed themselves
+    def _add_axioms(self, terms: Iterable[Expr]) -> None:
+        """A new term gets the axioms of its constructor at once, which saves a round.
+
+        The terms of those axioms must wait for a model, or the axioms of casts would feed themselves.
+        """
+        for term in terms:
             for atom in self._axioms.get(term.name, ()):
                 quantifier = self._problem.quantifiers[atom.name]
                 values = dict(zip(quantifier.trigger[0].args, term.args, strict=True))
-                self._add(
-                    GroundInstance(atom, tuple(values[v] for v in quantifier.bound)), is_given, is_axiom=True
-                )
+                self._add(GroundInstance(atom, tuple(values[v] for v in quantifier.bound)))
 
     def _list_broken(self) -> list[tuple[Expr, Row]]:
         """The atoms and values for which the last model needs an instance that does not exist yet."""
@@ -166,50 +174,47 @@ class InstanceSearch:
         return old, new
 
     def _justify(self, formulas: Iterable[Expr]) -> None:
-        """Enter the formulas into the structure, together with the earlier instances that then matter."""
+        """Enter the formulas into the structure, together with the earlier instances that then matter.
+
+        A witness that exists always matters.  If another term took its place, the proof would begin again.
+        """
         structure, found = self._structure, list[Expr]()
         for formula in formulas:
             structure.justify(formula, found)
         instances: list[GroundInstance] = []
-        witnesses: list[GroundInstance] = []
-        while found or instances or witnesses:
+        while found or instances:
             if found:
                 instances += self._waiting.pop(e := found.pop(), ())
                 if e.name in self._problem.quantifiers:
-                    self._live_atoms.setdefault((e.name, structure.read_row(e.args)), e)
+                    key = e.name, structure.read_row(e.args)
+                    self._live_atoms[key] = min(self._live_atoms.get(key, e), e, key=self._costs.of)
                     is_true = bool(structure.evaluate(e))
-                    own = (i for i in self._by_atom.get(e, ()) if bool(i.terms) == is_true)
-                    (instances if is_true else witnesses).extend(own)
-            elif instances:
-                terms = (instance := instances.pop()).terms
-                if missing := next(
-                    (t for t in terms if t not in structure.live and t.sort != smt.BOOL), None
-                ):
-                    self._waiting[missing].append(instance)
-                else:
-                    structure.justify(self._bodies[instance], found)
-            elif list(self._list_open_rows((instance := witnesses.pop(0)).atom)):
+                    instances += (own for own in self._by_atom.get(e, ()) if bool(own.terms) == is_true)
+                continue
+            instance = instances.pop()
+            if missing := [t for t in instance.terms if t not in structure.live and t.sort != smt.BOOL]:
+                self._waiting[missing[0]].append(instance)
+            else:
                 structure.justify(self._bodies[instance], found)
 
     def _choose_terms(self, atom: Expr, row: Row) -> tuple[GroundInstance, tuple[int, int]]:
-        """The instance with the oldest terms for the values, and its cost."""
-        quantifier, age = self._problem.quantifiers[atom.name], self._ages.of.__getitem__
-        values = self._structure.read_row(atom.args)
-        arguments = self._find_oldest(quantifier, quantifier.params, values)
-        terms = self._find_oldest(quantifier, quantifier.bound, row) if row else ()
-        if terms:
-            cost = max(map(age, (*arguments, *terms))) + sum(map(age, terms))
-            cost += PENALTY * self._matcher.count_doubts(atom.name, (*values, *row))
-        else:
-            cost = self._ages.predict(quantifier.list_witnesses(atom)[0].with_args(arguments))
-        return GroundInstance(atom, terms), (cost, sum(map(age, (*arguments, *terms))))
+        """The instance with the cheapest terms for the values, and its cost."""
+        quantifier = self._problem.quantifiers[atom.name]
+        instance = GroundInstance(atom, self._find_terms(quantifier, row) if row else ())
+        cost = self._costs.predict(instance)
+        if row and self._matcher.is_doubtful(atom.name, (*self._structure.read_row(atom.args), *row)):
+            cost += _DOUBT
+        if not quantifier.trigger:
+            cost += len(self._by_name[atom.name]) // _FAIR_SHARE
+        return instance, (cost, sum(map(self._costs.of, (atom, *instance.terms))))
 
-    def _find_oldest(self, quantifier: Quantifier, variables: tuple[Expr, ...], row: Row) -> tuple[Expr, ...]:
+    def _find_terms(self, quantifier: Quantifier, row: Row) -> tuple[Expr, ...]:
         domains, terms = self._structure.domains, []
-        for variable, value in zip(variables, row, strict=True):
-            # A cast belongs to no class, so its axioms take their terms from any.
+        for variable, value in zip(quantifier.bound, row, strict=True):
+            # The variables of an axiom belong to no class, and take their terms from any.
             own = (domains[self._classes.of_variable(quantifier, variable)], *domains.values())
-            terms.append(next(d[value] for d in own if value in d and d[value].sort == variable.sort))
+            found = (d[value] for d in own if value in d and d[value].sort == variable.sort)
+            terms.append(next(found, ZERO))
         return tuple(terms)
 
     def _select_needed(self, budget: int) -> list[GroundInstance]:

@@ -8,7 +8,8 @@ from typing import Any, Final, TypeAlias
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.smt import Expr
-from tlaverify.solvers.instantiation.terms import Ages, Classes
+from tlaverify.solvers.instantiation.costs import Costs
+from tlaverify.solvers.instantiation.terms import Classes
 from tlaverify.solvers.instantiation.z3_ground import Value
 
 Row: TypeAlias = tuple[Value, ...]
@@ -18,14 +19,14 @@ class Structure:
     """One object serves for all models, so that the compiled quantifiers can keep its tables.
 
     tables   for each symbol, its known values.  A predicate is false elsewhere, and a function unknown.
-    domains  for each class, its values, each with its oldest term.
+    domains  for each class, its values, each with its cheapest term.
     live     the expressions that have been justified, in order.
     derived  what has been computed from the tables.  Each change empties it.
     steps    the work for all models so far.  Beyond ``max_steps``, no join yields another row.
     """
 
-    def __init__(self, evaluate: Callable[[Expr], Value], classes: Classes, ages: Ages) -> None:
-        self._evaluate, self._classes, self._ages = evaluate, classes, ages.of
+    def __init__(self, evaluate: Callable[[Expr], Value], classes: Classes, costs: Costs) -> None:
+        self._evaluate, self._classes, self._rank = evaluate, classes, costs.rank
         self._values: Final[dict[Expr, Value]] = {}
         self.tables: Final[defaultdict[str, dict[Row, Value]]] = defaultdict(dict)
         self.domains: Final[defaultdict[Hashable, dict[Value, Expr]]] = defaultdict(dict)
@@ -80,12 +81,8 @@ class Structure:
         for own, term in self._classes.list_members(e):
             if term in self.live:
                 domain, member = self.domains[own], self._values[term]
-                if member not in domain or self._order(term) < self._order(domain[member]):
+                if member not in domain or self._rank(term) < self._rank(domain[member]):
                     domain[member] = term
-
-    def _order(self, term: Expr) -> tuple[int, bool]:
-        """Models give most numbers the value 0, but an instance for the numeral says nothing about them."""
-        return self._ages[term], term.op is smt.LITERAL
 
     def _select_reasons(self, e: Expr, value: Value) -> tuple[Expr, ...]:
         if e.op is smt.ITE:

@@ -1,4 +1,4 @@
-"""Which terms may stand for a variable, and which of them come first."""
+"""Which terms may stand for a variable."""
 
 from __future__ import annotations
 
@@ -11,10 +11,8 @@ from tlaverify.encodings.partition import Partition
 from tlaverify.encodings.smt import INT, Expr
 from tlaverify.encodings.statement import list_subterms
 
-PENALTY: Final = 8
-"""The cost of what is seldom needed.  It waits until witnesses and functions have been nested a few times."""
-_CASTS: Final = ("i2u!", "u2i!")
-_ON_NUMBERS: Final = (*_CASTS, "isint!", "<=!", "+!", "-!", "*!", "div!", "mod!")
+CASTS: Final = ("i2u!", "u2i!")
+_ON_NUMBERS: Final = (*CASTS, "isint!", "range!", "<=!", "+!", "-!", "*!", "div!", "mod!")
 """Numbers of all classes pass through these symbols."""
 
 
@@ -40,7 +38,8 @@ class Classes:
         self._generic: Final = {q.name for q in problem.quantifiers.values() if _is_generic(q)}
         for assertion in problem.assertions:
             self._visit(assertion, "")
-        for quantifier in problem.quantifiers.values():
+        # An axiom serves all classes, and takes its terms from its trigger.
+        for quantifier in (own for own in problem.quantifiers.values() if not own.trigger):
             self._visit(quantifier.body, quantifier.name)
             atom = smt.app(quantifier.name, quantifier.params, smt.BOOL)
             self._visit(atom, quantifier.name)
@@ -109,44 +108,3 @@ def _list_places(e: Expr, quantifier: str) -> list[Hashable]:
     if e.op is smt.APPLY and e.name not in _ON_NUMBERS:
         return [(e.name, n) for n in range(len(e.args))]
     return [_find_place(e, quantifier)] * len(e.args)
-
-
-class Ages:
-    """The terms of the problem have the age 0, and each symbol that an instance applies adds to it.
-
-    A symbol that repeats within a term adds much: that is the mark of a matching loop.
-    """
-
-    def __init__(self) -> None:
-        self.of: Final[dict[Expr, int]] = {smt.TRUE: 0, smt.FALSE: 0}
-        self._symbols: Final[dict[Expr, frozenset[str]]] = dict.fromkeys(self.of, frozenset())
-
-    def enter(self, e: Expr, is_given: bool, found: list[Expr]) -> None:
-        """Give the subterms their ages, and add those that had none to ``found``."""
-        if e in self.of:
-            return
-        for argument in e.args:
-            self.enter(argument, is_given, found)
-        found.append(e)
-        self.of[e], self._symbols[e] = (
-            (0, frozenset()) if is_given or e.sort == smt.BOOL else self._measure(e)
-        )
-
-    def predict(self, e: Expr) -> int:
-        """The age that an application of known terms would get."""
-        return self._measure(e)[0]
-
-    def _measure(self, e: Expr) -> tuple[int, frozenset[str]]:
-        age = max((self.of[argument] for argument in e.args), default=0)
-        symbols = frozenset[str]().union(*(self._symbols[argument] for argument in e.args))
-        if smt.is_arithmetic(e):
-            return age + 1, symbols
-        if e.op is not smt.APPLY or e.name in _CASTS:
-            return age, symbols
-        # Each field of a record, and each function that is a value, counts as a symbol of its own.
-        name = e.name
-        if name == "app!":
-            name = e.args[1].name if e.args[1].name.startswith('"') else e.args[0].name
-        if " witness " in name:  # n quorums have n * n common members
-            age = max(age, sum(self.of[argument] for argument in set(e.args) if " witness " in argument.name))
-        return age + 1 + (PENALTY if name in symbols else 0), symbols | {name}
