@@ -115,18 +115,20 @@ class Instance:
         definitions = {**system.definitions, **self.replaced}
         for symbol in constants:
             definitions.pop(symbol, None)
-        facts = TermProperties(definitions, in_order, {*self.replaced, *constants}, like_tlc)
+        self._facts: Final = TermProperties(definitions, in_order, {*self.replaced, *constants}, like_tlc)
         self.run: Final = TlcRun(self.order, like_tlc)
-        self._meaning = SymbolValues(
-            self.constants, definitions, lambda: self._writer.names["step"](), self.run, facts
-        )
-        known = runtime(self.run, self.reach)
         self.work: Final = WorkCounter(is_bounded=not like_tlc)
-        known.update(KEPT=KEPT, TrackedSuccessor=TrackedSuccessor, step=self.work.make_step(None))
-        self._writer: TermCompiler = TermCompiler(
-            system.variables, facts, known, self._source, self._meaning, work=self.work
+        self._globals: Final = runtime(self.run, self.reach)
+        """The names of generated code.  It looks up ``step`` each time, so a new limit applies at once."""
+        self._globals.update(KEPT=KEPT, TrackedSuccessor=TrackedSuccessor, step=self.work.make_step(None))
+        self._meaning = SymbolValues(
+            self.constants, definitions, lambda: self._globals["step"](), self.run, self._facts
+        )
+        self._writer: Final = TermCompiler(
+            system.variables, self._facts, self._globals, self._source, self._meaning, work=self.work
         )
         self._questions: dict[Callable[..., Any], Callable[..., Any]] = {}
+        """For a compiled function, another one that asks the evaluator for the same value."""
         self._functions: dict[tuple[Term, tuple[Symbol, ...], str], Callable[..., Any]] = {}
         self._sizes: dict[object, int] = {}
         """For each compiled function, the estimate of ``_size``."""
@@ -173,17 +175,17 @@ class Instance:
             return False
         if choice.binder is not Binder.CHOOSE or choice.bounds[0].domain is not None:
             return False
-        others = [other for name, other in self.constants.items() if name != symbol]
-        if any(name.kind is not Kind.CONSTANT for name in self.constants if name != symbol):
+        others = {name: other for name, other in self.constants.items() if name != symbol}
+        if any(name.kind is not Kind.CONSTANT for name in others):
             return False  # two such definitions may be equal, and two model values never are
-        is_fresh = not any(value == v or (isinstance(v, frozenset) and value in v) for v in others)
+        is_fresh = not any(value == v or (isinstance(v, frozenset) and value in v) for v in others.values())
         denied = choice.body.args[0] if is_builtin(choice.body, "~") else None
         return is_fresh and is_builtin(denied, "\\in") and denied.args[0] == ref(choice.bounds[0].symbol)
 
     @property
     def relied(self) -> tuple[str, ...]:
         """Describe in words the TLC-specific behaviours that computed values may depend on."""
-        return tuple(self._writer.facts.relied)
+        return tuple(self._facts.relied)
 
     @property
     def departures(self) -> tuple[str, ...]:
@@ -210,7 +212,7 @@ class Instance:
 
     def note_all(self, notes: Notes) -> None:
         self.run.departures.update(dict.fromkeys(notes.departures))
-        self._writer.facts.relied.update(dict.fromkeys(notes.relied))
+        self._facts.relied.update(dict.fromkeys(notes.relied))
         self.reach.cut |= notes.cut
         self.run.files.states.update(notes.files)
         self.run.files.reads_environment |= notes.reads_environment
@@ -220,7 +222,7 @@ class Instance:
     def note_value(self, value: Value) -> None:
         """Record a departure if TLC cannot store this value of a variable."""
         if type(value) is int:
-            self._writer.names["sized"](value)
+            self._globals["sized"](value)
         elif isinstance(value, frozenset):
             kinds = {tuple if kind is Function else kind for kind in set(map(type, value))}
             if len(kinds - {Model}) > 1:
@@ -228,7 +230,7 @@ class Instance:
 
     def strict(self) -> Instance:
         """Return the instance with pure TLA+ semantics; ``self`` if no TLC-specific behaviour is used."""
-        if not self._writer.facts.relied:
+        if not self._facts.relied:
             return self
         return Instance(self.system, self.constants, self.replaced, self.reach, self.names)
 
@@ -265,11 +267,9 @@ class Instance:
 
     def all_initial(self) -> Iterable[State]:
         """Like ``initial``, with every outcome of each random choice."""
-        if self.reads_run(self.system.init):
-            return self._in_turn(
-                lambda _: self.initial(), self.system.init, (), level=0
-            )  # no state exists yet
-        if not self._writer.facts.random(self.system.init):
+        if self.reads_run(self.system.init):  # the level is 0, because no state exists yet
+            return self._in_turn(lambda _: self.initial(), self.system.init, (), level=0)
+        if not self._facts.random(self.system.init):
             return self.initial()
         return self._enumerated(lambda _: self.initial(), self.system.init)(())
 
@@ -287,7 +287,7 @@ class Instance:
     def _in_turn(
         self, generator: Callable[[State], Iterator[State]], formula: Term, state: State, level: int
     ) -> Iterator[State]:
-        if self._writer.facts.random(formula):
+        if self._facts.random(formula):
             generator = self.run.dice.all_outcomes(generator)
         states, moment = self._guarded(generator(state)), Moment(level)
         while True:
@@ -301,7 +301,7 @@ class Instance:
         self, generator: Callable[[State], Iterator[State]], formula: Term
     ) -> Callable[[State], list[State]]:
         compiled = generator
-        if self._writer.facts.random(formula):
+        if self._facts.random(formula):
             generator = self.run.dice.all_outcomes(generator)
 
         def states(state: State) -> list[State]:
@@ -316,15 +316,15 @@ class Instance:
     @property
     def has_random_steps(self) -> bool:
         """Whether TLC draws a random value when it takes a step."""
-        return self._writer.facts.random(self.system.next)
+        return self._facts.random(self.system.next)
 
     def reads_run(self, term: Term) -> bool:
         """Whether the term uses the level, a register or a statistic, so that its value may not be cached."""
-        return self._writer.facts.reads_run(term)
+        return self._facts.reads_run(term)
 
     def reads(self, term: Term) -> Reads:
         """The variables that the term reads in the current state and in the next state."""
-        return self._writer.facts.reads(term)
+        return self._facts.reads(term)
 
     def remembering(self, formula: Term, test: Callable[[State], T]) -> Callable[[State], T]:
         """Test a state formula only once for each combination of the values that it reads."""
@@ -346,7 +346,7 @@ class Instance:
     @property
     def definitions(self) -> Mapping[Symbol, Definition]:
         """The system's definitions after the replacements, without those with a value or an override."""
-        return self._writer.facts.definitions
+        return self._facts.definitions
 
     @cached_property
     def own_definitions(self) -> Mapping[Symbol, Definition]:
@@ -357,7 +357,7 @@ class Instance:
     def steady_predicate(self, term: Term, params: Sequence[Symbol] = ()) -> Callable[..., bool]:
         """Like ``predicate``, but it fails rather than hold for only some outcomes of a random choice."""
         holds = self.predicate(term, params)
-        if not self._writer.facts.random(term):
+        if not self._facts.random(term):
             return holds
         outcomes = self.run.dice.all_outcomes(lambda args: [self.call(holds, *args)])
 
@@ -397,7 +397,7 @@ class Instance:
         charged_as  what the meter counts for each iteration of a long evaluation.
         pulse       is called with each such charge.
         """
-        self._writer.names["step"] = self.work.make_step(count, charged_as, pulse)
+        self._globals["step"] = self.work.make_step(count, charged_as, pulse)
         self._meaning.answers = answers
 
     @contextmanager
@@ -408,22 +408,22 @@ class Instance:
 
         An exploration that is paused keeps the rest of its own limit.
         """
-        before = self._writer.names["step"], self._meaning.answers
+        before = self._globals["step"], self._meaning.answers
         self.allow(count, answers, charged_as)
         try:
             yield
         finally:
-            self._writer.names["step"], self._meaning.answers = before
+            self._globals["step"], self._meaning.answers = before
 
     @contextmanager
     def charging(self, operation: Operation) -> Iterator[None]:
         """Inside the ``with``, iterations have no total limit, and each costs as much as ``operation``."""
-        before = self._writer.names["step"]
-        self._writer.names["step"] = self.work.make_step(None, operation)
+        before = self._globals["step"]
+        self._globals["step"] = self.work.make_step(None, operation)
         try:
             yield
         finally:
-            self._writer.names["step"] = before
+            self._globals["step"] = before
 
     @contextmanager
     def trying(self, count: int) -> Iterator[None]:
@@ -447,8 +447,8 @@ class Instance:
     def _generator(self, formula: Term, place: Place, initial: bool, params: Sequence[Symbol] = ()) -> Any:
         bound = {p: Var(self._writer.fresh("p")) for p in params}
         name = self._compiling(lambda: write_generator(self._writer, formula, initial, place, bound))
-        self._sizes[self._writer.names[name]] = self._size(formula)
-        return self._writer.names[name]
+        self._sizes[self._globals[name]] = self._size(formula)
+        return self._globals[name]
 
     def arguments(self, action: Action, before: State, after: State) -> tuple[Value, ...] | None:
         """The first values of the action's parameters for which the pair of states is a step of it.
@@ -461,11 +461,10 @@ class Instance:
             return None
         domains = [self.members(b.domain, own[:i]) for i, b in enumerate(parameters) if b.domain is not None]
         holds = self.predicate(action.formula, own)
-        stepwise = holds.__code__.co_argcount > len(own) + 1
+        states = (before, after) if self.reads(action.formula).after else (before,)
 
         def search(chosen: tuple[Value, ...]) -> tuple[Value, ...] | None:
             if len(chosen) == len(own):
-                states = (before, after) if stepwise else (before,)
                 return chosen if self.call(holds, *states, *chosen) else None
             items = self.call(domains[len(chosen)], before, *chosen)
             found = (search((*chosen, v)) for v in items)
@@ -506,7 +505,7 @@ class Instance:
         size = found.size() if isinstance(found, LazySet) else len(found)
         if size is None or size > most:
             return None
-        elements: Sequence[Value] = self.call(lambda: list(self._writer.names["each"](found)))
+        elements: Sequence[Value] = self.call(lambda: list(self._globals["each"](found)))
         return elements
 
     def _function(
@@ -514,11 +513,11 @@ class Instance:
     ) -> Callable[..., Any]:
         w = self._writer
 
-        def text() -> Any:
+        def define() -> Any:
             bound = {p: Var(w.fresh("p")) for p in params}
             here = w.whole_step(bound)
             found = w.define_function(term, bound, write(term, here))
-            if w.like_tlc and not w.facts.enumerates_infinite(term):
+            if w.like_tlc and not w.facts.enumerates_infinite(term):  # then each failure is final
                 return found
             question = w.with_fallback(term, here, "infinite()", truth=write == w.truth)
             self._questions[found] = w.define_function(term, bound, question)
@@ -526,7 +525,7 @@ class Instance:
 
         key = term, tuple(params), write.__name__
         if key not in self._functions:
-            self._functions[key] = self._compiling(text)
+            self._functions[key] = self._compiling(define)
             self._sizes[self._functions[key]] = self._size(term)
             charge(Operation.COMPILED_NODE, _COMPILATION_CALLS * sum(1 for _ in subterms(term)))
         return self._functions[key]
@@ -537,7 +536,7 @@ class Instance:
 
     def is_trackable(self, term: Term) -> bool:
         """Whether the states alone determine the term's value."""
-        return not self.reads_run(term) and not self._writer.facts.random(term)
+        return not self.reads_run(term) and not self._facts.random(term)
 
     def tracked(
         self, term: Term, params: Mapping[Symbol, frozenset[Value]], action: bool, split: Collection[Symbol]
@@ -615,9 +614,10 @@ class Instance:
         if isinstance(error, DataError):
             return NotExplored(words, error.place or place, (error.hint,))
         hints = (error.hint,) if isinstance(error, Undecided) and error.hint else ()
-        fault = Fault.NO_VALUE if isinstance(error, NoValue | KeyError) else None
         if isinstance(error, AssertionFailed):
             return NotExplored(words, place, hints, Fault.ASSERTION)
+        # A function is a dictionary, so an argument outside its domain gives a KeyError.
+        fault = Fault.NO_VALUE if isinstance(error, NoValue | KeyError) else None
         if term is None:
             return NotExplored(words, place, hints, fault)
         return self._source.refused(term, words, place, hints, fault)

@@ -1,6 +1,6 @@
 """Compile terms to Python expressions, and actions to generators of successor states.
 
-``Expressions`` (``expressions.py``) translates terms, with one file for each family of operators, and
+``TermCompiler`` (``expressions.py``) translates terms, with one file for each family of operators, and
 ``write_generator`` (``successors.py``) translates actions.  Generated code calls the functions in
 ``computed.py``, and asks the evaluator (``exact.py``) for values that depend on an infinite set.
 

@@ -39,7 +39,7 @@ if TYPE_CHECKING:
     from tlaverify.models.states.compile.expressions import TermCompiler
 
 _MAX_UNCOUNTED_SIZE: Final = 16
-"""A loop over a larger set charges each iteration to the step budget (``computed.steps``)."""
+"""A loop over a larger set charges each iteration to the step budget (``iterations.py``)."""
 
 
 _ELEMENTS_PER_CHARGE: Final = 256

@@ -126,7 +126,7 @@ def apply(f: Any, x: Any) -> Any:
         if type(x) is int and 0 < x <= len(f):
             return f[x - 1]
         raise NoValue(f"a sequence of length {len(f)} is applied to {to_text(x)}")
-    if type(f) is str:
+    if type(f) is str:  # Python would index it
         raise Unlisted(f"the string {to_text(f)} is applied like a function")
     return f[x]
 
@@ -168,8 +168,9 @@ def except_functions(run: TlcRun) -> tuple[Callable[..., Any], Callable[..., Any
         """``[f EXCEPT ![x] = change(@)]``."""
         if type(f) is Function and x in f:
             return except_(f, x, change(f[x]))
-        inside = type(f) is tuple and type(x) is int and 0 < x <= len(f)
-        return except_(f, x, change(f[x - 1]) if inside else None)
+        if type(f) is tuple and type(x) is int and 0 < x <= len(f):
+            return except_(f, x, change(f[x - 1]))
+        return except_(f, x, None)  # x is outside the domain, or f is no function: the value is not used
 
     return except_, update
 
@@ -257,7 +258,7 @@ def _case(*parts: Callable[[], Any]) -> Any:
     first = arms[0]()
     for arm in arms[1:]:
         other = arm()
-        if first != other and (type(first) is bool or not same(first, other)):
+        if first != other and (type(first) is bool or not same(first, other)):  # a formula gives a bool
             raise Undecided("several arms of CASE apply and may differ")
     return first
 
@@ -322,7 +323,7 @@ def runtime(run: TlcRun, reach: Reach) -> dict[str, Any]:
         return member(x, _domain(f), like_tlc)
 
     def sized(value: Value) -> Value:
-        if type(value) is int and not -(2**31) <= value < 2**31:
+        if type(value) is int and not -(2**31) <= value < 2**31:  # TLC's integers have 32 bits
             departures[OVERFLOW] = None
         return value
 
@@ -340,6 +341,7 @@ def runtime(run: TlcRun, reach: Reach) -> dict[str, Any]:
     def choose(s: Value, test: Callable[[Value], bool]) -> Value:
         found = (x for x in each(s) if test(x))
         for x in found:
+            # The order matters only if a second element passes the test.
             if kind_inside(s) is None and next(found, x) is not x and not all_alike(each(s)):
                 raise Undecided("CHOOSE among values of different kinds, which have no order")
             return x

@@ -39,7 +39,7 @@ def has_own_rule(symbol: Symbol) -> bool:
 class SymbolValues:
     """The interpretation of an instance's symbols for the evaluator.
 
-    count  called once for each unit of work (``computed.steps``).
+    count  called once for each unit of work (``iterations.py``).
     facts  says which of the definitions are replaced or overridden.
 
     ``answers`` is the number of answers that may still be asked for, None for any number.

@@ -157,25 +157,16 @@ class TermCompiler:
 
     def with_fallback(self, term: Term, here: CodeScope, text: str, truth: bool = True) -> str:
         """Wrap the source ``text`` so that it falls back to the evaluator when it meets an infinite set."""
-        closed, unclear, free = term, True, list[Symbol]()
-        while unclear:
-            free = [s for s in here.bound if s in closed.free]
-            unclear = False
-            for s in free:
-                var = here.bound[s]
-                if var.raw or s.arity or var.params:
-                    if var.let is None or any(here.bound.get(b) != v for b, v in var.let[1].items()):
-                        return text
-                    closed, unclear = let((var.let[0],), closed), True
-                    break
+        closed = _restore_lets(term, here)
+        if closed is None:
+            return text
+        free = [s for s in here.bound if s in closed.free]
         reads = self.facts.reads(closed)
         now = {v: here.now.codes.get(v) for v in self.variables if v in reads.now}
         after = {v: here.after and here.after.codes.get(v) for v in self.variables if v in reads.after}
-        if not all((*now.values(), *after.values())):
+        if not all((*now.values(), *after.values())):  # a variable has no value yet
             return text
-        question = self.keep(
-            ExactTerm(term=closed, meaning=self.meaning, now=now, after=after, bound=free, truth=truth)
-        )
+        question = self.keep(ExactTerm(closed, self.meaning, now, after, bound=free, truth=truth))
         groups = (now.values(), after.values(), (here.bound[s].code for s in free))
         given = ", ".join(f"({' '.join(f'{code},' for code in group)})" for group in groups)
         return f"or_evaluator(lambda: {text}, lambda: {question}({given}), {self.like_tlc})"
@@ -203,24 +194,20 @@ class TermCompiler:
 
     def value(self, term: Term, here: CodeScope) -> str:
         """Translate a term to an expression whose sets and functions are explicit, not lazy."""
-        if self.facts.formula(term) or self._is_truth(term, here):
+        if self._is_boolean(term, here):
             truth = self.truth(term, here)
             return truth.upper() if truth in ("True", "False") else f"(TRUE if {truth} else FALSE)"
-        if self.facts.constant(term):
-            known = self._constant(term, written=True)
-            if known is not None:
-                return known
+        if self.facts.constant(term) and (known := self._constant(term, is_explicit=True)):
+            return known
         raw = self.raw(term, here)
         return f"whole({raw})" if self.may_be_raw(term, here) else raw
 
     def raw(self, term: Term, here: CodeScope) -> str:
         """An expression for the term's value, which can be a lazy set or function."""
-        if self.facts.formula(term) or self._is_truth(term, here):
+        if self._is_boolean(term, here):
             return self.value(term, here)
-        if self.facts.constant(term):
-            known = self._constant(term, written=False)
-            if known is not None:
-                return known
+        if self.facts.constant(term) and (known := self._constant(term)):
+            return known
         return self._outlined(term, here) or self._raw(term, here)
 
     def _raw(self, term: Term, here: CodeScope) -> str:
@@ -254,6 +241,9 @@ class TermCompiler:
     def _is_truth(self, term: Term, here: CodeScope) -> bool:
         return isinstance(term, Apply) and term.op.kind is Kind.BOUND and here.bound[term.op].truth
 
+    def _is_boolean(self, term: Term, here: CodeScope) -> bool:
+        return self.facts.formula(term) or self._is_truth(term, here)
+
     def may_be_raw(self, term: Term, here: CodeScope) -> bool:
         """Whether the term's value can be a lazy set or function."""
         if isinstance(term, Apply):
@@ -261,23 +251,21 @@ class TermCompiler:
                 return here.bound[term.op].raw
             if self.facts.override(term) is not None:
                 return False
-        return self.facts.lazy(term) or any(here.bound[s].raw for s in term.free if s in here.bound)
+        return self.facts.lazy(term) or _has_raw_variable(term, here)
 
     def needs_infinite_search(self, term: Term, here: CodeScope) -> bool:
         """Whether finding the term's value can require enumerating an infinite set."""
-        return self.facts.enumerates_infinite(term) or any(
-            here.bound[s].raw for s in term.free if s in here.bound
-        )
+        return self.facts.enumerates_infinite(term) or _has_raw_variable(term, here)
 
     def is_infinite(self, term: Term, here: CodeScope) -> bool:
         """Whether the term's value can be an infinite set."""
         if is_builtin(term, "..") and self.facts.definition(term) is None:
             return False
-        return self.facts.infinite(term) or any(here.bound[s].raw for s in term.free if s in here.bound)
+        return self.facts.infinite(term) or _has_raw_variable(term, here)
 
     def kind(self, term: Term, here: CodeScope) -> str:
         """The statically known type of the term's value (``Var.kind``)."""
-        if self.facts.formula(term) or self._is_truth(term, here):
+        if self._is_boolean(term, here):
             return "Boolean"
         if isinstance(term, Apply) and term.op.kind is Kind.BOUND and not term.args:
             return here.bound[term.op].kind
@@ -300,7 +288,7 @@ class TermCompiler:
     def is_total(self, term: Term, here: CodeScope) -> bool:
         """Whether the term has a value in every state, so that it can be evaluated before it is needed."""
         if self.facts.constant(term) and not self.facts.formula(term):
-            return self._constant(term, written=False) is not None and not self.may_be_raw(term, here)
+            return self._constant(term) is not None and not self.may_be_raw(term, here)
         return self.facts.total(term) and not any(here.bound[s].delayed for s in term.free if s in here.bound)
 
     def is_harmless(self, term: Term, here: CodeScope) -> bool:
@@ -310,12 +298,12 @@ class TermCompiler:
         outer = [here.bound[symbol] for symbol in term.free]
         return not any(var.raw or var.params or (var.delayed and not var.harmless) for var in outer)
 
-    def has_branches(self, formula: Term) -> bool:
+    def has_branches(self, formula: Term) -> bool:  # for sieves.py, which branches.py imports
         return has_branches(self, formula)
 
     def constant(self, term: Term) -> Any:
         """The value of a term that reads no variable; None where it cannot be computed."""
-        text = self._constant(term, written=False)
+        text = self._constant(term)
         # Whoever asks for the value uses it without the source that would note its departures.
         return None if text is None else eval(text, self.names)
 
@@ -328,14 +316,15 @@ class TermCompiler:
             return f"(depart({UNBOUNDED!r}) or {found})"
         return found
 
-    def _constant(self, term: Term, written: bool) -> str | None:
-        key = (term, written)
+    def _constant(self, term: Term, is_explicit: bool = False) -> str | None:
+        """Source for the value of a constant term, which is computed once; None if that fails."""
+        key = (term, is_explicit)
         if key not in self._once:
             self._once[key] = None  # the failure is reported where the value is needed
             here = CodeScope(StateView({}, "None"))
             try:
                 text = self.value(term, here) if self.facts.formula(term) else self._raw(term, here)
-                if written and self.may_be_raw(term, here):
+                if is_explicit and self.may_be_raw(term, here):
                     text = f"whole({text})"
                 self._once[key] = self._compute_once(text)
             except Exception:
@@ -344,34 +333,39 @@ class TermCompiler:
 
     def enabled(self, action: Term, here: CodeScope) -> str:
         """Whether a next state satisfies the action."""
-        return self.satisfiable(action, here) or self.with_fallback(
+        if (text := self.satisfiable(action, here)) is not None:
+            return text
+        return self.with_fallback(
             builtin("ENABLED", action), here, "infinite()"
-        )
+        )  # only the evaluator can tell
 
     def satisfiable(self, action: Term, here: CodeScope) -> str | None:
         """Like ``enabled``; None if the action tests a primed variable that no conjunct determines."""
-        free = {s: v for s, v in here.bound.items() if s in action.free}
-        names = {s: v.named(self.fresh("p")) for s, v in free.items()}
+        names, given = self._pass_variables(action, here)
         try:
             name = write_generator(self, action, False, None, names, whole=False)
         except NotExplored:
             return None
         # A function that reads no variable has no state to pass on.
         now = here.now.text if self.facts.reads(action).now else repr((None,) * len(self.variables))
-        return f"possible({name}({', '.join([now, *(v.text for v in free.values())])}))"
+        return f"possible({name}({', '.join([now, *given])}))"
 
     def composed(self, term: Term, here: CodeScope) -> str:
         r"""An expression for the states that ``A \cdot B`` leads to.  Both must determine all variables."""
         assert isinstance(term, Apply)
         if self.tracked:
             return "fail('the state between two composed actions has no cells')"
-        free = {s: v for s, v in here.bound.items() if s in term.free}
-        names = {s: v.named(self.fresh("p")) for s, v in free.items()}
+        names, given = self._pass_variables(term, here)
         first, second = (write_generator(self, a, False, self.source.place(a), names) for a in term.args)
-        given = "".join(f", {v.text}" for v in free.values())
+        more = "".join(f", {text}" for text in given)
         middle, last = self.fresh("x"), self.fresh("x")
-        loops = f"for {middle} in {first}({here.now.text}{given}) for {last} in {second}({middle}{given})"
+        loops = f"for {middle} in {first}({here.now.text}{more}) for {last} in {second}({middle}{more})"
         return f"({last} {loops})"
+
+    def _pass_variables(self, term: Term, here: CodeScope) -> tuple[dict[Symbol, Var], list[str]]:
+        """The parameters and the arguments that pass the term's free variables to a new function."""
+        free = {s: v for s, v in here.bound.items() if s in term.free}
+        return {s: v.named(self.fresh("p")) for s, v in free.items()}, [v.text for v in free.values()]
 
     def _reference(self, term: Term, here: CodeScope) -> str:
         """A bound variable, or the application of an operator that a LET defines."""
@@ -397,6 +391,7 @@ class TermCompiler:
             return write(let((own,), Apply(own.symbol, args)), here)
         if definition.recursive and lets.hides_primed_parameter(definition, self.facts.definitions):
             raise self.refuse(term, "the recursive operator may prime its parameter")
+        # A Python function takes explicit values, so a lazy argument is substituted, too.
         by_name = not self.facts.by_value(definition) or any(self.may_be_raw(a, here) for a in term.args)
         if by_name and not definition.recursive:
             with self.source.inside(definition.symbol):
@@ -482,14 +477,33 @@ class TermCompiler:
         """Move a deeply nested term into its own function and return the call; None for other terms."""
         if self.facts.depth(term) % _MAX_DEPTH:
             return None
-        free = [s for s in here.bound if s in term.free]
-        given = [here.bound[s] for s in free]
         reads = self.facts.reads(term)  # the calling function may lack a state that is not read
         now = here.now.text if reads.now and here.now.text else "None"
         after = here.after.text if reads.after and here.after is not None else "None"
         name = self.fresh("d")
-        inner = self.whole_step({s: v.named(self.fresh("p")) for s, v in zip(free, given, strict=True)})
-        params = ["S", "T", *(v.text for v in inner.bound.values())]
+        names, given = self._pass_variables(term, here)
+        inner = self.whole_step(names)
+        params = ["S", "T", *(v.text for v in names.values())]
         text = self._truth(term, inner) if self.facts.formula(term) else self._raw(term, inner)
         self.define(name, f"def {name}({', '.join(params)}):\n return {text}\n")
-        return f"{name}({', '.join([now, after, *(v.text for v in given)])})"
+        return f"{name}({', '.join([now, after, *given])})"
+
+
+def _has_raw_variable(term: Term, here: CodeScope) -> bool:
+    return any(here.bound[s].raw for s in term.free if s in here.bound)
+
+
+def _restore_lets(term: Term, here: CodeScope) -> Term | None:
+    """The term inside the LETs that define its lazy values and operators, which the evaluator cannot take.
+
+    None if one of them has no LET, or if a variable of that LET now means something else.
+    """
+    for symbol, var in here.bound.items():
+        if symbol in term.free and (var.raw or symbol.arity or var.params):
+            if var.let is None:
+                return None
+            definition, outer = var.let
+            if any(here.bound.get(s) != v for s, v in outer.items()):
+                return None
+            return _restore_lets(let((definition,), term), here)
+    return term

@@ -10,7 +10,7 @@ from typing import Final, TypeGuard
 from msgspec import Struct
 
 from tlaverify.kernel.binders import open_first
-from tlaverify.kernel.mentions import reached, variables_in
+from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.operators import PREDICATES
 from tlaverify.kernel.rewrite import children, conjuncts, expand_call, subterms
 from tlaverify.kernel.sequent import Definition
@@ -87,6 +87,26 @@ def function_of_range(term: Term) -> Term | None:
     if not is_variable or any(children(function)) or term.body != builtin("APPLY", function, x):
         return None
     return function
+
+
+def _are_disjoint(tests: Sequence[Term]) -> bool:
+    """Whether at most one test can hold, because each compares the same term with a different literal."""
+    if len(tests) < 2:
+        return True
+    compared = [dict(_list_comparisons(test)) for test in tests]
+    for term in compared[0]:
+        literals = {own[term] for own in compared if term in own}
+        # TLA+ does not say whether a number differs from a string.
+        if len(literals) == len(tests) and len(set(map(type, literals))) == 1:
+            return True
+    return False
+
+
+def _list_comparisons(test: Term) -> Iterator[tuple[Term, Term]]:
+    """The two sides of each conjunct ``e = literal``."""
+    for part in conjuncts(test):
+        if is_builtin(part, "=") and isinstance(part.args[1], Num | Str):
+            yield part.args[0], part.args[1]
 
 
 class TermProperties:
@@ -172,7 +192,7 @@ class TermProperties:
             if is_builtin(term, "'"):
                 inner = self.reads(term.args[0])
                 return Reads(_NONE, inner.now | inner.after)
-            if is_builtin(term, "ENABLED"):
+            if is_builtin(term, "ENABLED"):  # it binds the primed variables
                 return Reads(self.reads(term.args[0]).now)
             definition = self.definition(term)
             if definition is not None and not definition.recursive and not self.by_value(definition):
@@ -203,10 +223,9 @@ class TermProperties:
         return any(term.free for term in self._primed_terms(definition))
 
     def _primed_terms(self, definition: Definition) -> Iterator[Term]:
-        for body in reached([definition.body], self.definitions):
-            for term in subterms(body):
-                if is_builtin_of(term, ("'", "UNCHANGED", "[]_", "<<>>_")):
-                    yield term.args[-1]
+        for term in reached_subterms([definition.body], self.definitions):
+            if is_builtin_of(term, ("'", "UNCHANGED", "[]_", "<<>>_")):
+                yield term.args[-1]
 
     def body_reads(self, definition: Definition) -> Reads:
         """The variables that the body of a definition reads."""
@@ -306,7 +325,7 @@ class TermProperties:
                     return True
                 definition = self.definition(part)
                 body = [definition.body] if definition is not None and enters(definition) else []
-                new = {p for p in (*children(part), *body) if known.get(p, True)} - seen
+                new = {p for p in (*children(part), *body) if known.get(p) is not False} - seen
                 seen |= new
                 todo += new
             known.update(dict.fromkeys(seen, False))
@@ -331,27 +350,10 @@ class TermProperties:
 
     def exclusive(self, tests: Sequence[Term]) -> bool:
         """Whether the first true test decides a CASE: the tests are disjoint, or arms are taken in order."""
-        apart = self._disjoint(tests)
+        apart = _are_disjoint(tests)
         if self.in_order and not apart:
             self.relied["CASE takes the first of its arms that apply"] = None
         return apart or self.in_order
-
-    def _disjoint(self, tests: Sequence[Term]) -> bool:
-        """Whether at most one test can hold, because each compares the same term with a different literal."""
-        compared = [
-            {
-                p.args[0]: p.args[1]
-                for p in conjuncts(t)
-                if is_builtin(p, "=") and isinstance(p.args[1], Num | Str)
-            }
-            for t in tests
-        ]
-        return len(tests) < 2 or any(
-            all(term in c for c in compared)
-            and len({c[term] for c in compared}) == len(tests)
-            and len({type(c[term]) for c in compared}) == 1
-            for term in compared[0]
-        )
 
     def lazy(self, term: Term) -> bool:
         """Whether the value can be a set or function that is infinite or too large to list."""
@@ -373,18 +375,16 @@ class TermProperties:
             return self._is_body_lazy(definition) or any(map(self.lazy, term.args))
         if term.op.kind is Kind.BOUND:  # an operator of a LET may be inlined
             return any(map(self.lazy, term.args))
-        if term.op.kind is Kind.BUILTIN:
-            if term.op.name in ("\\cup", "\\cap", "\\", "'", "CASE"):
-                return any(map(self.lazy, term.args))
-            if term.op.name == "IF":
-                return any(map(self.lazy, term.args[1:]))
-            if term.op.name == "UNION":
-                part = term.args[0]
-                if is_builtin(part, "{}"):
-                    return self.lists_infinite_type(part)
-                return isinstance(part, Bind) and part.binder is Binder.MAP and self.lazy(part.body)
-            return term.op.name in _LAZY
-        return False
+        if is_builtin_of(term, ("\\cup", "\\cap", "\\", "'", "CASE")):
+            return any(map(self.lazy, term.args))
+        if is_builtin(term, "IF"):
+            return any(map(self.lazy, term.args[1:]))
+        if is_builtin(term, "UNION"):
+            part = term.args[0]
+            if is_builtin(part, "{}"):
+                return self.lists_infinite_type(part)
+            return isinstance(part, Bind) and part.binder is Binder.MAP and self.lazy(part.body)
+        return is_builtin_of(term, _LAZY)
 
     def _is_body_lazy(self, definition: Definition) -> bool:
         if not definition.recursive:
@@ -399,26 +399,23 @@ class TermProperties:
 
     def lists_infinite_type(self, term: Term) -> bool:
         """Whether the term is a list such as ``{[S -> Nat]}``.  Its UNION serves only to test membership."""
-        members = term.args if is_builtin(term, "{}") else ()
-        return any(
-            is_builtin_of(member, ("[->]", *_INFINITE)) and self.infinite(member) for member in members
-        )
+        if not is_builtin(term, "{}"):
+            return False
+        return any(is_builtin_of(part, ("[->]", *_INFINITE)) and self.infinite(part) for part in term.args)
 
     def infinite(self, term: Term) -> bool:
         """Whether the value can be an infinite set."""
         if isinstance(term, Let):
             return any(map(self.infinite, children(term)))
         if isinstance(term, Bind):
-            bounds = term.bounds if (function := recursive_constructor(term)) is None else function.bounds
-            return term.binder not in _FORMULAS and any(
-                b.domain is not None and self.infinite(b.domain) for b in bounds
-            )
+            domains = (bound.domain for bound in (recursive_constructor(term) or term).bounds)
+            return term.binder not in _FORMULAS and any(map(self.infinite, filter(None, domains)))
         definition = self.definition(term)
         if definition is not None:
             return not definition.recursive and self.infinite(definition.body)
-        if not isinstance(term, Apply) or term.op.kind is not Kind.BUILTIN:
-            return False
-        return term.op.name in _INFINITE or (term.op.name in _SETS and any(map(self.infinite, term.args)))
+        if is_builtin_of(term, _SETS):
+            return any(map(self.infinite, term.args))
+        return is_builtin_of(term, _INFINITE)
 
     def enumerates_infinite(self, term: Term) -> bool:
         """Whether finding the value can require enumerating an infinite set."""
@@ -429,23 +426,20 @@ class TermProperties:
         return found
 
     def _find_infinite_search(self, term: Term) -> bool:
-        if (
-            isinstance(term, Bind)
-            and term.binder is not Binder.FILTER
-            and (recursive_constructor(term) is None)
-            and any(
-                term.binder in _FORMULAS if b.domain is None else self.infinite(b.domain) for b in term.bounds
-            )
-        ):
-            return True
+        # A filter and a recursive function stay lazy, so they enumerate nothing.
+        if isinstance(term, Bind) and term.binder is not Binder.FILTER and not recursive_constructor(term):
+            domains = [bound.domain for bound in term.bounds]
+            is_unbounded = term.binder in _FORMULAS and None in domains
+            if is_unbounded or any(map(self.infinite, filter(None, domains))):
+                return True
         if is_builtin_of(term, ("=", "\\subseteq")) and any(map(self.infinite, term.args)):
             return True
         if is_builtin(term, "ENABLED"):
             return any(map(self.infinite, self.all_of(term)))
+        if any(map(self.enumerates_infinite, children(term))):
+            return True
         definition = self.definition(term)
-        return any(map(self.enumerates_infinite, children(term))) or (
-            definition is not None and self.enumerates_infinite(definition.body)
-        )
+        return definition is not None and self.enumerates_infinite(definition.body)
 
     def all_of(self, term: Term) -> Iterator[Term]:
         """All subterms, also in the definitions that the term uses."""
@@ -519,7 +513,7 @@ class TermProperties:
         if term.op.kind is Kind.BOUND or is_builtin(term, "ENABLED"):
             return False
         if is_builtin_of(term, ("/\\", "\\/", "=>", "CASE", "[]_", "<<>>_")):
-            return strict(term.args[0])
+            return strict(term.args[0])  # its value may make the others unnecessary
         if is_builtin(term, "EXCEPT"):  # outside the domain, the new value is not evaluated
             return any(map(strict, term.args[:2]))
         if is_builtin(term, "IF"):

@@ -7,7 +7,9 @@ tuples also assign values.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager
+from functools import partial
 from itertools import islice, takewhile
 from typing import TYPE_CHECKING, Final
 
@@ -22,7 +24,7 @@ from tlaverify.models.evaluate.values import FALSE, TRUE
 from tlaverify.models.states.compile import binders, lets, tracked
 from tlaverify.models.states.compile.branches import has_branches, in_all_branches
 from tlaverify.models.states.compile.cases import split_arms
-from tlaverify.models.states.compile.facts import is_constructor
+from tlaverify.models.states.compile.facts import Reads, is_constructor
 from tlaverify.models.states.compile.loop_caches import cache_by_inputs
 from tlaverify.models.states.compile.membership import element_of
 from tlaverify.models.states.compile.pointwise import find_only_value
@@ -68,7 +70,7 @@ def write_generator(
     writer.line(0, f"def {name}({', '.join(['S', *(v.text for v in given.values()), *values])}):")
     writer.emit((_Item(formula, given, w.source.owner),), state, 1)
     writer.line(1, "return")
-    writer.line(1, "yield")
+    writer.line(1, "yield")  # it is a generator, even if all its paths raise errors
     w.define(name, "".join([*writer.lines, *writer.outlined]))
     return name
 
@@ -83,6 +85,11 @@ class _Item(Struct, frozen=True, eq=False):
     def part(self, term: Term) -> _Item:
         """Return an item for a subterm, in the same scope."""
         return replace(self, term=term)
+
+    @property
+    def args(self) -> tuple[Term, ...]:
+        assert isinstance(self.term, Apply)
+        return self.term.args
 
 
 _Todo = tuple[_Item, ...]
@@ -103,6 +110,7 @@ class _Writer:
         self.w = w
         self.initial = initial
         self.whole = whole
+        self._prime = "" if initial else "'"
         self.lines: list[str] = []
         self._now = StateView.of("S", w.variables)
         self._names = {v: f"t{i}" for i, v in enumerate(w.variables)}
@@ -123,12 +131,21 @@ class _Writer:
         """Add a line of code. ``term`` is the source term for error locations, if any."""
         self.lines.append(" " * depth + text + ("\n" if term is None else self.w.source.mark(term)))
 
+    @contextmanager
+    def _diverting(self) -> Iterator[list[str]]:
+        """Inside the ``with``, new lines go to a list of their own, so that the caller can place them."""
+        outer, self.lines = self.lines, []
+        yield self.lines
+        self.lines = outer
+
     def _here(self, item: _Item, state: StateView) -> CodeScope:
         return CodeScope(state, None, item.bound) if self.initial else CodeScope(self._now, state, item.bound)
 
     def _missing(self, term: Term, state: StateView) -> frozenset[Symbol]:
         """The unassigned variables that the term reads."""
-        reads = self.w.facts.reads(term)
+        return self._unassigned(self.w.facts.reads(term), state)
+
+    def _unassigned(self, reads: Reads, state: StateView) -> frozenset[Symbol]:
         return (reads.now if self.initial else reads.after) - state.known
 
     def emit(self, todo: _Todo, state: StateView, depth: int) -> None:
@@ -143,6 +160,7 @@ class _Writer:
             if todo == shared.todo:
                 self._call(shared, state, depth)
                 return
+        # The first conjuncts are mere tests, as long as all that they read has a value.
         tests = next((i for i, item in enumerate(todo) if self._missing(item.term, state)), len(todo))
         if tests:
             self._test(todo[:tests], todo[tests:], state, depth)
@@ -150,7 +168,7 @@ class _Writer:
         for i, item in enumerate(todo):
             with self.w.source.inside(item.owner):
                 if self._emit_assignment(item, todo[:i], todo[i + 1 :], state, depth):
-                    if i:
+                    if i:  # TLC would have taken the earlier conjuncts first
                         self._beyond_tlc()
                     return
         # Only now, because a later conjunct may give the variables their values without a loop.
@@ -167,17 +185,16 @@ class _Writer:
     def _end(self, state: StateView, depth: int) -> None:
         open_ones = [v.name for v in self.w.variables if v not in state.known]
         if open_ones and self.whole:
-            prime = "" if self.initial else "'"
-            self._refuse(NotExplored(f"nothing gives {open_ones[0]}{prime} a value", self._place), depth)
+            why = f"nothing gives {open_ones[0]}{self._prime} a value"
+            self._refuse(NotExplored(why, self._place), depth)
             return
         self.line(depth, f"yield {state.row}")
 
     def _emit_unassigned(self, todo: _Todo, state: StateView, depth: int) -> None:
         item = todo[0]
         missing = sorted(v.name for v in self._missing(item.term, state))
-        prime = "" if self.initial else "'"
         with self.w.source.inside(item.owner):
-            why = f"nothing gives {missing[0]}{prime} a value before this test"
+            why = f"nothing gives {missing[0]}{self._prime} a value before this test"
             self._refuse(self.w.refuse(item.term, why), depth)
 
     def _refuse(self, error: NotExplored, depth: int) -> None:
@@ -189,32 +206,30 @@ class _Writer:
     def _outline(self, todo: _Todo, state: StateView, depth: int) -> None:
         """Move the rest to a generator of its own."""
         name = self.w.fresh("h")
-        outer, self.lines = self.lines, []
-        self.line(0, f"def {name}():")
-        self.emit(todo, state, 1)
-        self.outlined += self.lines
-        self.lines = outer
-        self.line(depth, f"def {name}(): ...")
+        with self._diverting() as body:
+            self.line(0, f"def {name}():")
+            self.emit(todo, state, 1)
+        self.outlined += body
+        self.line(depth, f"def {name}(): ...")  # ``GeneratedCode.compiled`` puts the body here
         self.line(depth, f"yield from {name}()")
 
-    def _branch(self, ways: Iterable[tuple[str, _Todo]], rest: _Todo, state: StateView, depth: int) -> None:
+    def _branch(self, ways: list[tuple[str, _Item]], rest: _Todo, state: StateView, depth: int) -> None:
         """Write code for guarded alternatives followed by ``rest``. A long ``rest`` is shared."""
-        ways = list(ways)
         shared = None
         size = sum(1 for _ in islice((t for i in rest for t in subterms(i.term)), _MAX_COPIED_TERMS + 1))
         known = any(rest == s.todo for s in self._shared)  # an enclosing disjunction shares it already
         if len(ways) > 1 and size > _MAX_COPIED_TERMS and not known:
             shared = _Shared(rest, state.known, depth)
             self._shared.append(shared)
-        before, self.lines = self.lines, []
-        for condition, todo in ways:
-            if condition:
-                self.line(depth, condition)
-            self.emit((*todo, *rest), state, depth + bool(condition))
-        if shared is not None:
+        with self._diverting() as branches:
+            for condition, item in ways:
+                if condition:
+                    self.line(depth, condition)
+                self.emit((item, *rest), state, depth + bool(condition))
+        if shared is not None:  # its generators must be defined before the branches call them
             self._shared.remove(shared)
-            before += shared.lines
-        self.lines = before + self.lines
+            self.lines += shared.lines
+        self.lines += branches
 
     def _call(self, shared: _Shared, state: StateView, depth: int) -> None:
         new = [v for v in self.w.variables if v in state.known - shared.known]
@@ -222,25 +237,24 @@ class _Writer:
         name = shared.names.get(state.known)
         if name is None:
             name = shared.names[state.known] = self.w.fresh("h")
-            saved, self.lines = self.lines, []
-            others, self._shared = self._shared, [s for s in self._shared if s is not shared]
-            self.line(shared.depth, f"def {name}({given}):")
-            self.emit(shared.todo, state, shared.depth + 1)
-            shared.lines += self.lines
-            self.lines, self._shared = saved, others
+            # Without this, ``emit`` would make the generator call itself.
+            saved, self._shared = self._shared, [s for s in self._shared if s is not shared]
+            with self._diverting() as body:
+                self.line(shared.depth, f"def {name}({given}):")
+                self.emit(shared.todo, state, shared.depth + 1)
+            shared.lines += body
+            self._shared = saved
         self.line(depth, f"yield from {name}({given})")
 
     def _test(self, tests: _Todo, rest: _Todo, state: StateView, depth: int) -> None:
         """Write a single test for several conjuncts."""
         # Once all variables have values, TLC evaluates the rest of an action like any other formula.
         branching = self.w.like_tlc and self.whole and len(state.known) < len(self.w.variables)
-        self.line(depth, "if (")
+        write = partial(in_all_branches, self.w) if branching else self.w.truth
+        self.line(depth, "if (")  # each conjunct has a line of its own, so that a failure can name it
         for i, item in enumerate(tests):
             with self.w.source.inside(item.owner):
-                here = self._here(item, state)
-                text = (
-                    in_all_branches(self.w, item.term, here) if branching else self.w.truth(item.term, here)
-                )
+                text = write(item.term, self._here(item, state))
                 self.line(depth, f"and {text}" if i else text, item.term)
         self.line(depth, "):")
         self.emit(rest, state, depth + 1)
@@ -269,23 +283,20 @@ class _Writer:
             parts = components(args[0], self.w.facts.definitions)
             return go_on(*(item.part(builtin("=", builtin("'", p), p)) for p in parts))
         if name == "\\/":
-            self._branch([("", (item.part(a),)) for a in args], rest, state, depth)
+            self._branch([("", item.part(a)) for a in args], rest, state, depth)
             return True
         if name in ("[]_", "<<>>_"):
             same = builtin("UNCHANGED", args[1])
             if name == "<<>>_":
                 return go_on(item.part(args[0]), item.part(builtin("~", same)))
-            self._branch([("", (item.part(a),)) for a in (args[0], same)], rest, state, depth)
+            self._branch([("", item.part(a)) for a in (args[0], same)], rest, state, depth)
             return True
         if name == "\\cdot":
             return self._composition(item, rest, state, depth)
         if name == "APPLY" and (entry := self._entry(*args)) is not None:
             return go_on(item.part(entry))
-        if (
-            name == "IF"
-            and self.w.facts.constant(args[0])
-            and (test := self.w.constant(args[0])) in (TRUE, FALSE)
-        ):
+        has_constant_test = name == "IF" and self.w.facts.constant(args[0])
+        if has_constant_test and (test := self.w.constant(args[0])) in (TRUE, FALSE):
             return go_on(item.part(args[1] if test is TRUE else args[2]))  # this ends a recursion by name
         if name == "=>":
             return self._cases(item.part(builtin("IF", *args, builtin("TRUE"))), rest, state, depth)
@@ -320,7 +331,8 @@ class _Writer:
     def _target(self, term: Term, state: StateView) -> Symbol | None:
         """Return the variable if the term is an unassigned variable, also by definition."""
         definitions = self.w.facts.definitions
-        term = unfold_head(term, definitions) if self._missing(term, state) else term
+        if self._missing(term, state):
+            term = unfold_head(term, definitions)
         if not self.initial:
             if not is_builtin(term, "'"):
                 return None
@@ -330,7 +342,7 @@ class _Writer:
         return None
 
     def _equation(self, item: _Item, before: _Todo, after: _Todo, state: StateView, depth: int) -> bool:
-        left, right = item.term.args  # type: ignore[attr-defined]
+        left, right = item.args
         for side, other in ((left, right), (right, left)):
             variable = self._target(side, state)
             if variable is not None and not self._missing(other, state):
@@ -357,7 +369,7 @@ class _Writer:
         return list(components(term, self.w.facts.definitions))
 
     def _element(self, item: _Item, rest: _Todo, state: StateView, depth: int) -> bool:
-        left, right = item.term.args  # type: ignore[attr-defined]
+        left, right = item.args
         variable = self._target(left, state)
         if variable is None or self._missing(right, state):
             return False
@@ -399,6 +411,7 @@ class _Writer:
             return True
         bound = term.bounds[0]
         if term.binder is Binder.FORALL and bound.domain is not None and self.w.facts.constant(bound.domain):
+            # Each element becomes a conjunct, because each may assign another variable.
             variable = fresh_like(bound.symbol)
             inner = instantiate(term, (ref(variable),))
             elements = self.w.names["each"](self.w.constant(bound.domain))
@@ -460,26 +473,26 @@ class _Writer:
             self.line(at, f"yield from {generators[now.known]}({position}{given})")
 
         def define(head: str, now: StateView) -> None:
-            saved = self.lines, self._then, self._shared
-            self.lines, self._shared = [], []
-            self.line(depth, f"def {head}:")
-            self.line(depth + 1, f"if {index} == len({rows}):")
-            self._then = afterwards
-            self.emit(rest, now, depth + 2)
-            self.line(depth + 2, "return")
-            self.line(depth + 1, f"{row}= {rows}[{index}]")
-            self._then = lambda after, at: call(f"{index} + 1", after, at)
-            self.emit((replace(item, term=body, bound=inner.bound),), now, depth + 1)
-            self.line(depth + 1, "yield from ()")
-            outer.extend(self.lines)
-            self.lines, self._then, self._shared = saved
+            saved = self._then, self._shared
+            self._then, self._shared = afterwards, []
+            with self._diverting() as lines:
+                self.line(depth, f"def {head}:")
+                self.line(depth + 1, f"if {index} == len({rows}):")
+                self.emit(rest, now, depth + 2)
+                self.line(depth + 2, "return")
+                self.line(depth + 1, f"{row}= {rows}[{index}]")
+                self._then = lambda after, at: call(f"{index} + 1", after, at)
+                self.emit((replace(item, term=body, bound=inner.bound),), now, depth + 1)
+                self.line(depth + 1, "yield from ()")
+            outer.extend(lines)
+            self._then, self._shared = saved
 
         call("0", state, depth)
         return True
 
     def _cases(self, item: _Item, rest: _Todo, state: StateView, depth: int) -> bool:
         """Translate IF and CASE."""
-        tests, values = split_arms(item.term.args)  # type: ignore[attr-defined]
+        tests, values = split_arms(item.args)
         if any(self._missing(t, state) for t in tests):
             return False
         here = self._here(item, state)
@@ -489,7 +502,7 @@ class _Writer:
         words = [f"{'elif' if i else 'if'} {self.w.truth(t, here)}:" for i, t in enumerate(tests)]
         if len(values) > len(tests):
             words.append("else:")
-        self._branch(zip(words, [(item.part(v),) for v in values], strict=True), rest, state, depth)
+        self._branch([*zip(words, map(item.part, values), strict=True)], rest, state, depth)
         if len(values) == len(tests):
             self.line(depth, "else: no_case()", item.term)
         return True
@@ -505,9 +518,8 @@ class _Writer:
             or changes.after
             or (self.initial and changes.now)
         )
-        if lets.must_inline(first, rest, self.w.facts.definitions) or (
-            is_better_inlined and not first.recursive
-        ):
+        must_inline = lets.must_inline(first, rest, self.w.facts.definitions)
+        if must_inline or (is_better_inlined and not first.recursive):
             self.emit((*before, item.part(lets.inline(first, rest)), *after), state, depth)
             return True
         text, var = lets.defined(self.w, first, rest, self._here(item, state))
@@ -522,16 +534,17 @@ class _Writer:
         definition = w.facts.definition(term)
         assert definition is not None and isinstance(term, Apply)
         unassigned = [a for a in term.args if self._missing(a, state)]
+        # A recursive generator takes only values, so a call that assigns through an argument is unrolled.
         unrolled = unassigned and all(a in unassigned or w.facts.constant(a) for a in term.args)
         if definition.recursive and not unrolled:
             return self._recursive(item, definition, (*before, *after), state, depth)
         here = self._here(item, state)
-        if not w.facts.by_value(definition) or any(
-            self._missing(a, state) or w.may_be_raw(a, here) or (w.like_tlc and has_branches(w, a))
-            for a in term.args
-        ):
-            inner = expand_call(definition, term.args)
-            opened = _Item(inner, item.bound, definition.symbol)
+
+        def needs_substitution(a: Term) -> bool:
+            return a in unassigned or w.may_be_raw(a, here) or (w.like_tlc and has_branches(w, a))
+
+        if not w.facts.by_value(definition) or any(map(needs_substitution, term.args)):
+            opened = _Item(expand_call(definition, term.args), item.bound, definition.symbol)
         else:
             bound: dict[Symbol, Var] = {}
             given = w.arguments(definition, term.args, here)
@@ -547,9 +560,8 @@ class _Writer:
         self, item: _Item, definition: Definition, rest: _Todo, state: StateView, depth: int
     ) -> bool:
         """Translate a call of a recursive action to a call of a recursive generator."""
-        w, term = self.w, item.term
-        assert isinstance(term, Apply)
-        if any(self._missing(a, state) for a in term.args):
+        w = self.w
+        if any(self._missing(a, state) for a in item.args):
             return False
         known = [v for v in w.variables if v in state.known]
         key = (definition.symbol, tuple(known), self.initial)
@@ -568,13 +580,12 @@ class _Writer:
                     known=known,
                     name=name,
                 )
-        here, reads = self._here(item, state), w.facts.body_reads(definition)
-        new = (reads.now if self.initial else reads.after) - state.known
-        arguments = (f"Delayed(lambda: {w.value(a, here)})" for a in term.args)
+        here, new = self._here(item, state), self._unassigned(w.facts.body_reads(definition), state)
+        arguments = (f"Delayed(lambda: {w.value(a, here)})" for a in item.args)
         given = ["S", *arguments, *(state.assigned[v] for v in known)]
         targets = "".join(f"{self._names[v] if v in new else '_'}, " for v in w.variables)
         call = w.count_calls(f"{name}({', '.join(given)})")  # a branch may end without a state
-        self.line(depth, f"for {targets}in {call}:", term)
+        self.line(depth, f"for {targets}in {call}:", item.term)
         self.line(depth + 1, "step()")
         for v in w.variables:
             if v in new:  # another case of the definition may have left the variable unassigned
