@@ -96,9 +96,8 @@ class ModelChecker:
         self.model: Final = model
         self.error: NotExplored | None = None
         """The error that has ended the exploration."""
-        self.out_of_memory = ""
-        """Which limit on the memory has ended the exploration."""
-        self._out_of_disk = False
+        self._shortage: MemoryLimit | None = None
+        """The lack of memory or of disk space that has ended the exploration."""
         self._graph: Final = ExploredGraph()
         self._space: Final = StateSpace(model.instance, self._graph.moment, resources.cells_from)
         self._memory: Final = MemoryWatch(resources.memory)
@@ -129,6 +128,7 @@ class ModelChecker:
         )
         self._liveness_checked = STATES_PER_BATCH // _LIVENESS_GROWTH
         self._live_coverage: dict[Check, Coverage] = {}
+        """For each property, the states in which the last search has found no lasso."""
         self._evaluated: dict[Check, int] = {}
         """For each property, the number of expanded states in which its predicates have values."""
         self._possible: Final = [check for check in checks if check.kind is CheckKind.POSSIBLE]
@@ -141,15 +141,15 @@ class ModelChecker:
         self.reads_run: Final = self._traversal.reads_run
 
     @property
+    def out_of_memory(self) -> str:
+        """Which limit on the memory has ended the exploration; empty if none has."""
+        return str(self._shortage or "")
+
+    @property
     def coverage(self) -> Coverage:
         """The states that were explored so far."""
         stopped = self._checks.incomplete if self.error is None else self.error.reason
-        if not stopped and not self._traversal.exhausted:
-            stopped = self.out_of_memory
-        if not stopped and self.model.instance.reach.cut:
-            stopped = "only some elements of an infinite set were tried"
-        if not stopped and SAMPLED in self.model.instance.departures:
-            stopped = "only some random choices were tried"
+        stopped = stopped or self._explain_missing_states()
         return Coverage(
             model=self.model.name,
             states=len(self._graph.parents),
@@ -159,20 +159,23 @@ class ModelChecker:
             reductions=self._traversal.reductions,
             walked=0 if self._traversal.exhausted else self._traversal.walked,
             stopped=stopped,
-            out_of_memory=bool(self.out_of_memory),
-            out_of_disk=self._out_of_disk,
+            out_of_memory=bool(self._shortage),
+            out_of_disk=isinstance(self._shortage, DiskLimit),
             actions=self._graph.by_action(self.model.instance.system.actions),
         )
+
+    def _explain_missing_states(self) -> str:
+        """Why some states may be missing although there was no error; empty if there is no such reason."""
+        if self._shortage and not self._traversal.exhausted:
+            return self.out_of_memory
+        if self.model.instance.reach.cut:
+            return "only some elements of an infinite set were tried"
+        return "only some random choices were tried" if SAMPLED in self.model.instance.departures else ""
 
     @property
     def needs_states(self) -> bool:
         """Whether more states are wanted, and the exploration can go on."""
-        return (
-            self._checks.wanted
-            and self.error is None
-            and not self._traversal.exhausted
-            and not self.out_of_memory
-        )
+        return self._checks.wanted and not (self.error or self._shortage or self._traversal.exhausted)
 
     def some_states(self, count: int) -> list[State]:
         """At most ``count`` of the explored states, evenly spread over the order of their discovery."""
@@ -180,7 +183,7 @@ class ModelChecker:
 
     def recompute_sample(self) -> None:
         """Let the evaluator recompute some of what was explored.  Raises Disagreement."""
-        if self.error is None and not self._checks.failures and not self.out_of_memory:
+        if self.error is None and not self._checks.failures and not self._shortage:
             with self._limited(0), self.model.instance.run.without_effects(), suppress(NotExplored):
                 recompute_sample(self.model, self._space, self._graph, self._checks)
 
@@ -199,10 +202,9 @@ class ModelChecker:
         coverage = self.coverage
         if check in self._checks.liveness or check in self._live_coverage:
             coverage = self._live_coverage.get(check, replace(coverage, states=0, complete=False))
-            if self.out_of_memory and not coverage.complete:
-                coverage = replace(
-                    coverage, stopped=self.out_of_memory, out_of_memory=True, out_of_disk=self._out_of_disk
-                )
+            if self._shortage and not coverage.complete:
+                why, is_disk = self.out_of_memory, isinstance(self._shortage, DiskLimit)
+                coverage = replace(coverage, stopped=why, out_of_memory=True, out_of_disk=is_disk)
         if self.error is not None and not coverage.states:
             return not_checked(coverage, self.error)
         if not coverage.states:
@@ -220,22 +222,23 @@ class ModelChecker:
             return Finding(Status.WITHIN_CONSTRAINT, coverage)
         if coverage.complete:
             return Finding(Status.TRUE_IN_ALL, coverage)
-        place, hints = (None, ()) if self.error is None else (self.error.place, self.error.hints)
-        return Finding(Status.TRUE_SO_FAR, coverage, place=place, hints=hints)
+        if self.error is None:
+            return Finding(Status.TRUE_SO_FAR, coverage)
+        return Finding(Status.TRUE_SO_FAR, coverage, place=self.error.place, hints=self.error.hints)
 
     def _at_the_end(self, check: Check, coverage: Coverage) -> Finding:
         """The finding of a check that only a complete exploration can violate."""
         assert check.formula is not None
-        if not coverage.complete and not (self._is_simulated and check.kind is CheckKind.POSTCONDITION):
-            lacking = "no witness" if check.kind is CheckKind.POSSIBLE else "the exploration does not end"
+        ends_simulation = self._is_simulated and check.kind is CheckKind.POSTCONDITION
+        if not coverage.complete and not ends_simulation:
             if self.error is not None:
                 return not_checked(coverage, self.error)
+            lacking = "no witness" if check.kind is CheckKind.POSSIBLE else "the exploration does not end"
             return Finding(Status.NOT_CHECKED, coverage, reason=f"{lacking} in {coverage.states} states")
         if check.kind is CheckKind.POSSIBLE:
             within = f" within {', '.join(coverage.constraints)}" if coverage.constraints else ""
-            return Finding(
-                Status.VIOLATED, coverage, reason=f"no witness in all {coverage.states} states{within}"
-            )
+            reason = f"no witness in all {coverage.states} states{within}"
+            return Finding(Status.VIOLATED, coverage, reason=reason)
         self.model.instance.run.statistics = self._graph.statistics
         plain = not (self._graph.fingerprint or self._traversal.action_constraints)
         try:
@@ -277,12 +280,11 @@ class ModelChecker:
             self.error = error
         except RecursionError:
             self.error = NotExplored("its values are nested too deeply", instance.system.place)
-        except (MemoryLimit, MemoryError) as error:
-            self.out_of_memory = str(error) or NO_MEMORY
-            self._out_of_disk = isinstance(error, DiskLimit)
+        except (MemoryLimit, MemoryError) as error:  # a copy, because the traceback holds on to memory
+            kind = DiskLimit if isinstance(error, DiskLimit) else MemoryLimit
+            self._shortage = kind(str(error) or NO_MEMORY)
         except sqlite3.Error as error:
-            self.out_of_memory = f"states cannot be stored in the temporary folder (TMPDIR): {error}"
-            self._out_of_disk = True
+            self._shortage = DiskLimit(f"states cannot be stored in the temporary folder (TMPDIR): {error}")
         finally:
             self._traversal.pause()
             instance.allow(None)
@@ -304,7 +306,7 @@ class ModelChecker:
         with self._limited(0):
             checkpoints.restore(between)
             self._checkpoints = checkpoints
-        if self._checkpoints is None and not self.out_of_memory:
+        if self._checkpoints is None and not self._shortage:
             raise UnusableCheckpoint("its findings cannot be reproduced")
 
     def _make_room(self) -> None:
@@ -315,14 +317,16 @@ class ModelChecker:
             self._capacity = count // 2  # the rest is for new values
         is_full = 0 < self._capacity <= count
         has_effects = run.registers or run.files.written  # Init, which is not repeated, may have caused them
-        if self._checkpoints and not has_effects and (is_full or self._checkpoints.is_due):
-            self._checkpoints = self._checkpoints if self._checkpoints.save() else None
+        checkpoints = self._checkpoints
+        if checkpoints and not has_effects and (is_full or checkpoints.is_due) and not checkpoints.save():
+            self._checkpoints = None
         if is_full:
-            self.out_of_memory = "moving states to the disk was interrupted"  # that may lose some of them
+            # An interruption may lose some states, so the exploration counts as ended until all have moved.
+            self._shortage = MemoryLimit("moving states to the disk was interrupted")
             self._graph.spill()
             self._traversal.end_waves()  # the workers' log holds on to values
             DiskValues.flush(self._space.layout)
-            self.out_of_memory = ""
+            self._shortage = None
 
     def explore(
         self, limit: int, sparingly: bool = False, *, parallel: bool = False, interim: bool = False
@@ -346,7 +350,7 @@ class ModelChecker:
                 self._traversal.advance(limit, parallel)
                 if self._traversal.is_between_states and self.needs_states:
                     self._make_room()
-                    known = self._graph.parents
+                    known = self._graph.parents  # a new object, if the states have moved to the disk
                 self._take_stock()
                 if len(known) >= _LIVENESS_GROWTH * self._liveness_checked:
                     self._check_liveness(limit, parallel)
@@ -359,9 +363,8 @@ class ModelChecker:
         graph, stored = self._graph, self._space.layout.stored
         new_elements, self._charged_elements = stored - self._charged_elements, stored
         charge(Operation.TRANSITION, new_elements // _ELEMENTS_PER_TRANSITION)
-        self._reached = ExplorationProgress(
-            len(graph.parents), graph.depth(), len(graph.queue), self._memory.used
-        )
+        states, queued = len(graph.parents), len(graph.queue)
+        self._reached = ExplorationProgress(states, graph.depth(), queued, self._memory.used)
         self._size_caches()
         self._memory.planned = graph.next_growth() if graph.queue and not self._capacity else 0
         self._workers.pulse()
@@ -381,12 +384,9 @@ class ModelChecker:
     def _check_liveness(self, limit: int, parallel: bool) -> None:
         coverage, graph = self.coverage, self._graph
         self._liveness_checked = max(self._liveness_checked, coverage.states)
-        due = {
-            check: f
-            for check, f in self._checks.liveness.items()
-            if self._live_coverage.get(check) != coverage
-        }
-        if not coverage.states or not due or self.out_of_memory:
+        searched = self._live_coverage
+        due = {check: f for check, f in self._checks.liveness.items() if searched.get(check) != coverage}
+        if not coverage.states or not due or self._shortage:
             return
         self._traversal.end_waves()
         shared = parallel and self._traversal.is_wide
@@ -402,9 +402,8 @@ class ModelChecker:
             # With liveness there are no fingerprints, so this is a key.
             median = next(islice(graph.parents, len(graph.parents) // 2, None))
             with suppress(OutOfSteps, MemoryLimit):  # ``find`` may need less of the graph
-                search.rule_out(
-                    due.values(), self._workers, self._traversal.jobs(parallel), graph.path(median)
-                )
+                jobs = self._traversal.jobs(parallel)
+                search.rule_out(due.values(), self._workers, jobs, graph.path(median))
         for check, formula in due.items():
             try:
                 lasso = search.find(formula)
@@ -422,9 +421,8 @@ class ModelChecker:
                 self._require_values(check)
                 self._live_coverage[check] = coverage
             elif (why := unconfirmed(self._space, lasso, formula)) is not None:
-                self._checks.give_up(
-                    check, NotExplored(f"the evaluator does not confirm the lasso found: {why}")
-                )
+                doubt = NotExplored(f"the evaluator does not confirm the lasso found: {why}")
+                self._checks.give_up(check, doubt)
             else:
                 self._checks.report_lasso(check, [*lasso.keys], lasso.loop)
 

@@ -140,8 +140,8 @@ class Traversal:
         count, queued = len(known), len(queue)
         goal = min(limit, count + STATES_PER_BATCH, count + max(count, waves_from, 1))
         room = min(MAX_SUBMITTED, count // _WAVE_SHARE + 2, int((limit - count) / (2 * self._branching)))
-        closely = self._one_by_one > 0 or self._checks.failures or self.reads_run
-        if closely or self._rest or count < waves_from:
+        needs_order = self._one_by_one > 0 or self._checks.failures or self.reads_run
+        if needs_order or self._rest or count < waves_from:
             room = 0
         started = self._graph.is_started
         room = min(room, queued if started else self._read_ahead(room))
@@ -159,8 +159,9 @@ class Traversal:
             self.end_waves()
             self._start(goal)
         if started:
-            new = len(known) - count
-            self._branching = max(1.0, new / max(1, queued + new - len(queue)))
+            found = len(known) - count
+            expanded = queued + found - len(queue)
+            self._branching = max(1.0, found / max(1, expanded))
 
     def _judge_cluster(self, work: int, seconds: float) -> None:
         if self._cluster is None or not self._cluster.is_usable:
@@ -292,28 +293,28 @@ class Traversal:
         """Expand the first state of the queue.  It may have a million steps, so yield after each batch."""
         graph, parents = self._graph, self._graph.parents
         key, failures = next(iter(graph.queue)), self._checks.failures
-        transitions = self._space.transitions
+        transitions, failed = self._space.transitions, self._checks.failed
         steps: Iterable[tuple[int, int]]
         if self._in_turn:
-            steps = transitions.steps_in_turn(
-                key, graph.level(key), transitions.subactions, self._checks.failed
-            )
+            steps = transitions.steps_in_turn(key, graph.level(key), transitions.subactions, failed)
             count = len(transitions.subactions)
         else:
-            steps = listed = transitions.steps(key, self._checks.failed)
+            steps = listed = transitions.steps(key, failed)
             count = len(listed)
         charge(Operation.TRANSITION, 2 * count + len(self._checks.state_tests) + 4)
         allowed: dict[int, bool] = {}
         for action, change in steps:
             graph.taken[action] += 1
+            # Several actions may lead to one state.  A second test matters only if a term reads the run.
             if (after := key ^ change) not in allowed or self.reads_run:
-                count, allowed[after] = len(parents), self._step(key, after) or allowed.get(after, False)
-                if len(parents) > count:
+                known = len(parents)
+                allowed[after] = self._step(key, after) or allowed.get(after, False)
+                if len(parents) > known:
                     graph.found[action] += 1
                 if not len(allowed) % STATES_PER_BATCH:
                     yield True
-        if not allowed and failures == self._checks.failures:
-            self._checks.deadlock(key)
+        if not allowed:
+            self._report_deadlock(key, failures)
         if self._checks.liveness:
             others = [after for after in allowed if allowed[after] and after != key]
             graph.edges.add([(key, *others)])
@@ -321,6 +322,11 @@ class Traversal:
                 graph.queued_after[key] = len(graph.queue) - 1
         graph.queue.popleft()
         self._one_by_one -= 1
+
+    def _report_deadlock(self, key: int, earlier_failures: int) -> None:
+        """Report a state without steps.  If one of its actions has failed, that error explains it."""
+        if self._checks.failures == earlier_failures:
+            self._checks.deadlock(key)
 
     def _step(self, key: int, after: int) -> bool:
         """Check a step and its second state.  Returns whether the step belongs to the model."""
@@ -420,8 +426,8 @@ class Traversal:
         """Add a step to the current walk.  Returns whether there is one."""
         key, failures = self._graph.walk[-1], self._checks.failures
         following = self._space.successors(key, self._checks.failed)
-        if not following and failures == self._checks.failures:
-            self._checks.deadlock(key)
+        if not following:
+            self._report_deadlock(key, failures)
         self.walked += 1
         allowed = [after for after in dict.fromkeys(following) if self._step(key, after) and after != key]
         if allowed:
@@ -459,8 +465,8 @@ class Traversal:
 
         key, failures = self._graph.walk[-1], self._checks.failures
         steps = self._space.transitions.steps(key, self._checks.failed)
-        if not steps and failures == self._checks.failures:
-            self._checks.deadlock(key)
+        if not steps:
+            self._report_deadlock(key, failures)
         if (step := draw_step(key, steps, chance, accepts)) is not None:
             self._take(step[0], key, step[1])
         return step is not None
@@ -476,8 +482,8 @@ class Traversal:
                 self._take(part[0], key, chance.choice(following))
                 return True
             is_enabled |= bool(tested)
-        if not is_enabled and failures == checks.failures:
-            checks.deadlock(key)
+        if not is_enabled:
+            self._report_deadlock(key, failures)
         return False
 
     def _take(self, action: int, key: int, after: int) -> None:
