@@ -19,6 +19,7 @@ import time
 import types
 from collections import deque
 from collections.abc import Iterable, Iterator
+from enum import Enum, auto
 from multiprocessing import resource_tracker
 from multiprocessing.connection import Connection, wait
 from typing import Any, Final, Protocol
@@ -45,20 +46,22 @@ Starting a worker costs as much as ten small queries.
 """
 
 
-class Death:
+class Death(Enum):
     """Why a worker died."""
 
-    CRASH: Final = "crashed"
-    HANG: Final = "hung"
-    MEMORY: Final = "memory"
-    CANCELLED: Final = "cancelled"
+    CRASH = auto()
+    HANG = auto()
+    MEMORY = auto()
+    CANCELLED = auto()
 
 
-def death(how: str, detail: str) -> tuple[Cause, str]:
-    """Map a worker's death to the Cause and message of its query; ``how`` is one of Death's constants."""
-    if how == Death.HANG:
+def describe_death(how: Death, detail: str) -> tuple[Cause, str]:
+    """The cause and the message for the query that the worker was solving."""
+    if how is Death.HANG:
         return Cause.TIMEOUT, "safety timeout: killed"
-    return (Cause.MEMORY, f"memory limit: {detail}") if how == Death.MEMORY else (Cause.NONE, detail)
+    if how is Death.MEMORY:
+        return Cause.MEMORY, f"memory limit: {detail}"
+    return Cause.NONE, detail
 
 
 class WorkerJob(Protocol):
@@ -83,8 +86,8 @@ class WorkerJob(Protocol):
     def failed(self, summary: str) -> None:
         """The worker's handler raised an exception: its summary in one line."""
 
-    def died(self, how: str, detail: str) -> bool:
-        """The worker died; ``how`` is one of Death's constants.  Return True to retry on another worker."""
+    def died(self, how: Death, detail: str) -> bool:
+        """The worker died.  Return True to retry on another worker."""
 
 
 class _Worker:
@@ -112,6 +115,7 @@ class _Worker:
         self.job: WorkerJob | None = None
         self.deadline = 0.0
         self.given = 0.0
+        """When it got its last job; 0 for a cold worker, which has had none."""
 
     def give(self, job: WorkerJob) -> None:
         """Send ``job``.  Raises OSError if the worker is already dead."""
@@ -272,16 +276,16 @@ class Pool:
         waited = time.monotonic() - began
         if waited < _MAX_WARM_WORKER_WAIT_S:
             return True
-        return (
-            len(self._workers) == 1 and max(waited, cpu_seconds(self._workers[0].process.pid)) < _SHORT_RUN_S
-        )
+        if len(self._workers) != 1:
+            return False
+        return max(waited, cpu_seconds(self._workers[0].process.pid)) < _SHORT_RUN_S
 
     def _start(self) -> _Worker:
         worker = _Worker(next(self._numbers), self._factory, self._settings, self._memory)
         self._workers.append(worker)
         return worker
 
-    def _remove(self, worker: _Worker, how: str, detail: str, again: deque[WorkerJob]) -> bool:
+    def _remove(self, worker: _Worker, how: Death, detail: str, again: deque[WorkerJob]) -> bool:
         """Remove a worker that is dead or must be killed.  Returns whether its job will be repeated."""
         job = worker.job
         self._workers.remove(worker)
@@ -312,13 +316,15 @@ class Pool:
             job = worker.job
             if job is None or worker not in self._workers:
                 continue
+            # If a message is waiting, the worker has answered, and only this process is late.
             if now > worker.deadline and not worker.connection.poll():
-                if not self._remove(worker, Death.HANG, "not responding", again):
-                    yield job
+                how, detail = Death.HANG, "not responding"
             elif self._memory and worker.memory() > self._memory:
-                detail = f"more than {self._memory} MiB"
-                if not self._remove(worker, Death.MEMORY, detail, again):
-                    yield job
+                how, detail = Death.MEMORY, f"more than {self._memory} MiB"
+            else:
+                continue
+            if not self._remove(worker, how, detail, again):
+                yield job
 
     def _receive(self, worker: _Worker, again: deque[WorkerJob]) -> WorkerJob | None:
         """Read one message from ``worker``.  Returns its job if that has ended."""

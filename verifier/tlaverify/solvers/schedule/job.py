@@ -10,7 +10,7 @@ from msgspec import Struct
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Error, Unknown, Verdict
 from tlaverify.solvers.driver import load_driver
-from tlaverify.solvers.pool import Death, death
+from tlaverify.solvers.pool import Death, describe_death
 from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.hinted import HINT
 from tlaverify.solvers.schedule.result import Attempt, Result, result_for
@@ -113,12 +113,12 @@ class ObligationJob:
         self._sender.forget(self._worker)
         self._give_up(Error(f"internal error: {summary}"))
 
-    def died(self, how: str, detail: str) -> bool:
+    def died(self, how: Death, detail: str) -> bool:
         self._sender.forget(self._worker)
-        if how == Death.CANCELLED:
+        if how is Death.CANCELLED:
             self._give_up(Unknown(CANCELLED))
             return False
-        if how == Death.CRASH and self._current is not None and self._current != self._again:
+        if how is Death.CRASH and self._current is not None and self._current != self._again:
             # Another process may have killed the worker for reasons of its own: repeat the attempt once.
             self._again, self._current = self._current, None
             return True
@@ -127,7 +127,7 @@ class ObligationJob:
             # The worker died while it used hints, which it does not announce, or between two attempts.  The
             # next one uses no hints.  There is nothing else to skip, so the number of repetitions is limited.
             if self._deaths > 2:
-                self._give_up(Unknown(f"the worker crashed: {death(how, detail)[1]}"))
+                self._give_up(Unknown(f"the worker crashed: {describe_death(how, detail)[1]}"))
                 return False
             self._prior.append(record_death(Attempt(HINT, HINT), how, detail))
             return True

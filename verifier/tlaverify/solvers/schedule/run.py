@@ -49,7 +49,6 @@ def run(
     Raises ValueError for invalid options (unknown solver or portfolio, jobs < 1).
     """
     chosen = options or Options()
-
     outcomes: list[Result | None] = [None] * len(obligations)
     stopped = interrupted = False
 
@@ -61,7 +60,7 @@ def run(
     with nullcontext(pool) if pool else WorkerPool(chosen, cache) as lent:
         plan = plan_of(chosen, cache)
         workers = lent.workers()
-        restarts = -workers.restarts
+        earlier_restarts = workers.restarts
         finished = False
         try:
             own = None if plan == lent.plan else plan
@@ -77,7 +76,7 @@ def run(
         except KeyboardInterrupt:
             interrupted, reason = True, "interrupted"
         finally:
-            restarts += workers.restarts
+            restarts = workers.restarts - earlier_restarts
             if not finished:  # workers are still busy
                 lent.close()
     for index, obligation in enumerate(obligations):

@@ -219,17 +219,11 @@ class PortfolioRun:
         parts = self._parts() if isinstance(verdict, Unknown | Refuted) else ()
         work = self.spent + self.written + self.extra + sum(self.wasted.values())
         hint = self.hinting.line(verdict)
-        return Report(
-            verdict,
-            attempts=tuple(self.attempts),
-            encode_seconds=self.encode_seconds,
-            parts=parts,
-            work=work,
-            hint=hint,
-        )
+        return Report(verdict, tuple(self.attempts), self.encode_seconds, parts=parts, work=work, hint=hint)
 
     def _pass(self, step: Pass) -> Verdict | None:
-        if step.after_budget and not any(self.asked.values()) and self._has_ordinary_pass():
+        has_run_out = any(self.asked.values())  # whether more budget might help some query
+        if step.after_budget and not has_run_out and self._has_ordinary_pass():
             return None
         match step.kind:
             case "ptl":
@@ -282,15 +276,16 @@ class PortfolioRun:
 
     def _run_isolated(self, step: Pass, instances: str) -> HintedProof | None:
         """Run one pass with a budget of its own.  If it fails, no verdict, budget or report mentions it."""
-
-        def progress(_: object, seconds: float) -> None:
-            self.progress(Started(Attempt(HINT, HINT)), seconds)
-
+        progress = self._announce_as(Attempt(HINT, HINT))
         run = PortfolioRun(self.tools, self.obligation, (), progress, instances=instances)
         if not isinstance(verdict := run._smt(step), Proved):
             return None
         self.hinting.late = step.name + run.instances
         return HintedProof(verdict, tuple(run.attempts), run.encode_seconds)
+
+    def _announce_as(self, attempt: Attempt) -> Progress:
+        """The progress of an inner run.  If the worker dies in it, the parent blames this one attempt."""
+        return lambda _, seconds: self.progress(Started(attempt), seconds)
 
     def _asking(self, seconds: float) -> None:
         self.progress(Started(Attempt(HINT, HINT)), hang_timeout(seconds, self.tools.plan.options.timeout))
@@ -300,7 +295,14 @@ class PortfolioRun:
         if self.sought or next(self._defects(), None) is not None:
             return None
         self.sought = True
-        counterexample = self._counterexample()
+        name = self.tools.plan.options.refuter
+        if not name or any(a.name == _REFUTER for a in self.prior):  # a worker has died in this search
+            return None
+        self.progress(Started(Attempt(_REFUTER, "finite")), ENCODER_TIMEOUT_S)
+        try:
+            counterexample = resolve(name)(self.obligation)
+        except Exception:
+            return None  # a defect here must not hide the failure itself
         return None if counterexample is None else Refuted(counterexample)
 
     def _temporal(self, step: Pass) -> Verdict | None:
@@ -419,11 +421,10 @@ class PortfolioRun:
     def _seconds_for(self, step: Pass) -> float | None:
         """The nominal seconds for the next query of the pass; None if too few are left."""
         left = self.tools.plan.portfolio.total - self.spent - self.written
+        least = min(step.budget, _MIN_BUDGET)  # a pass with a small budget of its own still runs
         if not self.spent:  # the first query is run, whatever its length
-            left = max(left, min(step.budget, _MIN_BUDGET))
-        if left < min(step.budget, _MIN_BUDGET):  # a pass with a small budget of its own still runs
-            return None
-        return min(step.budget, left)
+            left = max(left, least)
+        return None if left < least else min(step.budget, left)
 
     def _run(self, step: Pass, query: Query, mark: str) -> tuple[Outcome, int] | None:
         """Give one query to the pass's solver."""
@@ -481,7 +482,7 @@ class PortfolioRun:
             kept = plan.cache.get(key)
             if kept is not None and not is_reusable(kept, step.solver, engine.version, plan.options.timeout):
                 kept = None
-            if kept is not None and not random.random() < plan.options.recheck:
+            if kept is not None and random.random() >= plan.options.recheck:
                 return kept, kept
         outcome = engine.ask(request)
         if plan.cache is not None and is_cacheable(outcome):
@@ -580,24 +581,12 @@ class PortfolioRun:
         trouble = next(self._defects(), None)
         if trouble is not None:
             return Error(trouble)
-        refuted = self._search_counterexample()
-        if refuted is not None:
+        if (refuted := self._search_counterexample()) is not None:
             return refuted
         outcomes = tuple(a.outcome for a in self.attempts if a.outcome is not None)
         seconds = sum(o.seconds for o in outcomes)
         budget = f"{self.tools.plan.portfolio.total:g} nominal seconds"
         return Unknown(summary(self.attempts), budget, seconds, outcomes)
-
-    def _counterexample(self) -> object | None:
-        """A checked counterexample, if one is wanted and found."""
-        name = self.tools.plan.options.refuter
-        if not name or any(a.name == _REFUTER for a in self.prior):
-            return None
-        self.progress(Started(Attempt(_REFUTER, "finite")), ENCODER_TIMEOUT_S)
-        try:
-            return resolve(name)(self.obligation)
-        except Exception:
-            return None  # a defect here must not hide the failure itself
 
     def _parts(self) -> tuple[Parts, ...]:
         """Localise the failure to actions and conjuncts, if the plan asks for that."""
@@ -606,10 +595,7 @@ class PortfolioRun:
             return ()
         options = replace(self.tools.plan.options, refuter="")
         tools = self.tools.under(replace(self.tools.plan, options=options, portfolio=portfolio, parts=None))
-
-        def working(_: object, seconds: float) -> None:
-            self.progress(Started(Attempt(_PARTS, "cases")), seconds)
-
+        progress = self._announce_as(Attempt(_PARTS, "cases"))
         total = self.tools.plan.portfolio.total
         left = max(total - self.spent - self.written, total / 2)
 
@@ -617,7 +603,7 @@ class PortfolioRun:
             nonlocal left
             if left <= 0:
                 raise NotApplicable("the step's budget is spent")
-            report = PortfolioRun(tools, case, (), working).run()
+            report = PortfolioRun(tools, case, (), progress).run()
             left -= report.work
             return isinstance(report.verdict, Proved)
 
