@@ -83,7 +83,7 @@ class _Walk:
                 self._context = replace(before, scope=scope)
                 if not _is_only_cited(step):
                     emitter.lost = emitter.lost or f"not checked: it comes after {name}, which has an error"
-        emitter.lost = lost
+        emitter.lost = lost  # an error in this proof does not affect the steps around it
 
     def _step(self, step: ast.Step, own: str) -> None:
         name = step.id.text if step.id.label is not None else None
@@ -182,9 +182,9 @@ class _Walk:
         statement = _closed(sequent)
         cited = tuple(f for f in facts if not f.domain)
         inside = self._named(inside, step=step, name=name, cited=cited, statement=statement, inner=inner)
-        stated = self._stated if isinstance(step.body, ast.CaseStep) else statement
+        stated = self._stated if isinstance(step.body, ast.CaseStep) else statement  # a CASE keeps the goal
         prove(inside, step.proof, own, place, self._emitter, stated=stated)
-        fact = self._fact(statement, name, name is None, place)
+        fact = self._fact(statement, name, name is None, place)  # an unnamed step needs no citation
         after = context.with_facts((fact,))
         self._context = self._named(after, step, name, (fact,), statement)
 

@@ -138,7 +138,7 @@ def _written(value: object, symbols: dict[Symbol, None]) -> list[str]:
             case tuple():
                 parts = node
             case frozenset():
-                parts = tuple(sorted(node))
+                parts = tuple(sorted(node))  # the order of a set differs between processes
             case Enum():
                 parts = (node.value,)
             case str() | int() | None:

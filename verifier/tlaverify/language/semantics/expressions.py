@@ -143,7 +143,7 @@ class Elaborator(Names):
 
     def _except(self, node: ast.Except, scope: Scope) -> Term:
         (fn,) = self._values((node.fn,), scope)
-        for update in node.updates:
+        for update in node.updates:  # ``![a][b] = e`` becomes ``[f EXCEPT ![a] = [f[a] EXCEPT ![b] = e]]``
             path = [Str(e) if isinstance(e, str) else self._index(e, scope) for e in update.path]
             heads = [fn]
             for key in path:

@@ -73,7 +73,7 @@ def _lower(limits: Mapping[Symbol, Level], more: Iterable[tuple[Symbol, Level]])
     out: dict[Symbol, Level] | None = None
     for symbol, level in more:
         if level < (limits if out is None else out).get(symbol, Level.TEMPORAL):
-            if out is None:
+            if out is None:  # most calls lower nothing, and need no copy
                 out = dict(limits)
             out[symbol] = level
     return limits if out is None else out
@@ -126,7 +126,7 @@ class Analysis:
         if hit is not None:
             return hit[1]
         info = self._compute(term)
-        self._memo[id(term)] = (term, info)
+        self._memo[id(term)] = (term, info)  # holding the term prevents reuse of its id
         return info
 
     def close_let(self, defs: Sequence[LetDef], body: Term) -> Term:

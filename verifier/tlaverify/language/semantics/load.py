@@ -213,7 +213,7 @@ class _Loader:
                 raise error_at("module-name", "another module has its name", source.place(node.span))
             _refuse_namesakes((*known, self._read_appended(node, source)))
         except DiagnosticError as error:
-            self._loaded = before
+            self._loaded = before  # forget the modules that only the unreadable one has used
             place = Annotation(Place(source.path, line, 1, line, 1))
             message = f"the theorems of module {name} are not checked: it cannot be read"
             notes = tuple(d.message for d in error.diagnostics[:1])
@@ -270,7 +270,7 @@ class _Loader:
     def _search(self, name: str) -> Path | None:
         for folder in self._folders:
             path = folder / f"{name}.tla"
-            if path not in self.states:
+            if path not in self.states:  # a missing file counts, too: creating it would change the result
                 self.states[path] = self._files.state(path)
             if self._files.is_file(path):
                 return path

@@ -67,7 +67,7 @@ def reached(statement: Term | Sequent, lookup: _Lookup) -> tuple[Symbol, ...]:
     """The symbols of all definitions that the statement uses, directly or not."""
     writer = _Writer(lookup)
     writer.statement(statement, {})
-    writer.digest()
+    writer.digest()  # this visits the definitions
     return tuple(writer.defined)
 
 
@@ -88,7 +88,7 @@ class _Writer:
 
     def put(self, text: str) -> None:
         """Add a word.  Words are written so that their boundaries are unambiguous."""
-        self._out.append(text)
+        self._out.append(text)  # ``digest`` joins them as JSON
 
     def digest(self) -> str:
         """The digest of the written text, with all definitions that it uses."""

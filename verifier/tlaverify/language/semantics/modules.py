@@ -165,6 +165,7 @@ class _Module:
         if self.problems:
             raise DiagnosticError(sorted(dict.fromkeys((*self.refused, *self.problems)), key=_line))
         inherited = self.outer.names if self.outer is not None else None
+        # A nested module exports a name of the module around it only if it also gets that by EXTENDS.
         exports = {
             n: self.before_local.get(n, e)
             for n, e in scope.names.items()
@@ -210,7 +211,7 @@ class _Module:
     def _load_inner_instances(self, scope: Scope) -> Scope:
         """Load the modules that LETs and proofs instantiate, because their elaboration reads no files."""
         own = sum(isinstance(u, ast.InstanceDef) for u in self.node.units)
-        if scope.source.text.count("INSTANCE") <= own:
+        if scope.source.text.count("INSTANCE") <= own:  # then no LET or proof has one, which saves the walk
             return scope
         nested = {u.name for u in self.node.units if isinstance(u, ast.Module)}
         for instance, in_let in _inner_instances(self.node):
@@ -238,7 +239,7 @@ class _Module:
             self.constants[symbol] = None
         for symbol in info.variables:
             self.variables[symbol] = None
-        known = {id(a) for a in self.assumes}
+        known = {id(a) for a in self.assumes}  # two extended modules may extend the same one
         self.assumes.extend(a for a in info.assumes if id(a) not in known)
         self._add_instantiated(info.instantiated_assumes)
         for other in (*info.all_extends, name):
@@ -273,6 +274,7 @@ class _Module:
             if isinstance(error, RecursionError):
                 error = refuse("nesting", "this is nested too deeply to be read", scope, unit.span)
             self.problems.extend(error.diagnostics)
+            # Its names are bound as broken, so that their uses cause no further errors.
             lost = (name for name in _names_of(unit) if scope.lookup(name) is None)
             return scope.bind_all({name: Broken(name) for name in lost}), None
 
@@ -289,6 +291,7 @@ class _Module:
         if isinstance(unit, (ast.ConstantDecl, ast.VariableDecl)):
             return self._declare(unit, scope)
         if isinstance(unit, ast.Theorem):
+            # A theorem whose name is taken is refused, and needs an id of its own for that.
             known = unit.name is not None and scope.lookup(unit.name) is None
             ident = unit.name if unit.name is not None and known else self._line_id(unit.span)
             try:

@@ -167,7 +167,7 @@ class Names(LevelChecks):
             raise unknown_name(first.name, scope, first.span if first.span.line else node.span)
         args = list(first.args)
         used = 1
-        misplaced: InstanceEntry | None = None
+        misplaced: InstanceEntry | None = None  # the first instance with a wrong number of arguments
         while isinstance(entry, InstanceEntry):
             if len(args) != len(entry.params):
                 misplaced = misplaced or entry
@@ -218,7 +218,7 @@ class Names(LevelChecks):
         op = name.name
         if len(name.args) != arity:
             raise refuse("arity", f"`{op}` takes {arity} arguments, not {len(name.args)}", scope, node.span)
-        if op in ("/\\", "\\/"):
+        if op in ("/\\", "\\/"):  # a chain of infix operators becomes one list, as if it had bullets
             items: list[ast.Expr] = []
             left: ast.Expr = node
             while isinstance(left, ast.OpApp) and len(left.path) == 1 and _is_name(left.path[0], op):

@@ -114,7 +114,7 @@ class Expressions(Chains):
         text = self.text(node)
         if text[0] == "\\":
             return ast.NumberLiteral(int(text[2:], _BASE[text[1].lower()]), span=self.span(node))
-        if len(text) > 4000:
+        if len(text) > 4000:  # by default, Python converts at most 4300 digits
             self.fail("syntax", "this number has more than 4000 digits", self.span(node))
         if not text.isdecimal():  # the parser takes the level of ``<+>`` for a number
             self.fail("syntax", f"unexpected {text}", self.span(node))

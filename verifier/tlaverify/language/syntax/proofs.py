@@ -22,7 +22,7 @@ _STEP_NAME = re.compile(r"[A-Za-z0-9_]*")
 
 
 class Lowering(Units):
-    """The complete conversion to abstract syntax; ``levels`` are the levels of the enclosing proofs."""
+    """The complete conversion to abstract syntax; ``_level`` is the level of the current proof, or -1."""
 
     _level = -1
 

@@ -157,7 +157,7 @@ class Machine:
             given = env.get(arg.op)
             if given is not None:
                 return given
-        return Thunk(arg, env)
+        return Thunk(arg, env)  # not a value, because the body may prime the parameter or never use it
 
     def _defined(self, term: Apply, env: Env, frame: Frame) -> Result:
         op = term.op
@@ -168,7 +168,7 @@ class Machine:
         definition = self.definitions.get(op)
         if op in self.overrides:
             found = self.overrides[op]([partial(self._applied, arg, env, frame) for arg in term.args])
-            if definition is None or not isinstance(found, Undefined):
+            if definition is None or not isinstance(found, Undefined):  # else the definition may have a value
                 return found
         if definition is None:
             return Undefined(f"{op.name} has no definition here")
@@ -207,7 +207,7 @@ class Machine:
         inner = dict(env)
         for d in term.defs:
             if d.params or d.recursive:
-                closure = Closure(d.params, d.body, dict(inner))
+                closure = Closure(d.params, d.body, dict(inner))  # a copy: later definitions are not in scope
                 if d.recursive:
                     closure.env[d.symbol] = closure
                 inner[d.symbol] = closure
@@ -256,6 +256,7 @@ class Machine:
                 certain = certain or holds is True
             if certain and self.first_arm:
                 break
+        # OTHER may apply; without it, the CASE may have no value
         if not certain:
             if not len(args) % 2:
                 return Undefined("no arm of CASE is known to apply")
@@ -282,6 +283,7 @@ class Machine:
         if not isinstance(f, FiniteFunction):
             return Undefined(f"{to_text(f)} is not known to be a function")
         items = dict(pairs(f))
+        # A lookup would not do: TLA+ may not say whether an argument equals the key.
         for k in pairs(f):
             same = compare.equal(k, key, self.work)
             if isinstance(same, Undefined):

@@ -52,6 +52,7 @@ class Sort:
         a, b = self.representative, other.representative
         if a is b:
             return a
+        # The sort that says more comes first.
         if not a.shape or (a.shape == "function" and b.shape in ("tuple", "record")):
             a, b = b, a
         if not b.shape:
@@ -174,6 +175,7 @@ class Sorts:
         if definition is None:
             return Sort()
         args = [self._operator(a, env) for a in term.args]
+        # If possible, each call is analysed by itself, because the calls may have different sorts.
         known = self._bodies.get(term.op)
         if known is None and (not args or definition.recursive or self._steps > _MAX_INLINED_TERMS):
             params = tuple(Sort() for _ in args)

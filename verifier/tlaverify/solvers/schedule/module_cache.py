@@ -161,7 +161,7 @@ class ModuleCache:
         key = self._table_key("verdicts", path)
         stored = dict(self._read_table(key))
         for obligation in obligations:
-            stored.pop(obligation.id, None)
+            stored.pop(obligation.id, None)  # the new entry goes to the end, where it is dropped last
             plain = _plain_verdict(obligation, results[obligation.id], key)
             if plain is not None:
                 stored[obligation.id] = plain
@@ -326,7 +326,7 @@ class TrialCache:
         """Empty if the cache must not be used.  The digest does not cover OMITTED and refusals."""
         if options.recheck or obligation.omitted or obligation.refused:
             return ""
-        options = replace(options, budget=1.0, shares_context=False)
+        options = replace(options, budget=1.0, shares_context=False)  # ``find`` compares these two itself
         if options not in self._identities:
             self._identities[options] = _identity_of(options)
         identity = self._identities[options]

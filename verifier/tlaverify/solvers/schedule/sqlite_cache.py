@@ -209,6 +209,7 @@ def _connect_with_retry(path: Path, thorough: bool) -> sqlite3.Connection:
         try:
             return _connect(path, thorough)
         except sqlite3.OperationalError as problem:
+            # The low byte is the primary code; the rest only refines it.
             if problem.sqlite_errorcode & 0xFF not in (sqlite3.SQLITE_BUSY, sqlite3.SQLITE_LOCKED):
                 raise
             time.sleep(_RETRY_PAUSE_S)
