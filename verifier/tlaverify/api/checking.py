@@ -142,9 +142,8 @@ def check(
     job = job or Job()
     options = replace(job.options, refuter=REFUTER, parts=True)
     names = (properties,) if isinstance(properties, str) else tuple(properties)
-    given = ModelRecord(
-        properties=names, init=init, next=next, cinit=cinit, symbolic=symbolic_depth is not None
-    )
+    is_symbolic = symbolic_depth is not None
+    given = ModelRecord(properties=names, init=init, next=next, cinit=cinit, symbolic=is_symbolic)
     selection = select_module(module, selector, job, only=only, skip_models=skip_models, given=given)
     request = CheckRequest(
         options,
@@ -219,9 +218,8 @@ def _check_proofs(
     started, options = time.perf_counter(), request.options
     question = (str(Path.cwd()), selection.keywords or "", *(selection.proofs or ()))
     advice = Advice(caches if selection.project is None else None, question)
-    project = selection.judge_selectors(
-        selection.project or _read_proofs(selection, request, advice, caches, pool)
-    )
+    project = selection.project or _read_proofs(selection, request, advice, caches, pool)
+    project = selection.judge_selectors(project)
     observer.on_read(project)
     run = check_project(
         project, options, pool, observer, caches, confirm=request.confirm, started=started
@@ -235,9 +233,8 @@ def _check_proofs(
     if request.advise and selection.proofs is not None:
         hints = advice.lines(run, project, CitationSearch(project, run, options, pool, caches))
         run = replace(run, wall_s=time.perf_counter() - started)  # the user has waited for the advice, too
-        if not (
-            run.interrupted or project.unreadable or project.unmatched or selection.models or selection.tables
-        ):
+        is_incomplete = run.interrupted or project.unreadable or project.unmatched
+        if not is_incomplete and not selection.models and not selection.tables:
             hints += [f"hint: {command}" for command in without_theorems(project.modules)]
     return CheckResult(run, project, tuple(hints), strict=request.strict)
 
@@ -248,7 +245,7 @@ def _read_proofs(
     """Read the selected and the cited modules, except those whose results are in the cache."""
     if (proofs := selection.proofs) is None:
         return Project((), partial=True)
-    records = None if request.confirm or request.confirm_tlapm else caches
+    records = None if request.confirm or request.confirm_tlapm else caches  # these need the obligations
     last = records.modules.last if records and not request.options.recheck else None
 
     def read(find: Find) -> Project:
@@ -287,14 +284,10 @@ def _account_for_files(
     observer.warn(problems)
     selected = [record.config for record in selection.models if record.config]
     guessed = [(Path(report.files[0]), Path(report.guessed)) for report in result.models if report.guessed]
-    return [
-        *problems,
-        *selection_notes(left_out_models(selection.texts, selection.folders, selected), guessed),
-        *(
-            Diagnostic("model-selection", f"{name_table(record)} left out", severity="note")
-            for record in selection.left_out
-        ),
-    ]
+    notes = [*selection_notes(left_out_models(selection.texts, selection.folders, selected), guessed)]
+    for record in selection.left_out:
+        notes.append(Diagnostic("model-selection", f"{name_table(record)} left out", severity="note"))
+    return problems + notes
 
 
 def check_project(
@@ -315,9 +308,8 @@ def check_project(
     """
     run = run_project(project, options, pool, caches, observer, started=started, known=known)
     if confirm and not run.interrupted:
-        confirmed = confirmed_run(
-            run, project.obligations, options, pool, caches.outcomes if caches else None
-        )
+        outcomes = caches.outcomes if caches else None
+        confirmed = confirmed_run(run, project.obligations, options, pool, outcomes)
         if alarms := list(disagreeing(confirmed)):
             observer.warn(alarms)
         run = replace(confirmed, diagnostics=(*run.diagnostics, *alarms))

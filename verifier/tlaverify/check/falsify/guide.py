@@ -31,6 +31,10 @@ _MAX_DEAD_ENDS: Final = 150
 """After so many failed choices, the rest of the budget is better spent on another interpretation."""
 _TRIES: Final = 3
 """How often a random value is drawn again if it leads to a dead end."""
+_CYCLE_CHANCE: Final = 0.7
+"""How often a behaviour with a repeated state ends in that cycle, and not in stuttering."""
+_PROGRESS_CHANCE: Final = 0.9
+"""How often UNCHANGED is the last choice.  Stuttering is always possible, and shows little."""
 
 
 class _Task(NamedTuple):
@@ -101,7 +105,7 @@ class Guide(ClaimMachine):
             return SmallInterpretation(constants, states, self._random.randrange(len(states)))
         # Only the steps that were made are known to be allowed, so the cycle ends in a repeated state.
         cycles = [(states.index(state), end) for end, state in enumerate(states) if state in states[:end]]
-        if cycles and self._random.random() < 0.7:
+        if cycles and self._random.random() < _CYCLE_CHANCE:
             loop, end = max(cycles, key=lambda cycle: 2 * cycle[1] - cycle[0])  # long and late: often fair
             return SmallInterpretation(constants, states[:end], loop)
         return SmallInterpretation(constants, states, len(states) - 1)
@@ -147,7 +151,7 @@ class Guide(ClaimMachine):
                 self._charge(part)
 
     def _undo(self, mark: int) -> None:
-        if len(self._trail) > mark:
+        if len(self._trail) > mark:  # cached values of definitions may rest on these assignments
             for recent in self._frames[-2:]:
                 recent.memo.clear()
         while len(self._trail) > mark:
@@ -238,7 +242,7 @@ class Guide(ClaimMachine):
         if all_needed:
             return [parts]
         self._random.shuffle(parts)
-        if self._random.random() < 0.9:  # stuttering is always possible, and shows little
+        if self._random.random() < _PROGRESS_CHANCE:
             parts.sort(key=lambda part: is_builtin(part.term, "UNCHANGED"))
         return [[part] for part in parts]
 
@@ -300,7 +304,7 @@ class Guide(ClaimMachine):
         mark = len(self._trail)
         held = self.truth(task.term, task.env, task.frame)
         for _ in range(_TRIES):
-            if held is task.wanted or len(self._trail) == mark:
+            if held is task.wanted or len(self._trail) == mark:  # only new random values can change it
                 break
             self._undo(mark)
             held = self.truth(task.term, task.env, task.frame)

@@ -118,9 +118,8 @@ class CellProver(Struct, dict=True):
         snapshot = self.trials.read(module.text())
         own = [obligation for obligation in list_obligations(snapshot) if obligation.step == step]
         search = partial(prove_steps, snapshot, [step], self.trials.prover)
-        if not own or not (
-            found := self.trials.checker.search_unless_failed("proof search", own[-1], search)
-        ):
+        found = self.trials.checker.search_unless_failed("proof search", own[-1], search) if own else None
+        if not found:
             return
         cited = CellProof(key.conjunct, proof=found[step]).citations.facts
         builder.outline.libraries.update({fact: module.extends for fact in cited if fact not in scope.taken})
@@ -376,9 +375,8 @@ class _Rounds:
         trials = self._prover.trials
         while cells:
             keys, remaining = list(cells), {}
-            for index, result in trials.checker.stream_results(
-                [cells[key][0] for key in keys], trials.choose_options(effort)
-            ):
+            firsts = [cells[key][0] for key in keys]  # after a failure, a cell's others are not needed
+            for index, result in trials.checker.stream_results(firsts, trials.choose_options(effort)):
                 key = keys[index]
                 if result.proved and cells[key][1:]:
                     remaining[key] = cells[key][1:]
@@ -409,9 +407,8 @@ class _Rounds:
             narrow = narrow_effort(effort, result)
             needed = find_needed_assumptions(first, in_order, narrow, prover.trials, likely)
             if needless := added.difference(needed):
-                plan = self._graph.plans[key] = replace(
-                    plan, assumptions=plan.assumptions - needless, effort=effort
-                )
+                plan = replace(plan, assumptions=plan.assumptions - needless, effort=effort)
+                self._graph.plans[key] = plan
         self._note_assumptions(key)
         if self._builder.is_step_goal(key):  # a refinement has many premises, and only one verdict
             note_progress()

@@ -162,21 +162,15 @@ def open_subject(question: Question, workspace: Workspace, roots: Sequence[Path]
         if model is None and (configuration := question.choose_configuration()):
             model = find_model(workspace, question.file, roots, configuration, question.overrides)
         if model is not None:
-            model.checks(model.examples(model.system()))
+            model.checks(model.examples(model.system()))  # only to learn whether the configuration fits
     except DiagnosticError as error:
-        if (
-            question.configuration is not None
-            or question.overrides != NO_OVERRIDES
-            or not question.properties
-        ):
+        describes_model = question.configuration is not None or question.overrides != NO_OVERRIDES
+        if describes_model or not question.properties:
             raise
         cause = error.diagnostics[0]
         where = f" ({Path(cause.annotations[0].place.path).name})" if cause.annotations else ""
-        ignored = replace(
-            cause,
-            message=f"searching without a TLC configuration: {cause.message}{where}",
-            severity="warning",
-        )
+        message = f"searching without a TLC configuration: {cause.message}{where}"
+        ignored = replace(cause, message=message, severity="warning")
         subject = _build_subject(question, own, None)
         return replace(subject, warnings=(*subject.warnings, ignored))
     return _build_subject(question, own, model)
@@ -197,13 +191,11 @@ def _inherit_model(
             if model.module.name not in own.main.all_extends:
                 folders = [Path(model.module.path).parent, *roots]
                 own = extend_module(workspace, question.file, folders, (), [model.module.name])
-            sections = {
-                key: names for key, names in model.configuration.others.items() if key != "properties"
-            }
+            sections = dict(model.configuration.others)
+            sections.pop("properties", None)
             sections["invariants"] = tuple(filter(own.main.scope.lookup, sections.get("invariants", ())))
-            return replace(
-                model, program=own, configuration=replace(model.configuration, others=sections, listed=())
-            )
+            configuration = replace(model.configuration, others=sections, listed=())
+            return replace(model, program=own, configuration=configuration)
     return None
 
 
@@ -223,19 +215,15 @@ def _build_subject(question: Question, own: Program, model: TlcModel | None) -> 
         named = [find_check(own.main, name) for name, _ in theorems[:1]]
         if not named and model is None and not question.lemmas:
             names = ", ".join(list_state_predicates(own.main)) or "P"
-            raise _make_refusal(
-                own.main,
-                "no property is named",
-                (f"name a state predicate with {question.property_flag}: {names}",),
-            )
+            hint = f"name a state predicate with {question.property_flag}: {names}"
+            raise _make_refusal(own.main, "no property is named", hint)
     system = _choose_system(question, own.main, model, [s for _, s in named if s is not None])
-    if named and model is not None and _only_names_steps(question):
-        model = None if model.record.config == question.file else model
+    if named and model is not None and _only_names_steps(question) and model.record.config == question.file:
+        model = None  # it has only served to build the system
     checks, skipped = tuple(dict.fromkeys(check for check, _ in named)), list[tuple[Check, str]]()
     if model is not None:
-        others = [
-            c for c in model.checks(in_module(system, wider.main)) if c.name not in {n.name for n in checks}
-        ]
+        taken = {check.name for check in checks}
+        others = [c for c in model.checks(in_module(system, wider.main)) if c.name not in taken]
         if question.properties:
             skipped = [(c, "not selected by --property") for c in others]
         elif question.specification or _have_same_steps(system, model.system()):
@@ -246,9 +234,8 @@ def _build_subject(question: Question, own: Program, model: TlcModel | None) -> 
     skipped += [(check, why) for _, check in theorems[1:] if check not in checks]
     terms = [system.specification, *(c.formula for c in checks if c.formula is not None)]
     known = {*own.main.definitions, *own.main.constants, *own.main.variables}
-    needed = (
-        s for s in symbols_under(terms, wider.main.definitions) if s.kind not in (Kind.BUILTIN, Kind.BOUND)
-    )
+    mentioned = symbols_under(terms, wider.main.definitions)
+    needed = (symbol for symbol in mentioned if symbol.kind not in (Kind.BUILTIN, Kind.BOUND))
     program = own if system.variables == own.main.variables and known.issuperset(needed) else wider
     system = in_module(system, program.main)
     warnings = (
@@ -298,7 +285,7 @@ def _choose_system(
     if model is not None and (model.record.init or model.record.next):
         if question.specification or claimed:
             message = "--init and --next conflict with the specification that --spec or a theorem names"
-            raise _make_refusal(module, message, (f"name a definition with {question.property_flag}",))
+            raise _make_refusal(module, message, f"name a definition with {question.property_flag}")
         return model.system()
     if name := question.specification:
         home = module if model is None or _has(module, name) else model.module
@@ -306,18 +293,15 @@ def _choose_system(
             raise _refuse_unknown(home, name)
         return read_system(home, name)
     if len({system.specification for system in claimed}) > 1:
-        raise _make_refusal(
-            module, "the theorems are about different specifications", ("name one at a time",)
-        )
+        raise _make_refusal(module, "the theorems are about different specifications", "name one at a time")
     if claimed:
         return claimed[0]
     if model is None:
         return default_system(module)
     configured, own = model.system(), own_spec(module)
-    beside = Path(model.place.path).stem in (module.name, *module.all_extends) and model.configuration.named(
-        "specification"
-    )
-    if own is None or not question.properties or question.configuration is not None or beside:
+    is_beside = Path(model.place.path).stem in (module.name, *module.all_extends)
+    names_spec = is_beside and model.configuration.named("specification")
+    if own is None or not question.properties or question.configuration is not None or names_spec:
         return configured
     return configured if _have_same_behaviours(own, configured) else own
 
@@ -327,12 +311,8 @@ def _have_same_steps(one: TransitionSystem, other: TransitionSystem) -> bool:
 
 
 def _have_same_behaviours(one: TransitionSystem, other: TransitionSystem) -> bool:
-    subscripts = [set(components(system.subscript, system.definitions)) for system in (one, other)]
-    return (
-        _have_same_steps(one, other)
-        and {*one.fairness} == {*other.fairness}
-        and subscripts[0] == subscripts[1]
-    )
+    first, second = (set(components(system.subscript, system.definitions)) for system in (one, other))
+    return _have_same_steps(one, other) and {*one.fairness} == {*other.fairness} and first == second
 
 
 def _warn_of_other_kind(
@@ -378,7 +358,7 @@ def find_check(module: ModuleInfo, name: str) -> tuple[Check, TransitionSystem |
         formula = ref(entry.definition.symbol)
         if level_of(formula, module.definitions) is Level.ACTION:
             hint = f"define [][{name}]_vars to say that every step satisfies it"
-            raise _make_refusal(module, f"{name} is an action, not a property", (hint,))
+            raise _make_refusal(module, f"{name} is an action, not a property", hint)
         return check_of(module, name, formula), None
     theorem = next((t for t in module.theorems if name in (t.id, t.name)), None)
     if theorem is None:
@@ -389,7 +369,7 @@ def find_check(module: ModuleInfo, name: str) -> tuple[Check, TransitionSystem |
         return Check(CheckKind.INVARIANT, title, claim.invariant), read_system(module, theorem.id)
     name = theorem.name or name
     if (sides := implication(theorem.statement)) is None:
-        raise _make_refusal(module, f"{name} does not claim an invariant", ("Spec => []P does",))
+        raise _make_refusal(module, f"{name} does not claim an invariant", "Spec => []P does")
     return check_of(module, name, sides[1], temporal=True), read_system(module, theorem.id)
 
 
@@ -405,8 +385,9 @@ def list_state_predicates(module: ModuleInfo) -> Iterator[str]:
     """The names of the module's state predicates, except ``Init``."""
     library = library_modules()
     for name, entry in module.exports.items():
-        own = isinstance(entry, Defined) and entry.definition.symbol.scope not in library
-        if own and isinstance(entry, Defined) and not entry.definition.params and name != "Init":
+        if not isinstance(entry, Defined) or entry.definition.symbol.scope in library:
+            continue
+        if not entry.definition.params and name != "Init":
             body = unfold_head(entry.definition.body, module.definitions)
             if level_of(body, module.definitions) is Level.STATE and is_formula(body):
                 yield name
@@ -419,8 +400,9 @@ def _list_warnings(program: Program) -> list[Diagnostic]:
 
 def _refuse_unknown(module: ModuleInfo, name: str) -> DiagnosticError:
     known = [n for n, e in module.exports.items() if isinstance(e, Defined)]
-    return _make_refusal(module, f"the module has no definition or theorem {name}", did_you_mean(name, known))
+    message = f"the module has no definition or theorem {name}"
+    return _make_refusal(module, message, *did_you_mean(name, known))
 
 
-def _make_refusal(module: ModuleInfo, message: str, hints: tuple[str, ...] = ()) -> DiagnosticError:
+def _make_refusal(module: ModuleInfo, message: str, *hints: str) -> DiagnosticError:
     return error_at("usage", message, module.source.place(module.node.span), hints=hints)

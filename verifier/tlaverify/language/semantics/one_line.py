@@ -40,6 +40,10 @@ Names = Mapping[Symbol, str]
 """The names of bound variables, and of symbols without a name at the place."""
 
 ATOM: Final = 18
+_APPLICATION: Final = 17
+_PRIME: Final = 15
+_MEMBERSHIP: Final = 5
+"""The precedences of ``f[x]`` and ``r.a``, of ``x'`` and ``x^+``, and of ``\\in``."""
 SEVERAL: Final = frozenset(name for name, o in OPERATORS.items() if o.left and o.fix is Fix.INFIX) - {
     "/\\",
     "\\/",
@@ -118,7 +122,8 @@ class OneLine:
     def flat(self, term: Term, names: Names, least: int = 0) -> str:
         """The term on one line, in parentheses if its precedence is not higher than ``least``."""
         text, low = self.one(term, names)
-        return f"({text})" if low <= least and low < ATOM and least > 0 else text
+        needs_parentheses = least > 0 and low <= least and low < ATOM
+        return f"({text})" if needs_parentheses else text
 
     def one(self, term: Term, names: Names) -> tuple[str, int]:
         """The term on one line, and its precedence."""
@@ -169,8 +174,7 @@ class OneLine:
         """An argument.  An operator that only passes on its parameters is written as a name."""
         if isinstance(arg, Lambda) and isinstance(arg.body, Apply) and arg.body.op not in arg.params:
             passed = tuple(a.op if isinstance(a, Apply) and not a.args else None for a in arg.body.args)
-            name = self._operator(arg.body.op, names) if passed == arg.params else ""
-            if name:
+            if passed == arg.params and (name := self._operator(arg.body.op, names)):
                 return name
         return self.flat(arg, names)
 
@@ -212,15 +216,17 @@ class OneLine:
             space = "" if op in ("~", "[]", "<>", "-.") else " "
             return f"{'-' if op == '-.' else op}{space}{text}", min(low, inner)
         if op in _POSTFIX:
-            return f"{self.flat(args[0], names, 15)}{op}", 15
+            return f"{self.flat(args[0], names, _PRIME)}{op}", _PRIME
         low, high = range_of(op)
         parts = []
         for i, arg in enumerate(args):
-            same = i == 0 and op in SEVERAL and isinstance(arg, Apply) and len(arg.args) == 2
-            same = same and self._named(arg.op, names) == ((op, 2),)  # type: ignore[attr-defined]
-            parts.append(self.flat(arg, names, low - 1 if same else high))
+            is_chain = i == 0 and op in SEVERAL and self._applies(arg, op, names)
+            parts.append(self.flat(arg, names, low - 1 if is_chain else high))  # a - b - c, not (a - b) - c
         tight = op in ("..", "^") and not any(" " in part for part in parts)
         return (op if tight else f" {op} ").join(parts), low
+
+    def _applies(self, term: Term, op: str, names: Names) -> bool:
+        return isinstance(term, Apply) and len(term.args) == 2 and self._named(term.op, names) == ((op, 2),)
 
     def _builtin(self, op: str, args: Sequence[Term], names: Names) -> tuple[str, int]:
         def f(t: Term, least: int = 0) -> str:
@@ -265,9 +271,8 @@ class OneLine:
         return self._call(((op, len(args)),), args, names), ATOM
 
     def _application(self, fn: Term, arg: Term, names: Names) -> tuple[str, int]:
-        head = self.flat(fn, names, 15)
-        field = _field(arg)
-        return (f"{head}[{self._index(arg, names)}]" if field is None else f"{head}.{field}"), 17
+        head = self.flat(fn, names, _PRIME)
+        return head + self._key(arg, names), _APPLICATION
 
     def _index(self, arg: Term, names: Names) -> str:
         if is_builtin(arg, "<<>>") and len(arg.args) > 1:
@@ -306,7 +311,7 @@ class OneLine:
             else:
                 groups.append(([name], bound.domain))
         return ", ".join(
-            ", ".join(group) + ("" if domain is None else f" \\in {self.flat(domain, names, 5)}")
+            ", ".join(group) + ("" if domain is None else f" \\in {self.flat(domain, names, _MEMBERSHIP)}")
             for group, domain in groups
         )
 
@@ -333,7 +338,7 @@ class OneLine:
             assert group.domain is not None
             inner, shown = self.fresh(group.symbols, inner)
             pattern = f"<<{', '.join(shown)}>>" if group.tupled else shown[0]
-            parts.append(f"{pattern} \\in {self.flat(group.domain, names, 5)}")
+            parts.append(f"{pattern} \\in {self.flat(group.domain, names, _MEMBERSHIP)}")
         return f"[{', '.join(parts)} |-> {self.flat(body, inner)}]"
 
     def _bind(self, term: Bind, names: Names) -> tuple[str, int]:
@@ -349,8 +354,9 @@ class OneLine:
         if term.binder is Binder.FUNCTION:
             return f"[{bounds} |-> {body}]", ATOM
         # {a \\in S /\\ e : b \\in T} would be read as a subset of S /\\ e.
-        like = is_builtin(term.body, "\\in") or _LIKE_A_FILTER.match(body)
-        return f"{{{f'({body})' if like else body} : {bounds}}}", ATOM
+        if is_builtin(term.body, "\\in") or _LIKE_A_FILTER.match(body):
+            body = f"({body})"
+        return f"{{{body} : {bounds}}}", ATOM
 
     def definitions(self, term: Let, names: Names) -> tuple[Names, list[str]]:
         """The definitions of a LET, and the names for writing its body."""
@@ -381,9 +387,11 @@ def declared(symbols: Sequence[Symbol], shown: Sequence[str]) -> list[str]:
 
 def _head(name: str, params: Sequence[str]) -> str:
     """The left side of a definition: ``Op(x, y)``, ``x + y``."""
+    if not params:
+        return name
     sign = OPERATORS.get(name)
-    if sign is None or not params:
-        return f"{name}({', '.join(params)})" if params else name
-    return {Fix.INFIX: " ".join((params[0], name, params[-1])), Fix.POSTFIX: f"{params[0]} {name}"}.get(
-        sign.fix, f"{name} {params[0]}"
-    )
+    if sign is None:
+        return f"{name}({', '.join(params)})"
+    if sign.fix is Fix.INFIX:
+        return f"{params[0]} {name} {params[-1]}"
+    return f"{params[0]} {name}" if sign.fix is Fix.POSTFIX else f"{name} {params[0]}"

@@ -62,18 +62,17 @@ def read_system(module: ModuleInfo, name: str = "") -> TransitionSystem:
     if name:
         term, place = _named(module, name)
         return _read(module, _shown(module, term), term, place)
-    for claim in claims(module):
+    if claim := next(claims(module), None):
         return _read(module, _shown(module, claim.specification), claim.specification, claim.theorem.place)
     systems = [read_system(module, n) for n in specifications(module)]
-    if systems:
-        return max(enumerate(systems), key=lambda e: (e[1].name == "Spec", e[1].covers_all, e[0]))[1]
+    if systems:  # ``max`` takes the first of equals, and the last one is wanted
+        return max(reversed(systems), key=lambda system: (system.name == "Spec", system.covers_all))
     init, relation = _definition(module, "Init"), _definition(module, "Next")
     if init is not None and relation is not None:
         return system_of(module, *(ref(d.definition.symbol) for d in (init, relation)))
     hints = ("write Spec == Init /\\ [][Next]_vars",)
-    raise error_at(
-        "specification", f"module {module.name} specifies no behaviours", module.place, hints=hints
-    )
+    message = f"module {module.name} specifies no behaviours"
+    raise error_at("specification", message, module.place, hints=hints)
 
 
 def _shown(module: ModuleInfo, term: Term) -> str:
@@ -116,12 +115,12 @@ def _assumptions(module: ModuleInfo) -> tuple[ContextFact, ...]:
 
 def specifications(module: ModuleInfo) -> tuple[str, ...]:
     """The names of the definitions, extended ones included, that specify a transition system."""
-    out = []
-    for name, entry in module.exports.items():
-        if isinstance(entry, Defined) and not entry.definition.params and entry.info.level is Level.TEMPORAL:
-            is_specification = _is_specification(module, ref(entry.definition.symbol), _place(module, entry))
-            out += [name] if is_specification else []
-    return tuple(out)
+    return tuple(
+        name
+        for name, entry in module.exports.items()
+        if isinstance(entry, Defined) and not entry.definition.params and entry.info.level is Level.TEMPORAL
+        if _is_specification(module, ref(entry.definition.symbol), _place(module, entry))
+    )
 
 
 def claims(module: ModuleInfo) -> Iterator[Claim]:
@@ -198,7 +197,7 @@ def implication(statement: Term | Sequent) -> tuple[Term, Term] | None:
 
 
 def _unfolded(module: ModuleInfo, term: Term) -> Apply:
-    """Expand the definitions at the top of the term."""
+    """Expand the definitions at the top of the term.  TRUE stands for whatever is no application."""
     expanded = unfold_head(term, module.definitions)
     return expanded if isinstance(expanded, Apply) else builtin("TRUE")
 
@@ -278,7 +277,7 @@ def _sort(module: ModuleInfo, term: Term, parts: _Parts, place: Place) -> None:
     if isinstance(hidden, Bind) and hidden.binder is Binder.TEMPORAL_EXISTS:
         message = f"`{_shown(module, term)}` is neither an initial predicate nor [][Next]_vars nor fairness"
         raise error_at("specification", message, place)
-    parts.fairness.append(term)
+    parts.fairness.append(term)  # such as []P; ``restrictions`` tells these from liveness
 
 
 def restrictions(system: TransitionSystem) -> tuple[Term, ...]:

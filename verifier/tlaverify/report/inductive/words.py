@@ -65,18 +65,18 @@ def summary(table: InductionTable) -> str:
 
 def _count_cells(table: InductionTable) -> str:
     cells = table.cells
-    counts = Counter(
-        c.reason if c.was_skipped and c.status is CellStatus.UNKNOWN else _COUNTED[c.status] for c in cells
-    )
-    first = _COUNTED[
-        CellStatus.HOLDS
-        if table.only_model or (table.is_answered and not counts["proved"])
-        else CellStatus.PROVED
-    ]
+    counts = Counter(map(_describe_status, cells))
+    holds_only = table.only_model or (table.is_answered and not counts["proved"])
+    first = _COUNTED[CellStatus.HOLDS if holds_only else CellStatus.PROVED]
     others = (word for word in (*_COUNTED.values(), NOT_TRIED, NOT_REACHED) if word != first and counts[word])
-    return ", ".join(
-        (f"{counts[first]} of {len(cells)} cells {first}", *(f"{counts[w]} {w}" for w in others))
-    )
+    head = f"{counts[first]} of {len(cells)} cells {first}"
+    return ", ".join([head, *(f"{counts[word]} {word}" for word in others)])
+
+
+def _describe_status(cell: Cell) -> str:
+    if cell.was_skipped and cell.status is CellStatus.UNKNOWN:
+        return cell.reason  # NOT_TRIED or NOT_REACHED
+    return _COUNTED[cell.status]
 
 
 def describe_constants(table: InductionTable) -> str:
@@ -116,9 +116,8 @@ def describe_round(table: InductionTable) -> str:
 def _falsehood(table: InductionTable) -> str:
     if not (names := table.false_names):
         return "an Assert fails" if table.subject.model is None else "the TLC model has an error"
-    return (
-        f"{enumerated(names)} {'is' if len(names) == 1 else 'are'} false in a reachable state{_where(table)}"
-    )
+    verb = "is" if len(names) == 1 else "are"
+    return f"{enumerated(names)} {verb} false in a reachable state{_where(table)}"
 
 
 def _where(table: InductionTable) -> str:
@@ -153,7 +152,8 @@ def notes(table: InductionTable) -> Iterator[str]:
             yield f"the invariant is true in {outcome.extent} of the model in {name}"
     for why in dict.fromkeys(why for _, why in table.left_out):
         yield f"not checked: {enumerated([name for name, own in table.left_out if own == why])} ({why})"
-    yield from filter(None, [types_note(table)])
+    if note := types_note(table):
+        yield note
     yield from _list_limits(table)
 
 
@@ -244,17 +244,15 @@ def cell_next_step(table: InductionTable, cell: Cell) -> Suggestion:
     if cell.is_open and table.only_model:
         if not table.constants.is_given:
             return Suggestion("give the constants values, in a TLC configuration or with --set NAME=VALUE")
-        return Suggestion(
-            "prove it for all constants, without bounds", command(replace(table, only_model=False))
-        )
+        general = replace(table, only_model=False)
+        return Suggestion("prove it for all constants, without bounds", command(general))
     if cell.is_open:
         if cell.reason.startswith(UNREADABLE):
             return Suggestion("rename the definition or the lemma that conflicts with a name in the proof")
         if table.unsaid:
             flags = (word for formula in table.unsaid for word in ("--assume", formula))
-            return Suggestion(
-                "the proof may need an assumption that the module lacks", command(table, *flags)
-            )
+            advice = "the proof may need an assumption that the module lacks"
+            return Suggestion(advice, command(table, *flags))
         advice = f"write the proof with this cell as LEMMA {cell.lemma}, and prove it there"
         return Suggestion(advice, command(table, "--write"))
     if cell.column.kind == "init":
@@ -280,27 +278,21 @@ def command(table: InductionTable, *more: str, infer: bool = False) -> str:
         names = (subject.theorem,) if subject.theorem else table.invariants
         if subject.model is not None and subject.differs_from_spec:
             configuration = configuration or Path(subject.model.place.path)
-    hints = (textwrap.dedent(split_lemma(text)[1]) for text in question.lemmas)
-    given = (
-        *(("property" if infer else "invariant", name) for name in names),
-        *((("hint", text) for text in hints) if infer else (("lemma", text) for text in question.lemmas)),
-        ("spec", question.specification),
-        ("config", configuration),
-        *(("assume", formula) for formula in question.assumed),
-        *(("assume", formula) for formula in subject.initialiser if infer),
-    )
-    words = (word for flag, value in given if value for word in (f"--{flag}", str(value)))
-    return shlex.join(
-        [
-            "verify",
-            "infer" if infer else "inductive",
-            str(question.file),
-            *words,
-            *(replace(question.overrides, cinit="") if infer else question.overrides).flags(),
-            *(["--fixed-constants"] if table.only_model and not infer else []),
-            *more,
-        ]
-    )
+    assumed, overrides = [*question.assumed], question.overrides
+    if infer:
+        given = [("property", name) for name in names]
+        given += [("hint", textwrap.dedent(split_lemma(text)[1])) for text in question.lemmas]
+        assumed += subject.initialiser  # infer has no --cinit, so it assumes what that says
+        overrides = replace(overrides, cinit="")
+    else:
+        given = [("invariant", name) for name in names] + [("lemma", text) for text in question.lemmas]
+    given += [("spec", question.specification), ("config", str(configuration or ""))]
+    given += [("assume", formula) for formula in assumed]
+    flags = [word for flag, value in given if value for word in (f"--{flag}", value)]
+    flags += overrides.flags()
+    if table.only_model and not infer:
+        flags.append("--fixed-constants")
+    return shlex.join(["verify", "infer" if infer else "inductive", str(question.file), *flags, *more])
 
 
 def cell_headline(cell: Cell) -> str:
@@ -327,10 +319,8 @@ def cell_details(cell: Cell, width: int, constants: str = "", whole: bool = Fals
         if cell.status is CellStatus.HOLDS:
             yield from wrap_text(f"it holds {constants}", width, 2)
         elif cell.status is CellStatus.BOUNDED:
-            bounds = "; ".join(cell.bounds)
-            yield from wrap_text(
-                f"it has no counterexample {constants} within these bounds: {bounds}", width, 2
-            )
+            text = f"it has no counterexample {constants} within these bounds: {'; '.join(cell.bounds)}"
+            yield from wrap_text(text, width, 2)
         return
     reading = cell.refutation.reading
     shown = {*cell.reads, *(name for name, _ in reading.changed())}
@@ -342,4 +332,5 @@ def cell_details(cell: Cell, width: int, constants: str = "", whole: bool = Fals
     lines = reading_lines(reading, width)
     if reading.forgotten is not None:
         yield from wrap_text(headline(reading), width, 2)
-    yield from lines[lines.index("") :] if "" in lines else ()
+    if "" in lines:  # leave out the headline, which ends at the first empty line
+        yield from lines[lines.index("") :]

@@ -224,13 +224,11 @@ def open_project(
         try:
             test = parse_keywords(keywords)
         except ValueError as error:
-            raise UsageProblem(
-                f"-k {keywords!r}: {error}", "words with and, or, not and parentheses"
-            ) from None
+            hint = "words with and, or, not and parentheses"
+            raise UsageProblem(f"-k {keywords!r}: {error}", hint) from None
     project = open_files(find_modules(selectors, folders), test, find, last=last)
-    return replace(
-        project, partial=test is not None or any(not isinstance(s, PathSelector) for s in selectors)
-    )
+    has_only_paths = all(isinstance(selector, PathSelector) for selector in selectors)
+    return replace(project, partial=test is not None or not has_only_paths)
 
 
 def open_files(
@@ -257,13 +255,8 @@ def open_files(
         names = [*files.modules, *(step.id for step in steps)]
         names += [name.partition("!")[2] for name in names if "!" in name]
         opener.diagnostics.extend(unmatched_diagnostics(unmatched, names))
-    return Project(
-        modules,
-        not all(m.whole for m in modules),
-        tuple(opener.diagnostics),
-        unmatched,
-        workspace=opener.workspace,
-    )
+    is_partial = not all(m.whole for m in modules)
+    return Project(modules, is_partial, tuple(opener.diagnostics), unmatched, workspace=opener.workspace)
 
 
 class _Opener:
@@ -312,9 +305,8 @@ class _Opener:
 
     def _report(self, diagnostics: Iterable[Diagnostic]) -> None:
         """Add new diagnostics. Skip duplicates, which arise when modules extend one another."""
-        self.diagnostics.extend(
-            d for d in dict.fromkeys(map(judge_staleness, diagnostics)) if d not in self.diagnostics
-        )
+        judged = dict.fromkeys(map(judge_staleness, diagnostics))
+        self.diagnostics += [d for d in judged if d not in self.diagnostics]
 
     def _read(self, file: ModuleFile) -> SelectedModule:
         unread = SelectedModule(file.path)
@@ -324,9 +316,8 @@ class _Opener:
             unchanged = last.results
             changed = [theorem for name, theorem in snapshot.theorems.items() if name not in unchanged]
             made = deeply(lambda: {theorem.id: theorem.obligations for theorem in changed})  # in one thread
-            self._report(
-                (*snapshot.refused, *(d for t in changed for d in t.diagnostics), *snapshot.warnings)
-            )
+            of_proofs = (d for theorem in changed for d in theorem.diagnostics)
+            self._report((*snapshot.refused, *of_proofs, *snapshot.warnings))
         except Exception as error:  # a defect here must not stop the other modules
             self.diagnostics.append(internal_error(error, f"while reading {file.path}"))
             return unread
@@ -362,9 +353,8 @@ class _Opener:
         last = self._last(file.path, file.roots) if self._last and file.whole and not self._test else None
         if last is None or program is None:
             return ModuleRecord({}, name=file.path.stem, outlines=(), diagnostics=(), goals={})
-        same = {
-            n: last.results.get(n, ()) for n, key in theorem_keys(program).items() if last.keys.get(n) == key
-        }
+        keys = theorem_keys(program)
+        same = {name: last.results.get(name, ()) for name, key in keys.items() if last.keys.get(name) == key}
         proved = {name: own for name, own in same.items() if own and all(result.proved for result in own)}
         return replace(
             last,

@@ -52,7 +52,11 @@ class Candidates:
         return {one: other for one, other in pairs if self._has_element(other, self._sorts.of(one).parts[0])}
 
     def rank(self, symbol: Symbol) -> int:
-        """The order of assignment: carrier sets first, then numbers, then constants that depend on them."""
+        """The order of assignment.  The candidates for a constant are built from the values of earlier ones.
+
+        Carrier sets have rank 0, numbers 1, other sets 2 or 3, functions and the like 4, elements and subsets
+        of other constants 5, and constants that the TLC configuration computes 6.
+        """
         example = self._examples.get(symbol)
         if isinstance(example, Model):
             return 0
@@ -94,15 +98,16 @@ class Candidates:
     def _by_use(self, symbol: Symbol, chosen: Constants) -> Iterable[Value]:
         """Candidates whose sort fits the uses of the constant."""
         sort = self._sorts.of(symbol)
-        only = self._uses.is_only_compared(symbol) and not self._assumed.is_typed(symbol)
+        is_opaque = self._uses.is_only_compared(symbol) and not self._assumed.is_typed(symbol)
         if sort.shape == "integer":
             # PlusCal gives its default value to variables that hold numbers only later.
             is_no_number = sort.mixed or not sort.counted or symbol.name == "defaultInitValue"
-            apart = self._uses.is_beside(symbol) or (only and is_no_number)
-            return itertools.chain([Model(symbol.name)] if apart else [], self._numbers(symbol))
+            if self._uses.is_beside(symbol) or (is_opaque and is_no_number):
+                return itertools.chain([Model(symbol.name)], self._numbers(symbol))
+            return self._numbers(symbol)
         if sort.shape in ("", "string"):
             return self._elements(symbol, sort, chosen)
-        if only:
+        if is_opaque:
             return itertools.chain([Model(symbol.name)], self._of_sort(symbol, sort, chosen))
         return self._of_sort(symbol, sort, chosen)
 
@@ -163,7 +168,7 @@ class Candidates:
         own: Value = symbol.name if sort.shape == "string" else Model(symbol.name)
         carriers = [v for c, v in chosen.items() if self._has_element(c, sort) and isinstance(v, frozenset)]
         inside = [e for v in carriers for e in ORDER.sorted(v)]
-        if self._uses.is_argument(symbol):
+        if self._uses.is_argument(symbol):  # a new value would lie outside the function's domain
             yield from (*inside, own)
         else:
             yield from (own, *inside)
@@ -183,23 +188,22 @@ class Candidates:
     def _sets(self, symbol: Symbol, element: Sort, chosen: Constants) -> Iterator[Value]:
         sizes = self._set_sizes(symbol)
         if self._wanted(symbol) == 0:
-            yield frozenset(())
+            yield frozenset()
             return
         if symbol in self._selectors and isinstance(whole := chosen.get(self._selectors[symbol]), frozenset):
             yield frozenset(ORDER.sorted(whole)[::2])  # with elements of its own, each test would be false
-        named = element.shape in ("", "string", "integer") or element.mixed
-        if element.shape == "integer" and element.counted:
+        is_atomic = element.shape in ("", "string", "integer")
+        if element.shape == "integer" and element.counted:  # otherwise model values come before numbers
             yield from self._ranges(symbol, sizes)
-        if named:
+        if is_atomic or element.mixed:
             name = self._names[symbol]
             for kind in (Model, str) if element.shape == "string" else (Model,):
                 yield from (frozenset(kind(f"{name}{i}") for i in range(1, n + 1)) for n in sizes)
             if element.shape == "integer" and not element.counted:
                 yield from self._ranges(symbol, sizes)
             yield from (v for c, v in chosen.items() if self._has_element(c, element))
-            if element.shape in ("", "string", "integer"):
-                return
-        yield from self._samples(chosen).sets_of(element)
+        if not is_atomic:
+            yield from self._samples(chosen).sets_of(element)
 
     def _ranges(self, symbol: Symbol, sizes: Iterable[int]) -> Iterator[Value]:
         yield from (frozenset(range(n)) for n in sizes)
