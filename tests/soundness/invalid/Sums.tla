@@ -96,4 +96,9 @@ Positive(q) == CASE q = <<>> -> 0 [] Len(q) - 1 # 0 /\ Head(q) > 0 -> Head(q) + 
 \* other spellings; the second test of Positive only looks like one for an element, and skips the last
 THEOREM SumsSliced == ASSUME NEW q \in Seq(Int), NEW x \in Int PROVE Sliced(Append(q, x)) = Sliced(q) + 1 BY DEF Sliced
 THEOREM SumsPositive == ASSUME NEW q \in Seq(Int), NEW x \in Nat PROVE Positive(Append(q, x)) = Positive(q) + x BY DEF Positive
+RECURSIVE Inverted(_)
+Inverted(U) == IF \E y \in U : TRUE THEN 0 ELSE LET x == CHOOSE x \in U : TRUE IN f[x] + Inverted(U \ {x})
+\* the test of emptiness has the wrong sign, so that each set with an element has the sum 0
+THEOREM SumsInverted == ASSUME f \in [S -> Nat], NEW U \in SUBSET S, NEW x \in S \ U, U # {}
+                        PROVE Inverted(U \cup {x}) = Inverted(U) + f[x] BY Fin DEF Inverted
 ====

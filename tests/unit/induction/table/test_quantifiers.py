@@ -71,6 +71,43 @@ def test_a_witness_is_found(ask: Ask, claim: str, encoding: str, old: str, new: 
         assert (code == 0) is is_true
 
 
+LAYERS = r"""---- MODULE Layers ----
+EXTENDS Naturals
+CONSTANTS Leaf, Wrap(_)
+Layer[n \in Nat] == IF n = 0 THEN Leaf ELSE Wrap(Layer[n - 1])
+THEOREM \A x \in Leaf : x \in UNION {Layer[n] : n \in Nat} BY DEF Layer
+====
+"""
+
+
+@pytest.mark.parametrize(("numbers", "is_true"), [("Nat}", True), (r"Nat \ {0}}", False)])
+def test_a_goal_gets_an_instance_whose_term_is_new(ask: Ask, numbers: str, is_true: bool) -> None:
+    Path("Layers.tla").write_text(LAYERS.replace("Nat}", numbers), encoding="utf-8")
+    code = run(["check", "Layers.tla", "--encoding", "instantiated", "--jobs", "1", "--no-cache"])
+    assert (code == 0) is is_true
+
+
+ACCORD = r"""---- MODULE Accord ----
+EXTENDS GossipAccord
+THEOREM ASSUME Inv, NEW n \in Node, NEW Q \in Quorum, NEW v \in Value, Propose(n, Q, v) PROVE VotesSafe'
+  BY Given DEF Inv, TypeOK, ViewsHonest, OneValue, VotesSafe, VotesBounded, CardsHonest, Propose, Vote,
+               Honest, Voted, Skipped, Less, Leq, Zero, Card, Ballot
+====
+"""
+
+
+@pytest.mark.slow
+def test_a_chain_leads_through_quorums_and_records(ask: Ask) -> None:
+    command = ["check", "Accord.tla", "--encoding", "instantiated", "--jobs", "1", "--no-cache"]
+    Path("Accord.tla").write_text(ACCORD, encoding="utf-8")
+    assert run(command) == 0
+    path = Path("GossipAccord.tla")
+    path.write_text(
+        path.read_text(encoding="utf-8").replace("v = view[n][top].val", "TRUE"), encoding="utf-8"
+    )
+    assert run(command) != 0
+
+
 def test_a_boolean_variable_gets_an_instance(ask: Ask) -> None:
     theorem = r"THEOREM ASSUME NEW P(_), NEW Q, \A b \in BOOLEAN : P(b) => Q, P(TRUE) PROVE Q OBVIOUS"
     Path("Flag.tla").write_text(f"---- MODULE Flag ----\n{theorem}\n====", encoding="utf-8")
