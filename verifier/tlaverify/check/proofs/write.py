@@ -6,7 +6,7 @@ import textwrap
 from collections.abc import Sequence
 
 from tlaverify.check.proofs.draft import Draft
-from tlaverify.check.proofs.edit import proof_text
+from tlaverify.check.proofs.edit import ModuleEditor, proof_text
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Kind, Level, Term, builtin
@@ -39,7 +39,7 @@ def with_proof(source: Source, theorem: ast.Theorem | ast.Step, draft: Draft) ->
     """
     if has_proof(theorem):
         raise ValueError("the theorem or step already has a proof")
-    return _with_proof_text(source, theorem, proof_text(theorem, draft))
+    return _with_proof_text(ModuleEditor(source.text), theorem, proof_text(theorem, draft))
 
 
 def with_proof_module(module: ModuleInfo, theorem: TheoremUnit, generated: str, claimed: bool) -> str:
@@ -50,32 +50,28 @@ def with_proof_module(module: ModuleInfo, theorem: TheoremUnit, generated: str, 
 
     The caller must check the result: the proof may use a definition that comes after ``theorem``.
     """
-    source, node = module.source, theorem.node
-    parsed = parse_module(proof := Source("", generated))
+    source, node = ModuleEditor(module.source.text), theorem.node
+    parsed, proof = parse_module(Source("", generated)), ModuleEditor(generated)
     last = parsed.units[-1]
     assert isinstance(last, ast.Theorem) and last.proof is not None
-    first, start = _offset(proof, parsed.extends[-1][1].end_line + 1, 1), _offset(proof, last.span.line, 1)
-    middle = _offset(proof, last.proof.span.line, 1)
+    first, start = proof.offset(parsed.extends[-1][1].end_line + 1), proof.offset(last.span.line)
+    middle = proof.offset(last.proof.span.line)
     lemmas, statement = generated[first:start].strip(), generated[start:middle]
-    steps = generated[middle : _offset(proof, last.proof.span.end_line, last.proof.span.end_column)].rstrip()
+    steps = generated[middle : proof.offset(last.proof.span.end_line, last.proof.span.end_column)].rstrip()
     if claimed:
         own = (
             u.name for u in parsed.units if isinstance(u, ast.OpDef) and statement.endswith(f"[]{u.name}\n")
         )
         qed = last.proof.steps[-1].proof if isinstance(last.proof, ast.Steps) else last.proof
-        spans = [name.span for name in qed.defs] if isinstance(qed, ast.By) else []
-        unfolded = [
-            generated[_offset(proof, s.line, s.column) : _offset(proof, s.end_line, s.end_column)]
-            for s in spans
-        ]
+        unfolded = [proof.source(name) for name in qed.defs] if isinstance(qed, ast.By) else []
         names = dict.fromkeys([*_temporal(module, theorem.statement), *own])
         if new := [name for name in names if name not in unfolded]:
             steps += f"{',' if unfolded else ' DEF'} {', '.join(new)}"
         text = _with_proof_text(source, node, textwrap.indent(steps, " " * (node.span.column - 1)))
-        at, inserted = _offset(source, node.span.line, 1), f"{lemmas}\n\n"
+        at, inserted = source.offset(node.span.line), f"{lemmas}\n\n"
     else:
         text, inserted = source.text, f"\n\n{lemmas}\n\n{statement}{steps}\n"
-        at = len(text[: _offset(source, node.span.end_line + 1, 1)].rstrip())
+        at = len(text[: source.offset(node.span.end_line + 1)].rstrip())
     return extending(module.node, text[:at] + inserted + text[at:], [name for name, _ in parsed.extends])
 
 
@@ -89,16 +85,10 @@ def _temporal(module: ModuleInfo, statement: Term | Sequent) -> list[str]:
     return [s.name for s in found if s.kind is Kind.DEFINED and s.level is Level.TEMPORAL]
 
 
-def _with_proof_text(source: Source, theorem: ast.Theorem | ast.Step, proof: str) -> str:
+def _with_proof_text(source: ModuleEditor, theorem: ast.Theorem | ast.Step, proof: str) -> str:
     if theorem.proof is None:
-        at = _offset(source, theorem.span.end_line, theorem.span.end_column)
+        at = source.offset(theorem.span.end_line, theorem.span.end_column)
         return f"{source.text[:at]}\n{proof}{source.text[at:]}"
     span = theorem.proof.span
-    start, end = _offset(source, span.line, span.column), _offset(source, span.end_line, span.end_column)
+    start, end = source.offset(span.line, span.column), source.offset(span.end_line, span.end_column)
     return f"{source.text[:start].rstrip()}\n{proof}{source.text[end:]}"
-
-
-def _offset(source: Source, line: int, column: int) -> int:
-    """The offset of a line and column, both counted from 1, in the text."""
-    before = source.text.split("\n", line - 1)[: line - 1]
-    return sum(len(text) + 1 for text in before) + column - 1

@@ -138,7 +138,7 @@ def _module(module: ModuleInfo, proofs: Mapping[str, ast.Proof]) -> ModuleInfo:
     units: list[Unit] = []
     for unit in module.units:
         if isinstance(unit, TheoremUnit):
-            proof = _proof(unit.node.proof, f"{module.name}!{unit.id}", proofs)
+            proof = replace_proofs(unit.node.proof, f"{module.name}!{unit.id}", proofs)
             units.append(replace(unit, node=replace(unit.node, proof=proof)))
         elif isinstance(unit, NestedUnit):
             units.append(replace(unit, module=_module(unit.module, proofs)))
@@ -147,13 +147,16 @@ def _module(module: ModuleInfo, proofs: Mapping[str, ast.Proof]) -> ModuleInfo:
     return replace(module, units=tuple(units))
 
 
-def _proof(proof: ast.Proof | None, step: str, proofs: Mapping[str, ast.Proof]) -> ast.Proof | None:
-    if isinstance(proof, ast.By):
-        return proofs.get(step, proof)
+def replace_proofs(
+    proof: ast.Proof | None, step: str, proofs: Mapping[str, ast.Proof | None]
+) -> ast.Proof | None:
+    """The proof of ``step`` with other proofs for some steps, which are given by their ids."""
+    if step in proofs:
+        return proofs[step]
     if not isinstance(proof, ast.Steps):
         return proof
     steps = tuple(
-        replace(child, proof=_proof(child.proof, f"{step}!{name}", proofs))
+        replace(child, proof=replace_proofs(child.proof, f"{step}!{name}", proofs))
         for child, name in zip(proof.steps, step_names(proof.steps), strict=True)
     )
     return replace(proof, steps=steps)

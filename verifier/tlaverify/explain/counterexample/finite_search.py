@@ -393,7 +393,7 @@ def statements(obligation: Obligation) -> list[Term] | None:
     library = {fact.place for fact in obligation.rests_on if fact.kind == "trusted-library"}
     out: list[Term] = []
     for h in obligation.hypotheses:
-        closed = h.statement if isinstance(h.statement, Term) else _close_sequent(h.statement)
+        closed = as_formula(h.statement)
         if closed is not None:
             out.append(closed)
         elif h.place not in library:
@@ -401,8 +401,10 @@ def statements(obligation: Obligation) -> list[Term] | None:
     return out
 
 
-def _close_sequent(statement: Sequent) -> Term | None:
-    """The sequent as a formula, if it declares only constants."""
+def as_formula(statement: Term | Sequent) -> Term | None:
+    """The statement as a formula; None for a sequent that declares more than constants."""
+    if isinstance(statement, Term):
+        return statement
     for e in statement.context:
         if isinstance(e, New) and (e.symbol.arity or e.symbol.kind is not Kind.CONSTANT):
             return None

@@ -17,12 +17,13 @@ from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import conjuncts, replace_terms
 from tlaverify.kernel.sequent import Naming, Obligation
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, is_builtin, ref
+from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, ref
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.action_taken import ActionTaken
 from tlaverify.models.evaluate.evaluate import set_up_machine
 from tlaverify.models.evaluate.values import Value, to_text
 from tlaverify.models.evaluate.work import OutOfFuel
+from tlaverify.solvers.schedule.parts import list_stated
 
 Values = tuple[tuple[str, Value], ...]
 
@@ -86,7 +87,7 @@ class Reading(Struct, frozen=True):
 def read_counterexample(obligation: Obligation, found: Counterexample, conjunct: str = "") -> Reading:
     """If the goal is a named conjunct, no proof step is shown, so its bound variables keep their names."""
     machine, frame = set_up_machine(obligation.goal, interpretation_of(found, obligation))
-    stated, _ = stated_and_goal(obligation)
+    stated = list_stated(obligation)
     try:
         reasons = why_false(machine, obligation.goal, frame)
         action = action_taken(machine, stated, frame)
@@ -127,16 +128,6 @@ def _find_violated_definitions(reasons: Sequence[Blame]) -> Iterator[tuple[Symbo
         inside = asserted[i + 1 : end + 1]
         if inside:
             yield symbol, next((r.term for r in reversed(inside) if r.conjunct), inside[0].term)
-
-
-def stated_and_goal(obligation: Obligation) -> tuple[list[Term], Term]:
-    """All assumptions, including the antecedents of the goal, and the rest of the goal."""
-    stated = [h.statement for h in obligation.hypotheses if isinstance(h.statement, Term)]
-    goal = obligation.goal
-    while is_builtin(goal, "=>"):
-        stated.append(goal.args[0])
-        goal = goal.args[1]
-    return stated, goal
 
 
 def _name_assumed_predicates(stated: Sequence[Term], names: Naming | None) -> Iterable[str]:

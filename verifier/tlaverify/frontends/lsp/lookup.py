@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
@@ -15,7 +15,8 @@ from tlaverify.frontends.lsp.state import ModuleState
 from tlaverify.frontends.lsp.text import TextLines, range_of, text_of
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.load import library_modules
-from tlaverify.language.semantics.scope import Declared, Defined, Entry, FactEntry, InstanceEntry, Scope
+from tlaverify.language.semantics.scope import Declared, Defined, FactEntry
+from tlaverify.models.systems.read import find_entry
 from tlaverify.obligations.step_outline import StepOutline
 
 if TYPE_CHECKING:
@@ -117,22 +118,13 @@ def _place(state: ModuleState, position: types.Position) -> Place | None:
         return next((s.head for s in steps if word.text in (s.name, s.alias)), None)
     before = text_of(state.text).lines[word.line - 1][: word.column - 1]
     instances = _INSTANCES.search(before)
-    path = f"{instances[0] if instances else ''}{word.text}".split("!")
-    entry = _member(snapshot.program.main.scope, path)
+    entry = find_entry(snapshot.program.main, f"{instances[0] if instances else ''}{word.text}")
     if isinstance(entry, Defined):
         return entry.definition.place
     if isinstance(entry, FactEntry):
         outline = snapshot.theorems.get(f"{entry.module}!{entry.name}")
         return outline.outline.head if outline is not None else entry.place
     return entry.place if isinstance(entry, Declared) else None
-
-
-def _member(scope: Scope, path: Sequence[str]) -> Entry | None:
-    """The entry for a path such as ``I!J!Op``."""
-    entry = scope.lookup(path[0])
-    for name in path[1:]:
-        entry = entry.members.get(name) if isinstance(entry, InstanceEntry) else None
-    return entry
 
 
 def _symbols(state: ModuleState) -> Iterator[types.DocumentSymbol]:

@@ -202,7 +202,8 @@ def _unfolded(module: ModuleInfo, term: Term) -> Apply:
     return expanded if isinstance(expanded, Apply) else builtin("TRUE")
 
 
-def _entry(module: ModuleInfo, name: str) -> Entry | None:
+def find_entry(module: ModuleInfo, name: str) -> Entry | None:
+    """The entry for a name, or for a path such as ``I!J!Op``."""
     head, *rest = name.split("!")
     entry = module.scope.lookup(head)
     for part in rest:
@@ -211,7 +212,7 @@ def _entry(module: ModuleInfo, name: str) -> Entry | None:
 
 
 def _definition(module: ModuleInfo, name: str) -> Defined | None:
-    entry = _entry(module, name)
+    entry = find_entry(module, name)
     return entry if isinstance(entry, Defined) and not entry.definition.params else None
 
 

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping
 from typing import Final
 
 from tlaverify.check.session.outcome.transcript import CheckedModule, CheckedStep
+from tlaverify.language.syntax.blank import comment_end
 from tlaverify.language.syntax.operators import RESERVED
 from tlaverify.report.html.markup import Html, join, tag
 from tlaverify.report.html.words import sign
@@ -15,7 +16,6 @@ _TOKEN: Final = re.compile(
     r'(?P<string>"(?:[^"\\\n]|\\[^\n])*")|(?P<comment>\\\*[^\n]*)|(?P<block>\(\*)'
     r"|(?P<label><\d+>[\w.*]*)|(?P<rule>-{4,}|={4,})|(?P<word>[A-Za-z_]\w*)"
 )
-_EDGE: Final = re.compile(r"\(\*|\*\)")
 
 
 def listing(module: CheckedModule, number: int, anchors: Mapping[str, str]) -> Html:
@@ -88,19 +88,10 @@ def _pieces(text: str) -> Iterator[tuple[str, str]]:
     while (match := _TOKEN.search(text, at)) is not None:
         kind, end = match.lastgroup or "", match.end()
         if kind == "block":
-            kind, end = "comment", _block_end(text, match.start())
+            kind, end = "comment", comment_end(text, match.start()) or len(text)
         elif kind == "word":
             kind = "keyword" if match.group() in RESERVED else ""
         yield "", text[at : match.start()]
         yield kind, text[match.start() : end]
         at = end
     yield "", text[at:]
-
-
-def _block_end(text: str, start: int) -> int:
-    depth = 0
-    for edge in _EDGE.finditer(text, start):
-        depth += 1 if edge.group() == "(*" else -1
-        if depth == 0:
-            return edge.end()
-    return len(text)

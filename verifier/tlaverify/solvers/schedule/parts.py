@@ -75,7 +75,7 @@ def _actions(obligation: Obligation) -> _Cases:
     """One case for each action of the next-state relation that is assumed last."""
     visible = {s: d for s, d in obligation.definitions.items() if s in obligation.visible}
     levels = Levels()
-    every = [*_split_assumptions(obligation)]
+    every = [part for term in list_stated(obligation) for part in conjuncts(term) if isinstance(part, Apply)]
     for assumed in reversed(every):
         relation = assumed.args[0] if is_builtin(assumed, "[]_") else assumed
         if levels.of(relation) is not Level.ACTION:
@@ -112,17 +112,6 @@ def _actions_in(term: Term) -> set[Symbol]:
     """The defined actions that occur in the term."""
     operators = (t.op for t in subterms(term) if isinstance(t, Apply))
     return {op for op in operators if op.kind is Kind.DEFINED and op.level is Level.ACTION}
-
-
-def _split_assumptions(obligation: Obligation) -> Iterator[Apply]:
-    """The assumed formulas, split into conjuncts: first the hypotheses, then the antecedents of the goal."""
-    terms = [h.statement for h in obligation.hypotheses if isinstance(h.statement, Term)]
-    goal = obligation.goal
-    while is_builtin(goal, "=>"):
-        terms.append(goal.args[0])
-        goal = goal.args[1]
-    for term in terms:
-        yield from (part for part in conjuncts(term) if isinstance(part, Apply))
 
 
 def _with_case(obligation: Obligation, assumed: Term, case: Term) -> Obligation:
@@ -173,3 +162,13 @@ def _name(term: Term, name: str = "") -> str:
         return name or term.op.name
     text = " ".join(show(term).split())
     return text if len(text) <= _MAX_NAME_CHARS else f"{text[: _MAX_NAME_CHARS - 3]}..."
+
+
+def list_stated(obligation: Obligation) -> list[Term]:
+    """The assumed formulas: first the hypotheses, then the antecedents of the goal."""
+    terms = [h.statement for h in obligation.hypotheses if isinstance(h.statement, Term)]
+    goal = obligation.goal
+    while is_builtin(goal, "=>"):
+        terms.append(goal.args[0])
+        goal = goal.args[1]
+    return terms

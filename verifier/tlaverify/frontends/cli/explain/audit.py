@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from tlaverify.check.session.exits import Exit, exit_code, first_of
 from tlaverify.frontends.cli.flags import ProofFlags, option
+from tlaverify.frontends.cli.ledger.flags import require_format
 from tlaverify.frontends.cli.output.reply import asked_for, reply
 from tlaverify.kernel.structs import replace
 
@@ -40,7 +41,7 @@ def verify_audit(selectors: Sequence[str], flags: AuditFlags) -> int:
     from tlaverify.check.session.selection.project import open_project
     from tlaverify.frontends.cli.check.printer import ConsoleObserver
     from tlaverify.frontends.cli.check.run import caches_of
-    from tlaverify.frontends.cli.config import UsageProblem, read_settings
+    from tlaverify.frontends.cli.config import read_settings
     from tlaverify.frontends.cli.output.console import make_console
     from tlaverify.frontends.cli.solver_options import options_of
     from tlaverify.report.tree import should_fold
@@ -48,10 +49,7 @@ def verify_audit(selectors: Sequence[str], flags: AuditFlags) -> int:
     started = time.perf_counter()
     denied = _kinds(flags.deny)
     settings = replace(read_settings(flags.settings()), quiet=True, fail_fast=False)
-    if settings.output_format not in ("text", "json", "github"):
-        raise UsageProblem(
-            f"this command cannot print {settings.output_format}", "formats: text, json, github"
-        )
+    require_format(("text", "json", "github"), settings.output_format)
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)
     project = add_cited(open_project(selectors, settings.folders, flags.keywords))
     console.diagnostics(project.diagnostics)

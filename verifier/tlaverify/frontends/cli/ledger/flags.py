@@ -46,7 +46,7 @@ class UpdateFlags(LedgerFlags):
 
 
 def require_format(formats: Sequence[str], chosen: str) -> None:
-    """Raise UsageProblem for formats that the ledger commands do not support."""
+    """Raise UsageProblem for a format that the command does not support."""
     from tlaverify.frontends.cli.config import UsageProblem
 
     if chosen not in formats:

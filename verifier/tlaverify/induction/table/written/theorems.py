@@ -18,6 +18,7 @@ from tlaverify.check.proofs.draft import ByProof
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.session.certificate import Conjecture, audit_citations, certify_module
 from tlaverify.check.session.modules.snapshot import Snapshot
+from tlaverify.explain.counterexample.finite_search import as_formula
 from tlaverify.induction.engine.effort import ALL_PASSES
 from tlaverify.induction.finite.decider import CellDecision
 from tlaverify.induction.graph.attempts import MOST_PASSES
@@ -32,7 +33,7 @@ from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import canonical, conjuncts
-from tlaverify.kernel.sequent import New, Obligation, Sequent
+from tlaverify.kernel.sequent import Obligation, Sequent
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Bind,
@@ -51,7 +52,7 @@ from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, called, show
 from tlaverify.language.semantics.scope import FactEntry
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.obligations.formula import close, implication, matrix
+from tlaverify.obligations.formula import implication
 
 _MAX_THEOREMS: Final = 8
 """Each one is proved again, and makes the queries larger.  Those nearest to the cell's words come first."""
@@ -239,7 +240,7 @@ class UserTheorems:
         return found
 
     def _analyse(self, name: str, statement: Term | Sequent) -> Iterator[_Theorem]:
-        formula = _as_formula(statement)
+        formula = as_formula(statement)
         if formula is None or (level := level_of(formula, self._system.definitions)) is Level.TEMPORAL:
             return
         bounds: list[Bound] = []
@@ -281,15 +282,3 @@ class UserTheorems:
     def _list_words(self, terms: Sequence[Term]) -> set[Symbol]:
         symbols = symbols_in(conjunction(terms), self._system.own)
         return {symbol for symbol in symbols if symbol.kind not in (Kind.BUILTIN, Kind.BOUND)}
-
-
-def _as_formula(statement: Term | Sequent) -> Term | None:
-    """None for a sequent that declares more than constants."""
-    if isinstance(statement, Term):
-        return statement
-    if any(
-        isinstance(e, New) and (e.symbol.arity or e.symbol.level > Level.CONSTANT) for e in statement.context
-    ):
-        return None
-    schema = matrix(statement, lambda term: term, lambda _: frozenset())
-    return None if schema is None else close(schema, lambda _: frozenset())
