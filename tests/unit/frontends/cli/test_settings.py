@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tlaverify.frontends.cli.config import UsageProblem, read_settings
+from tlaverify.check.session.usage import UsageProblem
+from tlaverify.frontends.cli.config import read_settings
 
 
 def test_settings_have_defaults(tmp_path):

@@ -17,8 +17,6 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import list_fields, replace
 from tlaverify.models.states.tlc.project import KEYS, settings_above
 
-__all__ = ["FORMATS", "Settings", "UsageProblem", "find_configuration", "read_settings"]
-
 FORMATS = ("text", "json", "jsonl", "github", "junit", "sarif", "markdown")
 """The values of ``--output-format``."""
 _FLAGS = {"timeout": "--query-timeout"}

@@ -8,6 +8,8 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
+from tlaverify.check.session.usage import UsageProblem
+
 if TYPE_CHECKING:
     from tlaverify.frontends.mcp.request import ServedFolder
 
@@ -26,7 +28,6 @@ def command(
     ] = None,
 ) -> int:
     """Offer tools to a coding assistant, by the Model Context Protocol.  They write no file."""
-    from tlaverify.check.session.usage import UsageProblem
 
     served = [_configure_folder(folder) for folder in folders or [Path()]]
     if find_spec("mcp") is None or find_spec("mcp.server.mcpserver") is None:
@@ -39,7 +40,6 @@ def command(
 
 def _configure_folder(folder: Path) -> ServedFolder:
     """The folder with its own settings.  No setting that names a program or an address is passed on."""
-    from tlaverify.check.session.usage import UsageProblem
     from tlaverify.frontends.cli.config import read_settings
     from tlaverify.frontends.mcp.request import ServedFolder
 

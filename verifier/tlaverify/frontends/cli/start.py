@@ -98,7 +98,8 @@ def _open_streams() -> None:
 
 def _wanted_schema(arguments: Sequence[str]) -> str | None:
     """The schema of the command's document; None unless a flag or a setting asks for JSON."""
-    from tlaverify.frontends.cli.config import UsageProblem, read_settings
+    from tlaverify.check.session.usage import UsageProblem
+    from tlaverify.frontends.cli.config import read_settings
     from tlaverify.report.schemas import schema_name
 
     commands = [w for w in arguments if not w.startswith("-")]

@@ -379,10 +379,9 @@ class Instance:
         limit: int,
         keep: Callable[[State], bool] | None = None,
         until: Callable[[State], bool] | None = None,
-        allow: Callable[[State, State], bool] | None = None,
     ) -> Reached:
         """The reachable states, at most ``limit``; see ``explore.explore``."""
-        return explore(self, limit, keep, until, allow)
+        return explore(self, limit, keep, until)
 
     def allow(
         self,

@@ -54,7 +54,6 @@ def expand_new_definitions(bench: Workbench, version: Version, new: Collection[s
 def add_citations(bench: Workbench, version: Version) -> Version:
     """Cite a small set of definitions, assumptions, theorems and earlier steps where that mends a step."""
     suspects = bench.list_suspects(version)
-    omitted = [o for t in version.snapshot.theorems.values() for o in t.obligations if o.omitted]
     found: dict[str, Sequence[Addition]] = {}
     for obligation in _select_leaves(version, suspects):
         earlier = [lot for lot in found.values() if all(_can_cite(obligation, a) for a in lot)][-1:]
@@ -63,7 +62,7 @@ def add_citations(bench: Workbench, version: Version) -> Version:
             continue
         if (result := bench.get_result(obligation)).proved:
             continue
-        unproved = [*bench.list_suspects(version), *omitted]
+        unproved = [*bench.list_suspects(version), *version.omitted]
         facts = [h for h in reversed(obligation.unused) if _holds(version, obligation, h, unproved)]
         refuted = isinstance(result.verdict, Refuted)
         if needed := find_additions(obligation, facts, bench.prove_quickly, refuted):

@@ -128,7 +128,7 @@ class Protection(Struct, frozen=True):
         old, new = ({digest(a.statement, m) for a in m.assumes if not a.library} for m in (before, after))
         if old - new or new - old - self.allowed:
             yield "it changes the assumptions"
-        if _count_omitted(version) > _count_omitted(self.baseline):
+        if len(version.omitted) > len(self.baseline.omitted):
             yield "it omits a proof"
         units = index_units(after.node)
         for name, unit in index_units(before.node).items():
@@ -164,7 +164,3 @@ def loses_comment(before: Version, after: Version) -> bool:
             own = read_proof_file(source_of(before.snapshot.path, before.text)).own_text
             comments = Counter({comment: own.count(comment) for comment in comments})
     return any(after.text.count(comment) < n for comment, n in comments.items())
-
-
-def _count_omitted(version: Version) -> int:
-    return sum(o.omitted for t in version.snapshot.theorems.values() for o in t.obligations)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import shlex
 from collections.abc import Callable, Mapping, Sequence, Set
 from contextlib import suppress
 from pathlib import Path
@@ -30,6 +31,7 @@ from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
+from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.extends import extending
 from tlaverify.language.syntax.source import source_of
@@ -526,8 +528,4 @@ def _strip_proofs(version: Version, kept: str = "") -> str:
 
 
 def _suggest_command(formulas: Sequence[Term]) -> str:
-    import shlex
-
-    from tlaverify.language.semantics.printing import ONE_LINE, show
-
     return shlex.join(["verify", "repair", *(w for f in formulas for w in ("--assume", show(f, ONE_LINE)))])

@@ -117,5 +117,4 @@ def _list_failing_steps(bench: Workbench, version: Version) -> list[str]:
 
 def _list_unproved_theorems(bench: Workbench, version: Version) -> set[str]:
     """The names of the theorems with a step that fails or has no proof."""
-    omitted = (o for t in version.snapshot.theorems.values() for o in t.obligations if o.omitted)
-    return {o.step.split("!")[1] for o in (*bench.list_failures(version), *omitted)}
+    return {o.step.split("!")[1] for o in (*bench.list_failures(version), *version.omitted)}

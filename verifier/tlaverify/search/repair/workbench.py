@@ -81,6 +81,10 @@ class Version(Struct, frozen=True, dict=True):
         return [o for t in self.snapshot.theorems.values() for o in t.obligations if not o.omitted]
 
     @cached_property
+    def omitted(self) -> list[Obligation]:
+        return [o for t in self.snapshot.theorems.values() for o in t.obligations if o.omitted]
+
+    @cached_property
     def nodes(self) -> dict[str, Provable]:
         """The theorems and their steps by id, in the order of the text."""
         return dict(x for t in self.module.theorems for x in walk_steps(f"{self.module.name}!{t.id}", t.node))

@@ -11,8 +11,9 @@ from tlaverify.api.selection import select_paths
 from tlaverify.check.session.caching import Caches, open_caches, user_cache_folder
 from tlaverify.check.session.outcome.results import Run
 from tlaverify.check.session.outcome.transcript import Transcript
+from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.check.printer import CheckPrinter
-from tlaverify.frontends.cli.config import Settings, UsageProblem
+from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.diagnoses import list_diagnoses
 from tlaverify.frontends.cli.flags import Flags, RunFlags
 from tlaverify.frontends.cli.output.console import Console, make_console

@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.session.exits import Exit
+from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.flags import ProofFlags
 from tlaverify.frontends.cli.signals import forget_stop, stop_requested
 from tlaverify.kernel.structs import replace
@@ -22,7 +23,7 @@ _POLL_SECONDS: Final = 0.2
 def verify_watch(selectors: Sequence[str], flags: ProofFlags) -> int:
     """Check the module that was saved last, and then each one that is saved, until Ctrl-C."""
     from tlaverify.frontends.cli.check.run import run_checks
-    from tlaverify.frontends.cli.config import UsageProblem, read_settings
+    from tlaverify.frontends.cli.config import read_settings
     from tlaverify.frontends.cli.guard import print_reply
     from tlaverify.frontends.cli.output.console import make_console
 

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from tlaverify.check.session.exits import Exit, exit_code, first_of
+from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.flags import ProofFlags, option
 from tlaverify.frontends.cli.ledger.flags import require_format
 from tlaverify.frontends.cli.output.reply import asked_for, reply
@@ -77,7 +78,6 @@ def verify_audit(selectors: Sequence[str], flags: AuditFlags) -> int:
 
 def _kinds(text: str | None) -> tuple[str, ...]:
     from tlaverify.check.audit.dependencies import KINDS
-    from tlaverify.frontends.cli.config import UsageProblem
 
     kinds = tuple(k.strip() for k in (text or "").split(",") if k.strip())
     if text is not None and not kinds:

@@ -11,8 +11,8 @@ from tlaverify.api.job import Job
 from tlaverify.check.session.caching import user_cache_folder
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.module_files import check_module_name
-from tlaverify.check.session.usage import usage_problems
-from tlaverify.frontends.cli.config import Settings, UsageProblem, find_configuration, read_settings
+from tlaverify.check.session.usage import UsageProblem, usage_problems
+from tlaverify.frontends.cli.config import Settings, find_configuration, read_settings
 from tlaverify.frontends.cli.output.console import Console, make_console
 from tlaverify.frontends.cli.output.reply import reply
 from tlaverify.frontends.cli.signals import final_exit, reporting

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from pathlib import Path
 
+from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.infer.flags import InferFlags
 from tlaverify.frontends.cli.output.traces import check_module_file
 from tlaverify.frontends.cli.signals import reporting
@@ -12,7 +13,7 @@ from tlaverify.frontends.cli.signals import reporting
 
 def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
     """Check a TLC model, and prove its properties for constants of every size."""
-    from tlaverify.frontends.cli.config import UsageProblem, read_settings
+    from tlaverify.frontends.cli.config import read_settings
     from tlaverify.frontends.cli.infer.model import answer_model, print_document
     from tlaverify.frontends.cli.infer.write import is_generated_file
     from tlaverify.frontends.cli.output.console import make_console

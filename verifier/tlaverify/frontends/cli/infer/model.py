@@ -17,9 +17,10 @@ from tlaverify.check.session.modules.find_model import resources_of
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.outcome.transcript import CheckRow, CheckTable
 from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.usage import UsageProblem
 from tlaverify.explain.render.trace_text import trace_lines
 from tlaverify.frontends.cli.check.run import caches_of
-from tlaverify.frontends.cli.config import Settings, UsageProblem
+from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.infer.printer import Printer
 from tlaverify.frontends.cli.infer.write import (
     prepare_proofs,

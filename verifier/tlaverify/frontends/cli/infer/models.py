@@ -26,7 +26,8 @@ from tlaverify.api.accounting import selection_notes
 from tlaverify.api.configurations import pair_module
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.internal import internal_error
-from tlaverify.frontends.cli.config import Settings, UsageProblem
+from tlaverify.check.session.usage import UsageProblem
+from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.infer.flags import InferFlags
 from tlaverify.frontends.cli.infer.model import ModelResult, answer_model, failed_model
 from tlaverify.frontends.cli.output.console import Console

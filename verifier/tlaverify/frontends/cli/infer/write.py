@@ -14,7 +14,8 @@ from tlaverify.check.proofs.recipe import Recipe, is_from_table, is_generated, r
 from tlaverify.check.session.module_files import write_generated
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
-from tlaverify.frontends.cli.config import Settings, UsageProblem
+from tlaverify.check.session.usage import UsageProblem
+from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.output.console import Console
 from tlaverify.induction.question.subject import Question, read_subject
 from tlaverify.kernel.diagnostic import DiagnosticError

@@ -8,6 +8,8 @@ from typing import TYPE_CHECKING, Annotated, Final
 
 import typer
 
+from tlaverify.check.session.usage import UsageProblem
+
 if TYPE_CHECKING:
     from tlaverify.api.documents.short import FileJson
 
@@ -37,7 +39,7 @@ def command(
     from tlaverify.api.documents.short import FileJson, FilesJson
     from tlaverify.check.session.exits import Exit
     from tlaverify.check.session.files import write_new
-    from tlaverify.frontends.cli.config import UsageProblem, read_settings
+    from tlaverify.frontends.cli.config import read_settings
     from tlaverify.frontends.cli.output.console import make_console
     from tlaverify.frontends.cli.output.reply import reply
     from tlaverify.report.document import Document, Suggestion

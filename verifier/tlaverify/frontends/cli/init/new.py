@@ -7,6 +7,8 @@ from typing import Annotated
 
 import typer
 
+from tlaverify.check.session.usage import UsageProblem
+
 
 def command(
     name: Annotated[str, typer.Argument(metavar="NAME", help="The module's name; specs/NAME for a folder.")],
@@ -19,7 +21,6 @@ def command(
     from tlaverify.api.documents.short import FileJson, FilesJson
     from tlaverify.check.session.exits import Exit
     from tlaverify.check.session.files import shown_path, write_new
-    from tlaverify.frontends.cli.config import UsageProblem
     from tlaverify.frontends.cli.output.console import make_console
     from tlaverify.frontends.cli.output.reply import reply
     from tlaverify.report.document import Document, Suggestion
@@ -50,7 +51,6 @@ def command(
 
 def _demand_module_name(name: str) -> None:
     """Raise UsageProblem if a user's module cannot have this name."""
-    from tlaverify.frontends.cli.config import UsageProblem
     from tlaverify.kernel.diagnostic import DiagnosticError
     from tlaverify.language.semantics.load import library_modules
     from tlaverify.language.syntax.parse import parse_module

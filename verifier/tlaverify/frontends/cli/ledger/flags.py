@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.flags import ConfirmFlags, ReportFlags, option, switch
 
 if TYPE_CHECKING:
@@ -47,7 +48,6 @@ class UpdateFlags(LedgerFlags):
 
 def require_format(formats: Sequence[str], chosen: str) -> None:
     """Raise UsageProblem for a format that the command does not support."""
-    from tlaverify.frontends.cli.config import UsageProblem
 
     if chosen not in formats:
         raise UsageProblem(f"this command cannot print {chosen}", f"formats: {', '.join(formats)}")
@@ -59,7 +59,7 @@ def gate_settings(flags: LedgerFlags) -> Settings:
     Raises UsageProblem if the repository's own settings name a solver's program or another machine.  Such a
     prover could call anything proved.
     """
-    from tlaverify.frontends.cli.config import UsageProblem, find_configuration, read_settings
+    from tlaverify.frontends.cli.config import find_configuration, read_settings
 
     settings, found = read_settings(flags.settings()), find_configuration(Path.cwd().resolve())
     for key in ("portfolio", "solver", "cluster"):

@@ -9,7 +9,8 @@ from typing import TYPE_CHECKING
 from tlaverify.check.session.files import write_atomically
 from tlaverify.check.session.outcome.transcript import Sequents, Transcript
 from tlaverify.check.session.selection.project import Project, open_project
-from tlaverify.frontends.cli.config import Settings, UsageProblem
+from tlaverify.check.session.usage import UsageProblem
+from tlaverify.frontends.cli.config import Settings
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.report.proof_graph import LemmaDiagram
 

@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tlaverify.check.session.module_files import check_module_name, require_generated, write_generated
+from tlaverify.check.session.usage import UsageProblem
 
 if TYPE_CHECKING:
     from tlaverify.models.traces.trace import Trace
@@ -40,7 +41,6 @@ def write_trace(trace: Trace, itf: Path | None, tla: Path | None, extended: str 
 
 def write_file(path: Path, text: str) -> None:
     """Write the file.  Raises UsageProblem if this is impossible."""
-    from tlaverify.frontends.cli.config import UsageProblem
 
     try:
         path.write_text(text, encoding="utf-8")

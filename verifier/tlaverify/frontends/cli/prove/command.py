@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Final
 
+from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.flags import ProofFlags, option, switch
 from tlaverify.frontends.cli.output.reply import reply
 from tlaverify.kernel.structs import replace
@@ -31,7 +32,6 @@ def verify_find(selectors: Sequence[str], flags: FindFlags) -> int:
     from tlaverify.api.documents.prove import prove_document, prove_exit
     from tlaverify.api.proving import collect_proofs, prove_project
     from tlaverify.frontends.cli.check.run import caches_of
-    from tlaverify.frontends.cli.config import UsageProblem
     from tlaverify.frontends.cli.selected import open_selected
     from tlaverify.frontends.cli.solver_options import options_of
     from tlaverify.solvers.schedule.worker_pool import WorkerPool

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tlaverify.check.session.exits import exit_for
+from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.flags import ProofFlags, switch
 from tlaverify.frontends.cli.output.reply import reply
 from tlaverify.kernel.structs import replace
@@ -134,7 +135,6 @@ def _write(module: SelectedModule, found: Sequence[NeededCitations]) -> None:
     """
     from tlaverify.check.session.module_files import edited, replace_file
     from tlaverify.explain.citations.needed import with_citations
-    from tlaverify.frontends.cli.config import UsageProblem
     from tlaverify.language.syntax.parse import parse_module
     from tlaverify.language.syntax.source import Source, source_of
     from tlaverify.search.proof_search.shorten import shorten_proofs

@@ -24,8 +24,9 @@ from tlaverify.check.session.outcome.transcribe import checked
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.selection.find_modules import ModuleFile, find_modules
 from tlaverify.check.session.selection.selectors import PathSelector
+from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.check.run import caches_of
-from tlaverify.frontends.cli.config import Settings, UsageProblem, read_settings
+from tlaverify.frontends.cli.config import Settings, read_settings
 from tlaverify.frontends.cli.diagnoses import list_diagnoses
 from tlaverify.frontends.cli.output.console import Console, make_console
 from tlaverify.frontends.cli.output.reply import asked_for, reply
