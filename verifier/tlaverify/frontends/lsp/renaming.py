@@ -61,10 +61,6 @@ def register_renaming(server: Server) -> None:
         )
 
 
-def _make_refusal(why: str) -> JsonRpcInvalidParams:
-    return JsonRpcInvalidParams(why)
-
-
 def _find_renamable_name(state: ModuleState, position: types.Position) -> Word:
     """The name at a position, if it can be renamed.  Raises an error for the editor if it cannot."""
     word = word_at(text_of(state.text), position)
@@ -78,7 +74,7 @@ def _find_renamable_name(state: ModuleState, position: types.Position) -> Word:
             place = entry.definition.place
         if place is not None and place.path == str(state.path):
             return word
-    raise _make_refusal("only steps and names introduced in this module can be renamed")
+    raise JsonRpcInvalidParams("only steps and names introduced in this module can be renamed")
 
 
 def _name_for_step(state: ModuleState, word: Word, given: str) -> str:
@@ -87,9 +83,9 @@ def _name_for_step(state: ModuleState, word: Word, given: str) -> str:
     level = word.text[: word.text.index(">") + 1]
     name = given if given.startswith("<") else level + given
     if proof is None or not re.fullmatch(rf"{re.escape(level)}\w+", name):
-        raise _make_refusal(f"{given} is not a name for a step of this proof")
+        raise JsonRpcInvalidParams(f"{given} is not a name for a step of this proof")
     if any(name in (step.name, step.alias) for step in proof.children):
-        raise _make_refusal(f"there is already a step {name} in this proof")
+        raise JsonRpcInvalidParams(f"there is already a step {name} in this proof")
     return name
 
 
@@ -109,7 +105,7 @@ def _collect_edits(
     assert state.snapshot is not None and state.snapshot.program is not None
     main = state.snapshot.program.main
     if not _NAME.fullmatch(new) or main.scope.lookup(new) is not None:
-        raise _make_refusal(f"{new} is not a valid name, or is already in use")
+        raise JsonRpcInvalidParams(f"{new} is not a valid name, or is already in use")
     before, after = Workspace(texts.items()), Workspace()
     found: dict[Path, list[types.TextEdit]] = {}
     concerned = [path for path, said in texts.items() if any(w.text == old for w in words(text_of(said)))]
@@ -118,14 +114,14 @@ def _collect_edits(
         text = text_of(said)
         uses = [*_uses(text, old, main.name, path.stem in same)]
         if uses and any(w.text == new for w in words(text)):
-            raise _make_refusal(f"{path.name} has a name {new} already")
+            raise JsonRpcInvalidParams(f"{path.name} has a name {new} already")
         if uses:
             found[path] = edits_of_names(text, dict.fromkeys(uses, new))
         after.edit(path, apply_text_edits(text, found.get(path, ())))
     for path in concerned:
         problems = after.snapshot(path, roots).diagnostics
         if len(problems) > len(before.snapshot(path, roots).diagnostics):
-            raise _make_refusal(f"{path.name} could not be read then: {problems[0].message}")
+            raise JsonRpcInvalidParams(f"{path.name} could not be read then: {problems[0].message}")
     return found
 
 
