@@ -28,7 +28,6 @@ def command(
     ] = None,
 ) -> int:
     """Offer tools to a coding assistant, by the Model Context Protocol.  They write no file."""
-
     served = [_configure_folder(folder) for folder in folders or [Path()]]
     if find_spec("mcp") is None or find_spec("mcp.server.mcpserver") is None:
         raise UsageProblem("verify mcp needs version 2 of the mcp package", "pip install 'tlaverify[mcp]'")

@@ -48,7 +48,6 @@ class UpdateFlags(LedgerFlags):
 
 def require_format(formats: Sequence[str], chosen: str) -> None:
     """Raise UsageProblem for a format that the command does not support."""
-
     if chosen not in formats:
         raise UsageProblem(f"this command cannot print {chosen}", f"formats: {', '.join(formats)}")
 

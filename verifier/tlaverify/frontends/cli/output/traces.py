@@ -41,7 +41,6 @@ def write_trace(trace: Trace, itf: Path | None, tla: Path | None, extended: str 
 
 def write_file(path: Path, text: str) -> None:
     """Write the file.  Raises UsageProblem if this is impossible."""
-
     try:
         path.write_text(text, encoding="utf-8")
     except OSError as problem:
