@@ -48,10 +48,23 @@ class CheckSelection(Struct, frozen=True):
     left_out: Sequence[InductiveRecord] = ()
 
     def judge_selectors(self, project: Project) -> Project:
-        """Give the project an error for each selector that matches neither a theorem nor a model."""
+        """Give the project an error for each selector that matches neither a theorem nor a model.
+
+        It also gets one if there is nothing to check, so that such a report does not look like a success.
+        """
         project = _accept_selectors(project, set(self.with_models))
-        others: list[ModelRecord | InductiveRecord] = [*self.models, *self.tables]
-        return _with_selection_errors(project, self.keywords, self.only, others, self.unmatched)
+        kind = "no proof" if self.only == "proofs" else "no TLC model"
+        messages = [f"{text!r} selects {kind}" for text in self.unmatched]
+        has_errors = any(d.severity == "error" for d in project.diagnostics)
+        has_proofs = any(theorem.ids for module in project.modules for theorem in module.theorems)
+        if not (messages or has_errors or has_proofs):
+            if self.keywords:
+                messages = [f"no theorem or step matches -k {self.keywords!r}"]
+            elif not (self.models or self.tables):
+                messages = [f"no {self.only or 'proofs or TLC models'} were found"]
+        errors = (Diagnostic("nothing-selected", message) for message in messages)
+        unmatched = (*project.unmatched, *self.unmatched)
+        return replace(project, diagnostics=(*project.diagnostics, *errors), unmatched=unmatched)
 
 
 def select_paths(
@@ -167,25 +180,3 @@ def _accept_selectors(project: Project, with_models: set[str]) -> Project:
         diagnostics=tuple(d for d in project.diagnostics if d.message not in messages),
         unmatched=tuple(text for text in project.unmatched if text not in with_models),
     )
-
-
-def _with_selection_errors(
-    project: Project,
-    keywords: str | None,
-    only: str | None,
-    files: Sequence[ModelRecord | InductiveRecord],
-    unmatched: Sequence[str],
-) -> Project:
-    """Add an error if there is nothing to check, so that such a report does not look like a success."""
-    kind = "no proof" if only == "proofs" else "no TLC model"
-    messages = [f"{text!r} selects {kind}" for text in unmatched]
-    has_errors = any(d.severity == "error" for d in project.diagnostics)
-    has_proofs = any(theorem.ids for module in project.modules for theorem in module.theorems)
-    unmatched = (*project.unmatched, *unmatched)
-    if not (messages or has_errors or has_proofs):
-        if keywords:
-            messages = [f"no theorem or step matches -k {keywords!r}"]
-        elif not files:
-            messages = [f"no {only or 'proofs or TLC models'} were found"]
-    errors = (Diagnostic("nothing-selected", message) for message in messages)
-    return replace(project, diagnostics=(*project.diagnostics, *errors), unmatched=unmatched)
