@@ -73,11 +73,12 @@ class Costs:
     def enter_instance(self, instance: GroundInstance, body: Expr, is_free: bool) -> list[Expr]:
         """Returns the subexpressions that are new.  If the instance is free, they count as the problem's."""
         sources, new = self._list_sources(instance), list[Expr]()
-        for witness in () if instance.terms else self._list_witnesses(instance):
-            self._witnesses.add(witness)
-            self._set(
-                witness, frozenset() if is_free else sources | {_make_source(witness, sources, _WITNESS)}
-            )
+        if not instance.terms:  # several witnesses are the fields of one record, and count as one
+            witnesses = self._list_witnesses(instance)
+            own = sources if is_free else sources | {_make_source(witnesses[0], sources, _WITNESS)}
+            self._witnesses.update(witnesses)
+            for witness in witnesses:
+                self._set(witness, own)
         # An axiom speaks of both ends of each sequence, whether they matter or not.
         is_axiom = bool(self._quantifiers[instance.atom.name].trigger)
         self._enter(body, None if is_free else sources, None if is_axiom else instance.terms, new)

@@ -37,7 +37,7 @@ _SLACK: Final = 1
 """A round also adds the instances that cost so much more than the cheapest.  That saves rounds."""
 _DOUBT: Final = 10
 """An instance that seldom helps waits until witnesses and functions have been nested a few times."""
-_FAIR_SHARE: Final = 4
+_FAIR_SHARE: Final = 8
 """So many instances of a quantifier make its next one cost more, so that no hypothesis takes all the time."""
 _UNITS_PER_STEP: Final = 8
 """Z3's resource units that take as long as one of our steps."""
