@@ -7,7 +7,7 @@ reason for it excludes all counterexamples of the same action, so the search max
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Callable, Container, Iterator, Sequence
 from functools import cache, partial, reduce
 from itertools import accumulate, chain, islice
 from operator import and_, or_
@@ -15,6 +15,7 @@ from typing import Final
 
 from msgspec import Struct
 
+from tlaverify.induction.evidence.splicing import Spliced
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.structs import replace
@@ -217,10 +218,12 @@ def _state_clause(cube: _Cube) -> Term:
 
 
 class ClauseMiner:
-    """Finds clauses that are true in the evidence, and in the states of further ``tests``."""
+    """Finds clauses for which ``refute`` knows no reachable state in which they are false."""
 
-    def __init__(self, tables: ScopeTables, vocabulary: LiteralSet, tests: Sequence[Walks]) -> None:
-        self._tables, self._vocabulary, self._tests = tables, vocabulary, tests
+    def __init__(
+        self, tables: ScopeTables, vocabulary: LiteralSet, refute: Callable[[Term], Spliced | None]
+    ) -> None:
+        self._tables, self._vocabulary, self._refute = tables, vocabulary, refute
         self._definitions = tables.evidence[0].instance.system.definitions
 
     def find_excluding(
@@ -288,15 +291,10 @@ class ClauseMiner:
         refuted: dict[ScopeTable, None] = {}
         clauses = ((cube, clause) for cube in cubes if (clause := _state_clause(cube)) not in banned)
         for cube, clause in islice(clauses, _MAX_RESULTS):
-            against = (
-                (w, s)
-                for w in (*self._tables.evidence, *self._tests)
-                if (s := w.find_counterexample(clause)) is not None
-            )
-            if (row := next(against, None)) is None:
+            if (against := self._refute(clause)) is None:
                 found.setdefault(clause, cube.excluded)
             else:
-                cube.table.add_state(*row)
+                cube.table.add_state(against.walks, against.state)
                 refuted[cube.table] = None
         return list(refuted)
 

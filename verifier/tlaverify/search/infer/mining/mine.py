@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from functools import cached_property
+from functools import cache, cached_property, partial
 from itertools import chain, islice, product
 from typing import Final
 
-from tlaverify.induction.evidence.splicing import Splicer
+from tlaverify.induction.evidence.splicing import Spliced, Splicer
 from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Bind, Binder, Term, builtin, is_builtin
@@ -38,10 +38,18 @@ class Mine:
         self.paths: Final = Paths(evidence)
         self.splicer: Final = Splicer(evidence, list_numerals(goals, self.system))
         self._goals, self._written = goals, written
+        self._find_counterexample = cache(Walks.find_counterexample)  # the same candidates come up again
 
     def is_true(self, formula: Term) -> bool:
         """Whether the formula is true in all known reachable states."""
-        return all(walks.find_counterexample(formula) is None for walks in self.evidence)
+        return self.find_refuting(formula) is None
+
+    def find_refuting(self, formula: Term, further: bool = False) -> Spliced | None:
+        """A reachable state in which the formula is not true; with ``further``, also in further walks."""
+        for walks in [*self.evidence, *(self._further_walks if further else ())]:
+            if (state := self._find_counterexample(walks, formula)) is not None:
+                return Spliced(walks, state)
+        return None
 
     @cached_property
     def written(self) -> list[Term]:
@@ -79,13 +87,14 @@ class Mine:
         return is_builtin(formula, "\\in") and is_builtin(unfold_head(formula.args[1], self.system.own), "..")
 
     @cached_property
-    def further_walks(self) -> list[Walks]:
+    def _further_walks(self) -> list[Walks]:
         """More states, for guesses that have been fitted to the evidence."""
         return [walks.walk_further(WALK_SHARE) for walks in self.evidence]
 
     @cached_property
     def clauses(self) -> ClauseMiner:
-        return ClauseMiner(self._tables, LiteralSet(self._tables, self._goals), self.further_walks)
+        literals = LiteralSet(self._tables, self._goals)
+        return ClauseMiner(self._tables, literals, partial(self.find_refuting, further=True))
 
 
 def split_universal(formula: Term) -> Iterator[Term]:

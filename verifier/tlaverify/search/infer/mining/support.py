@@ -52,7 +52,6 @@ class SupportSearch(Generic[Oracle]):
     """The one loop that chooses lemmas.  The methods raise OutOfTime, and one of TOO_LARGE.
 
     list_extra  returns what the prover may need for a row, although no counterexample calls for it.
-    premises  the candidates that have excluded a counterexample.
     banned    the formulas that are false, too large, or too hard for the prover.
     deadline  for ``get_seconds_spent``, without the ``preparation`` of the conjectures, which serves all
               goals.
@@ -64,13 +63,18 @@ class SupportSearch(Generic[Oracle]):
         self.mine, self.oracle, self._list_extra = mine, oracle, list_extra
         self.banned: Final[set[Term]] = set()
         self.deadline = self.preparation = 0.0
-        self.premises: dict[Term, None] = {}
+        self._mined: dict[Term, None] = {}
+        self._read: dict[Term, None] = {}
         self._counterexamples: dict[Term, list[Spliced]] = {}
         self._hopeless: dict[Supply, set[Term]] = {supply: set() for supply in Supply}
         self._supply = Supply.NOTHING
-        self._tests = mine.evidence
         self._reached: list[Spliced] = []
         """Reachable states that the walks have missed."""
+
+    @property
+    def premises(self) -> dict[Term, None]:
+        """The candidates that have excluded a counterexample.  Those of one supply would mislead another."""
+        return self._read if self._supply is Supply.PREDECESSORS else self._mined
 
     def find_support(self, goals: Sequence[Term], proved: Sequence[Term], supply: Supply) -> Support | None:
         """The rows of an invariant with these goals, apart from the proved ones; None if there is none."""
@@ -179,7 +183,6 @@ class SupportSearch(Generic[Oracle]):
     def _read_backwards(self, state: Spliced, target: Term, actions: Sequence[int]) -> list[Term]:
         """Clauses from the guards and the assignments of these actions."""
         system, found = self.mine.system, list[Term]()
-        self._tests = [*self.mine.evidence, *self.mine.further_walks]
 
         def is_true_in_time(clause: Term) -> bool:
             self._check_deadline()  # with quorums in its guards, one clause may take a second
@@ -197,16 +200,12 @@ class SupportSearch(Generic[Oracle]):
                 else:  # the target is false after the next step, and so are many guesses like it
                     successors = reachable.walks.list_successors(reachable.state, action) or ()
                     self._reached += (Spliced(reachable.walks, successor) for successor in successors)
-        for supply in (Supply.NOTHING, Supply.CLAUSES):  # such a lemma needs more of its kind
-            self._hopeless[supply].update(clause for clause in found if clause not in self.premises)
         return found
 
     def _find_refuting(self, formula: Term) -> Spliced | None:
         """A reachable state in which the formula is not true."""
-        for walks in self._tests:
-            if (state := walks.find_counterexample(formula)) is not None:
-                return Spliced(walks, state)
-        return next((known for known in self._reached if not known.walks.test(formula)(known.state)), None)
+        missed = (known for known in self._reached if not known.walks.test(formula)(known.state))
+        return self.mine.find_refuting(formula, self._supply is Supply.PREDECESSORS) or next(missed, None)
 
     def _is_true(self, formula: Term) -> bool:
         return self._find_refuting(formula) is None

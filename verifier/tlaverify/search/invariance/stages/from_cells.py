@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from contextlib import suppress
 from itertools import chain
 from math import inf
@@ -33,7 +34,11 @@ _SECONDS: Final = 4.0
 """After so many nominal seconds, a goal gets no further proposal."""
 _MAX_WASTE: Final = 5.0
 """After so many without a proof, the other goals of the model skip this source."""
-_BACKWARDS: Final = "backwards"
+_SLICE: Final = 1.0
+"""The nominal seconds that a supply gets before the other.  If it has the lemmas, it mostly needs less."""
+_ROUNDS: Final = (Cost.WRITTEN, [Supply.NOTHING]), (Cost.PROOF, [Supply.CLAUSES, Supply.PREDECESSORS])
+"""The cost of each round, and its supplies.  Only the time of the first one counts for ``_MAX_WASTE``."""
+_BACKWARDS: Final = Supply.PREDECESSORS.name
 _MANY_VARIABLES: Final = 15
 """With more, the conjectures take seconds, which no goal should wait for only because of the types."""
 CELLS: Final = "cells"
@@ -47,8 +52,8 @@ def propose_from_cells(run: InferenceRun) -> Proposals[None]:
         return
     # Small goals go first, because the others often need them as lemmas.
     share = len(variables_in(run.problem.searched, system.definitions)) / max(1, len(system.variables))
-    for is_second_round in (False, True):
-        pause(share + (Cost.PROOF if is_second_round else Cost.WRITTEN))
+    for cost, supplies in _ROUNDS:
+        pause(share + cost)
         yield from propose_proved_conjuncts(run)
         if shared.wasted.get(CELLS, 0.0) > _MAX_WASTE * run.budget:
             return
@@ -56,25 +61,35 @@ def propose_from_cells(run: InferenceRun) -> Proposals[None]:
         try:
             with suspend_checkpoints():
                 if search := find_search(run):
-                    yield from _take_turn(run, search, is_second_round)
+                    yield from _take_turn(run, search, supplies)
         except TOO_LARGE:
             shared.note_waste(CELLS, inf)
 
 
-def _take_turn(run: InferenceRun, search: CircuitSupport, is_second_round: bool) -> Proposals[None]:
+def _take_turn(run: InferenceRun, search: CircuitSupport, supplies: Sequence[Supply]) -> Proposals[None]:
+    """Nothing tells which supply has the lemmas, so the one that has wasted less gets the next slice."""
     for walks in search.mine.evidence:
         walks.check(run.problem.goal)
-    began = get_seconds_spent() - search.preparation
-    search.deadline = began + _SECONDS
-    with suppress(OutOfTime):
-        supply = Supply.CLAUSES if is_second_round else Supply.NOTHING
-        if not _has_hard_types(run, search):
-            yield from _revise_until_proved(run, search, supply)
-        if _has_hard_types(run, search):
-            yield from _propose_without_hard_types(run, search, supply)
-    run.shared.note_waste(CELLS, get_seconds_spent() - search.preparation - began)
-    if is_second_round:
-        yield from _read_backwards(run, search)
+    wasted, spent = run.shared.wasted, dict.fromkeys(supplies, 0.0)
+    limits = dict.fromkeys(supplies, _SECONDS)
+    # There is always another predecessor, so all goals together may waste only one turn on them.
+    limits[Supply.PREDECESSORS] = _SECONDS * max(1, run.budget) - wasted.get(_BACKWARDS, 0.0)
+    while active := [supply for supply in supplies if spent[supply] < limits[supply]]:
+        supply = min(active, key=lambda one: wasted.get(one.name, 0.0))
+        began, left = get_seconds_spent() - search.preparation, limits[supply] - spent[supply]
+        # The slices grow, because each begins with the rows of the one before.
+        search.deadline = began + (min(left, max(_SLICE, spent[supply])) if active[1:] else left)
+        earlier = wasted.pop(supply.name, 0.0)  # a proof ends this generator, and so clears the account
+        with suppress(OutOfTime):
+            if not _has_hard_types(run, search):
+                yield from _revise_until_proved(run, search, supply)
+            if supply is not Supply.PREDECESSORS and _has_hard_types(run, search):
+                yield from _propose_without_hard_types(run, search, supply)
+            limits[supply] = 0
+        seconds = get_seconds_spent() - search.preparation - began
+        spent[supply] += seconds
+        run.shared.note_waste(supply.name, earlier + seconds)
+    run.shared.note_waste(CELLS, spent[supplies[0]])
 
 
 def _propose_without_hard_types(run: InferenceRun, search: CircuitSupport, supply: Supply) -> Proposals[None]:
@@ -85,20 +100,6 @@ def _propose_without_hard_types(run: InferenceRun, search: CircuitSupport, suppl
     support = search.find_support([goal], run.shared.proved.statements, supply) or {}
     if lemmas := search.list_rows([goal], support)[1:]:
         yield from propose_own_types(run, lemmas)
-
-
-def _read_backwards(run: InferenceRun, search: CircuitSupport) -> Proposals[None]:
-    """There is always another predecessor, so all goals together may waste only one turn on this."""
-    seconds = _SECONDS * max(1, run.budget) - run.shared.wasted.get(_BACKWARDS, 0.0)
-    if seconds <= 0:
-        return
-    search.premises.clear()  # they have led to no proof, so some of them are true only by chance
-    began = get_seconds_spent()
-    search.deadline = began - search.preparation + seconds
-    with suppress(OutOfTime):
-        if not _has_hard_types(run, search):
-            yield from _revise_until_proved(run, search, Supply.PREDECESSORS)
-    run.shared.note_waste(_BACKWARDS, get_seconds_spent() - began)
 
 
 def _has_hard_types(run: InferenceRun, search: CircuitSupport) -> bool:
