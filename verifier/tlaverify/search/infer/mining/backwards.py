@@ -15,28 +15,32 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import islice
 from typing import Final, NamedTuple
 
-from tlaverify.kernel.binders import forall, fresh, open_bind
+from tlaverify.kernel.binders import exists, forall, fresh, instantiate, open_bind
 from tlaverify.kernel.mentions import mentions_next, variables_in
-from tlaverify.kernel.rewrite import map_children, replace_terms, subterms
+from tlaverify.kernel.rewrite import map_children, replace_terms, substitute, subterms
 from tlaverify.kernel.term import (
     Apply,
     Bind,
     Binder,
     Bound,
     Kind,
-    Str,
+    Num,
     Term,
     builtin,
     conjunction,
+    disjunction,
     is_builtin,
     is_builtin_of,
     negation,
     ref,
 )
+from tlaverify.models.evaluate.evaluate import Interpretation, evaluate
+from tlaverify.models.evaluate.values import Boolean
 from tlaverify.models.systems.system import Action, TransitionSystem
 from tlaverify.models.systems.unfold import components, unfold_head
 from tlaverify.search.shortening.simplify import simplify_lemma
 
+_CHOICES: Final = ("IF", "CASE")
 _MAX_CUBES: Final = 32
 """The cases of an action, and of a formula after it.  Their number can grow exponentially."""
 _MAX_VARIABLES: Final = 2
@@ -96,7 +100,9 @@ def list_predecessors(formula: Term, action: Action, system: TransitionSystem) -
             continue
         violation = negation(_substitute(formula, values, system))
         for cube in islice(_list_cubes(violation, system), _MAX_CUBES):
-            yield guard.conjoin(cube).eliminate_variables()
+            bounds, literals = guard.conjoin(cube).eliminate_variables()
+            if not any(negation(literal) in literals for literal in literals):
+                yield Cube(bounds, literals)
 
 
 def generalise(cube: Cube, is_true: Callable[[Term], bool]) -> Iterator[Term]:
@@ -131,17 +137,50 @@ def _list_cubes(formula: Term, system: TransitionSystem) -> Iterator[Cube]:
         for part in head.args:
             yield from _list_cubes(sign(part), system)
     elif isinstance(head, Bind) and head.binder is (Binder.FORALL if is_negated else Binder.EXISTS):
-        bounds, body = open_bind(head)
-        yield from (Cube(tuple(bounds)).conjoin(cube) for cube in _list_cubes(sign(body), system))
+        (first, *others), body = open_bind(head)
+        yield from _list_witnesses(first, exists(others, sign(body)), system)
     elif choice := _find_choice(head):
-        test, then, otherwise = choice.args
-        for condition, value in ((test, then), (negation(test), otherwise)):
+        for condition, value in _list_arms(choice):
             yield from _list_product([condition, sign(replace_terms(head, {choice: value}))], system)
-    elif is_builtin(head, "=") and all(isinstance(side, Str) for side in head.args):
-        if (head.args[0] == head.args[1]) != is_negated:
-            yield Cube()
-    else:
+    elif (truth := _decide(head)) is None:
         yield Cube((), (sign(head),))
+    elif truth != is_negated:
+        yield Cube()
+
+
+def _list_witnesses(bound: Bound, body: Term, system: TransitionSystem) -> Iterator[Cube]:
+    r"""The cubes of ``\E bound : body``.  What a domain says about the state becomes literals."""
+    symbol, domain = bound.symbol, bound.domain and unfold_head(bound.domain, system.own)
+    cases: list[tuple[Term, Term]] = []
+    if domain is not None and (domain.free or variables_in(domain, system.definitions)):
+        if isinstance(domain, Bind) and domain.binder is Binder.FILTER and domain.bounds[0].domain:
+            cases = [(instantiate(domain, [ref(symbol)]), domain.bounds[0].domain)]
+        elif is_builtin(domain, "\\cup"):
+            cases = [(builtin("TRUE"), part) for part in domain.args]
+        elif is_builtin_of(domain, _CHOICES):
+            cases = _list_arms(domain)
+        elif is_builtin(domain, "{}"):
+            yield from _list_cubes(disjunction([substitute(body, {symbol: e}) for e in domain.args]), system)
+            return
+    for condition, part in cases:
+        yield from _list_witnesses(Bound(symbol, part), conjunction([condition, body]), system)
+    if not cases:
+        yield from (Cube((bound,)).conjoin(cube) for cube in _list_cubes(body, system))
+
+
+def _list_arms(choice: Apply) -> list[tuple[Term, Term]]:
+    """The conditions and values of an IF or a CASE."""
+    tests, values = choice.args[:-1:2], choice.args[1::2]
+    other = [(negation(disjunction(tests)), choice.args[-1])] if len(choice.args) % 2 else []
+    return [*zip(tests, values, strict=True), *other]
+
+
+def _decide(atom: Term) -> bool | None:
+    """The value of an atom such as ``3 + 1 = 5``, which is what an assignment leaves of a test of a label."""
+    if atom.free or any(isinstance(t, Apply) and t.op.kind is not Kind.BUILTIN for t in subterms(atom)):
+        return None
+    value = evaluate(atom, Interpretation())
+    return value.value if isinstance(value, Boolean) else None
 
 
 def _list_product(parts: Sequence[Term], system: TransitionSystem) -> Iterator[Cube]:
@@ -153,8 +192,8 @@ def _list_product(parts: Sequence[Term], system: TransitionSystem) -> Iterator[C
 
 
 def _find_choice(atom: Term) -> Apply | None:
-    """An IF in the atom that no binder of the atom concerns."""
-    choices = (term for term in subterms(atom) if is_builtin(term, "IF"))
+    """An IF or CASE in the atom that no binder of the atom concerns."""
+    choices = (term for term in subterms(atom) if is_builtin_of(term, _CHOICES))
     return next((term for term in choices if all(symbol.is_fresh for symbol in term.free)), None)
 
 
@@ -175,7 +214,7 @@ def _read_assignments(step: Cube, system: TransitionSystem) -> tuple[Cube, dict[
             if is_builtin(literal, "\\in"):
                 guard = guard.conjoin(Cube((Bound(element := fresh("new"), value),)))
                 value = ref(element)
-            values[primed.args[0]] = value
+            values[primed.args[0]] = _read_parts(value, system)
     return guard, {variable: value for variable, value in values.items() if value != variable}
 
 
@@ -189,6 +228,11 @@ def _substitute(term: Term, values: Mapping[Term, Term], system: TransitionSyste
     return _read_over_write(inner, system)
 
 
+def _read_parts(term: Term, system: TransitionSystem) -> Term:
+    """The second clause of an EXCEPT reads what the first has written."""
+    return _read_over_write(map_children(term, lambda part: _read_parts(part, system)), system)
+
+
 def _read_over_write(term: Term, system: TransitionSystem) -> Term:
     """Let the term look into the value that an action has built, so that its cases become literals."""
     if is_builtin(term, "APPLY"):
@@ -200,12 +244,10 @@ def _read_over_write(term: Term, system: TransitionSystem) -> Term:
             old, changed, value = function.args
             other = _read_over_write(builtin("APPLY", old, key), system)
             return value if key == changed else builtin("IF", builtin("=", key, changed), value, other)
+        if is_builtin(function, "<<>>") and isinstance(key, Num) and 0 < key.value <= len(function.args):
+            return function.args[key.value - 1]
         if is_builtin(function, "REC") and key in function.args[::2]:
             return function.args[2 * function.args[::2].index(key) + 1]
     if is_builtin(term, "\\in") and is_builtin(term.args[1], "\\cup"):
         return builtin("\\/", *(builtin("\\in", term.args[0], part) for part in term.args[1].args))
-    if isinstance(term, Bind) and term.binder is Binder.FORALL and len(term.bounds) == 1:
-        (bound,), body = open_bind(term)
-        if is_builtin(bound.domain, "\\cup"):
-            return conjunction([forall([Bound(bound.symbol, part)], body) for part in bound.domain.args])
     return term
