@@ -6,6 +6,7 @@ The pre-image of a goal under an action consists of such terms, so its lemmas of
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import starmap
 from typing import Final
 
 from tlaverify.induction.problem.counting import list_counted_sets
@@ -32,6 +33,7 @@ def list_written_terms(
     every = paths.every
     known, keys = {path.term for path in every}, {bound for path in every for bound in path.scope}
     texts = [*goals, *(action.closed for action in system.actions)]
+    numbers = [path for path in every if path.values and all(isinstance(v, int) for _, v in path.values)]
     found: dict[Term, None] = {}
     margins: dict[Term, None] = {}  # constants such as timeouts, which are added to the state
     for term, domains in walk(texts, system.own, lambda _: True, lambda _: True):
@@ -43,12 +45,19 @@ def list_written_terms(
                     if isinstance(a, Apply) and a.op in system.constants and not a.args
                 )
             )
+        if is_builtin(term, "=") and is_builtin(remainder := term.args[0], "%"):
+            # A guard asks whether a version is even, but the lemma may be about a copy of it.
+            unit = units.infer_unit(remainder.args[0], starmap(Bound, domains.items()))
+            copies = (path.term for path in numbers if units.infer_unit(path.term, path.scope) is unit)
+            if not remainder.args[1].free and not term.args[1].free:
+                found |= {
+                    builtin("=", builtin("%", c, remainder.args[1]), term.args[1]): None for c in copies
+                }
         if (
             _is_small_value(term, system)
             and (renamed := _rename_to_keys(term, domains, paths, keys)) is not None
         ):
             found[renamed] = None
-    numbers = [path for path in every if path.values and all(isinstance(v, int) for _, v in path.values)]
     shifted = [
         builtin("+", path.term, margin)
         for margin in margins
