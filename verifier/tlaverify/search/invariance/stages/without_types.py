@@ -13,7 +13,7 @@ from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.finiteness import IS_FINITE
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.problem import Problem
-from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Symbol, Term, conjunction, is_builtin, ref
@@ -63,14 +63,19 @@ def propose_with_domains(
 
 
 def _list_types(mine: Mine, variables: Collection[Symbol]) -> Iterator[Term]:
-    """The type of each variable that gets no value from others.  Of the rest, only what is a sequence."""
+    """The type of each variable that gets no value from others.  Of the rest, only what is a sequence.
+
+    If an action edits an element, as in ``[m EXCEPT !.read = TRUE]``, the fields of records matter, too.
+    """
+    terms, definitions = reached_subterms([mine.system.next], mine.system.own), mine.system.definitions
+    edits = any(is_builtin(t, "EXCEPT") and not variables_in(t.args[0], definitions) for t in terms)
     for variable in variables:
         root = mine.paths.roots[variable]
         if get_dependencies(mine.system).reach([variable]).issubset(variables):
             yield from root.list_type_facts()[-1:]
         else:
             shapes = (path.shape for path in root.list_descendants() if path.shape)
-            yield from (shape for shape in shapes if any(is_builtin(t, "Seq") for t in subterms(shape)))
+            yield from (s for s in shapes if edits or any(is_builtin(t, "Seq") for t in subterms(s)))
 
 
 def list_counted_variables(formula: Term, system: TransitionSystem) -> list[Term]:
