@@ -14,6 +14,7 @@ its requirements.
 from __future__ import annotations
 
 import argparse
+import compileall
 import csv
 import json
 import math
@@ -157,6 +158,7 @@ def run_mypyvy(name: str, folder: Path, limit: float, python: str) -> tuple[bool
         str(example),
     ]
     with tempfile.TemporaryDirectory() as scratch:
+        compileall.compile_dir(home / "src", quiet=2)  # or each start may take twice as long
         process = subprocess.Popen(command, cwd=scratch, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         _, status, usage = os.wait4(process.pid, 0)
     process.returncode = os.waitstatus_to_exitcode(status)

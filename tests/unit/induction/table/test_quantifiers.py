@@ -108,6 +108,12 @@ def test_a_chain_leads_through_quorums_and_records(ask: Ask) -> None:
     assert run(command) != 0
 
 
+def test_an_unbounded_variable_gets_an_instance(ask: Ask) -> None:
+    theorem = r"THEOREM ASSUME NEW F(_), NEW P(_), NEW a, \A x : F(x) = x, \A x : P(F(x)) PROVE P(a) OBVIOUS"
+    Path("Open.tla").write_text(f"---- MODULE Open ----\n{theorem}\n====", encoding="utf-8")
+    assert run(["check", "Open.tla", "--encoding", "instantiated", "--jobs", "1", "--no-cache"]) == 0
+
+
 def test_a_boolean_variable_gets_an_instance(ask: Ask) -> None:
     theorem = r"THEOREM ASSUME NEW P(_), NEW Q, \A b \in BOOLEAN : P(b) => Q, P(TRUE) PROVE Q OBVIOUS"
     Path("Flag.tla").write_text(f"---- MODULE Flag ----\n{theorem}\n====", encoding="utf-8")

@@ -103,7 +103,8 @@ class Matcher:
             atom = _choose_source(quantifier, parts, unset)
             own = [variable for variable in unset if variable in atom.args] if atom else unset[:1]
             atoms = [atom] if atom else []
-            if (atom is None or rank(atom, True)) and own[0].sort == smt.U and not quantifier.trigger:
+            is_set = own[0].sort == smt.U and rank(atom or body, True) > 0  # a quantifier reads it
+            if is_set and not quantifier.trigger:
                 atoms += _list_uses(quantifier, own)
             if atoms:
                 source: _Reader = partial(_chain, [self._compile_source(a, own, unset, slots) for a in atoms])

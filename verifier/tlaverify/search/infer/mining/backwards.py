@@ -12,6 +12,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import cache
 from itertools import islice
 from typing import Final, NamedTuple
 
@@ -230,7 +231,12 @@ def _substitute(term: Term, values: Mapping[Term, Term], system: TransitionSyste
 
 def _read_parts(term: Term, system: TransitionSystem) -> Term:
     """The second clause of an EXCEPT reads what the first has written."""
-    return _read_over_write(map_children(term, lambda part: _read_parts(part, system)), system)
+
+    @cache  # each clause mentions the one before several times
+    def read(part: Term) -> Term:
+        return _read_over_write(map_children(part, read), system)
+
+    return read(term)
 
 
 def _read_over_write(term: Term, system: TransitionSystem) -> Term:

@@ -49,7 +49,8 @@ def list_written_terms(
             # A guard asks whether a version is even, but the lemma may be about a copy of it.
             unit = units.infer_unit(remainder.args[0], starmap(Bound, domains.items()))
             copies = (path.term for path in numbers if units.infer_unit(path.term, path.scope) is unit)
-            if not remainder.args[1].free and not term.args[1].free:
+            numerals = remainder.args[1], term.args[1]
+            if all(not t.free and level_of(t, system.definitions) <= Level.STATE for t in numerals):
                 found |= {
                     builtin("=", builtin("%", c, remainder.args[1]), term.args[1]): None for c in copies
                 }
