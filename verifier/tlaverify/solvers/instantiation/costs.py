@@ -107,6 +107,7 @@ class Costs:
         for argument in e.args:
             self._enter(argument, sources, chosen, new)
         new.append(e)
+        # The encoder's own symbols end in "!".  Of those, only application and membership look something up.
         is_lookup = e.name in ("app!", "in!") or not ("!" in e.name or e.name in self._quantifiers)
         if chosen is not None and e.op is smt.APPLY and is_lookup:
             arguments = (a.args[0] if a.name == "i2u!" else a for a in e.args)

@@ -41,7 +41,7 @@ class Matcher:
 
     def __init__(self, problem: GroundProblem, classes: Classes, structure: Structure) -> None:
         self._quantifiers, self._classes, self._structure = problem.quantifiers, classes, structure
-        self._goals: Final = [goal.name for goal in problem.assertions[-1:]]
+        self._goals: Final = [goal.name for goal in problem.assertions[-1:]]  # the goal is asserted last
         self._joins: Final[dict[tuple[str, bool], list[_Stage]]] = {}
         self._probes: Final[dict[str, list[_Reader]]] = {}
         self._blind: Final[set[str]] = set()
@@ -72,9 +72,8 @@ class Matcher:
             own = [e for e in terms if e.op is smt.APPLY and not _is_about_types(e) and not rank(e, True)]
             atoms = [e for e in terms if e.name in self._quantifiers]
             wanted = own + atoms if own and has_numbers else []
-            if (
-                quantifier.trigger
-            ):  # a hypothesis about all elements of a set may need one that no formula names
+            # A hypothesis about all elements of a set may need one that no formula names, but seldom does.
+            if quantifier.trigger:
                 wanted = [term for term in quantifier.trigger if term.name == "in!"]
             self._probes[name] = [self._compile_existence(e, _number(quantifier)) for e in wanted]
         probes = self._probes[name]
@@ -110,9 +109,8 @@ class Matcher:
                 source: _Reader = partial(_chain, [self._compile_source(a, own, unset, slots) for a in atoms])
             else:
                 domain = self._structure.domains[self._classes.of_variable(quantifier, own[0])]
-                default = (
-                    [0] if own[0].sort == smt.INT else []
-                )  # ``\E n \in Nat`` may be all that has numbers
+                # A goal ``\E n \in Nat`` needs a candidate even if the problem has no other number.
+                default = [0] if own[0].sort == smt.INT else []
                 source = partial(lambda values, default, _: zip(values or default), domain, default)
                 if own[0].sort == smt.U and not quantifier.trigger:
                     self._blind.add(quantifier.name)

@@ -93,10 +93,9 @@ class InstanceSearch:
                 is_constructor = trigger.sort != smt.BOOL or trigger.name == "isint!"
                 if is_constructor and set(trigger.args) == set(own.bound):
                     self._axioms[trigger.name].append(assertion)
-        self._add_axioms(
-            [term for own in self._problem.assertions for term in self._costs.enter_assertion(own)]
-        )
-        for goal in self._problem.assertions[-1:]:
+        terms = [term for own in self._problem.assertions for term in self._costs.enter_assertion(own)]
+        self._add_axioms(terms)
+        for goal in self._problem.assertions[-1:]:  # the negated goal is asserted last
             if goal.op is smt.NOT:
                 self._name_witnesses(goal.args[0])
 
