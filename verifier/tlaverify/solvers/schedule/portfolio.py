@@ -15,7 +15,7 @@ A portfolio is a TOML file:
     seed = 1                      # added to the run's seed
     after_budget = true           # only if an earlier query has used up its budget, or all passes say this
     extra = true                  # it has a total of its own; a trial leaves it out
-    restarts = 2                  # repeat a query that runs out, with the next seed and twice the budget
+    restarts = 2                  # repeat a query that runs out, with the next seed; the pass has no total
 """
 
 from __future__ import annotations

@@ -414,12 +414,14 @@ class PortfolioRun:
         # The time of a search for models has a heavy tail, so several short ones succeed more often.
         for _ in range(step.restarts):
             if answer is not None and answer[0].cause is Cause.BUDGET:
-                step = replace(step, seed=step.seed + 1, budget=2 * step.budget)
+                step = replace(step, seed=step.seed + 1)
                 answer = self._run(step, query, mark)
         return answer
 
     def _seconds_for(self, step: Pass) -> float | None:
         """The nominal seconds for the next query of the pass; None if too few are left."""
+        if step.restarts:  # it ends at its first failure; a total would let one unlucky case starve the rest
+            return step.budget
         left = self.tools.plan.portfolio.total - self.spent - self.written
         least = min(step.budget, _MIN_BUDGET)  # a pass with a small budget of its own still runs
         if not self.spent:  # the first query is run, whatever its length

@@ -210,9 +210,9 @@ class VacuityCheck:
         while facts:
             wanted = [*nonempty, *facts]
             example = replace(context, hypotheses=tuple(wanted))
-            if has_example(example, self._options, self._pool) or has_instance([*nonempty.values()]):
+            if has_example(example, self._options, self._pool) or self._has_small_model(example):
                 break
-            if self._has_small_model(example):
+            if has_instance([*nonempty.values()]):  # this comes last, as it may list many relations in vain
                 break
             thoroughly = not self._ask(context, wanted, thoroughly=False).proved
             if thoroughly and self._is_brief:
