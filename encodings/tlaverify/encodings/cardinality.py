@@ -4,7 +4,8 @@ Before: ``Cardinality(P)``, ``Cardinality(S)`` and ``P \\subseteq S`` occur in t
 After:  ``IsFiniteSet(S) /\\ P \\subseteq S => IsFiniteSet(P) /\\ Cardinality(P) <= Cardinality(S)`` is added.
 
 Each formula is an instance of a theorem of ImplicitLemmas.  Formulas are only made for a few sets: those
-whose cardinality or finiteness occurs in the sequent, and their parts.
+whose cardinality or finiteness occurs in the sequent, and their parts.  If a quantifier measures the sets
+inside a value, then also for the sets that an equation stores.
 """
 
 from __future__ import annotations
@@ -68,6 +69,9 @@ def cardinality_facts(
     """
     hypotheses = (*known, *more)
     statements = (goal, *hypotheses)
+    if any(map(_measures_parts, statements)):
+        for s in islice(dict.fromkeys(_stored(known)), _MAX_SETS):
+            yield from derive_size(s, lemmas)
     measured = dict.fromkeys(s for whole in statements for s in _measured(whole))
     if not measured:
         return
@@ -119,6 +123,26 @@ def _sizes_by_equations(known: Sequence[Term], sets: Sequence[Term], lemmas: Lem
         if is_builtin(h, "=") and h.args[0] in sets:
             equation = rules.symmetric(rules.assume(h))
             yield from (rules.rewrite(fact, [equation]) for fact in _size(h.args[1], lemmas))
+            for part in _parts(h.args[1]):
+                if not set(sets).issuperset((part, *_parts(part))):  # as in a union of three sets
+                    yield from derive_size(part, lemmas)
+
+
+def _measures_parts(term: Term) -> bool:
+    r"""Whether it measures each set inside a value, as in ``\A p \in pairs : Cardinality(p) = 2``."""
+    sets = (t.args[0] for t in subterms(term) if isinstance(t, Apply) and t.op in (_CARDINALITY, _FINITE))
+    return any(s.free and not _is_constructed(s) for s in sets)
+
+
+def _stored(known: Sequence[Term]) -> Iterator[Term]:
+    r"""The closed sets that an equation puts inside a value, as in ``pairs' = pairs \cup {{a, b}}``."""
+    for t in (t for h in known if is_builtin(h, "=") for t in subterms(h.args[1])):
+        if is_builtin_of(t, ("{}", "<<>>", "REC", "EXCEPT", "Append")):
+            yield from (part for part in t.args if _is_constructed(part) and not part.free)
+
+
+def _is_constructed(s: Term) -> bool:
+    return is_builtin_of(s, ("{}", "..")) or any(_parts(s))
 
 
 def _supersets(term: Term) -> Iterator[Term]:

@@ -60,4 +60,16 @@ OBVIOUS
 \* the subset may be all of the interval
 THEOREM Crd19 == ASSUME NEW n \in Nat \ {0}, NEW W \in SUBSET (1 .. n) PROVE Cardinality(W) < n
 OBVIOUS
+\* T may be infinite
+THEOREM Crd20 == ASSUME NEW old, NEW new, IsFiniteSet(old), new = old \cup {<<x, 1>> : x \in S} \cup {<<x, 2>> : x \in T}
+  PROVE IsFiniteSet(new)
+BY SFinite
+\* a may be b
+Pairs(F) == F \subseteq SUBSET S /\ \A p \in F : Cardinality(p) = 2
+THEOREM Crd21 == ASSUME NEW old, NEW new, NEW a \in S, NEW b \in S, Pairs(old), new = old \cup {{a, b}} PROVE Pairs(new)
+BY DEF Pairs
+\* the set may have two elements already
+Small(f) == f \in [S -> SUBSET S] /\ \A x \in S : IsFiniteSet(f[x]) /\ Cardinality(f[x]) <= 2
+THEOREM Crd22 == ASSUME NEW old, NEW new, NEW a \in S, NEW b \in S, Small(old), new = [old EXCEPT ![a] = @ \cup {b}] PROVE Small(new)
+BY DEF Small
 ====

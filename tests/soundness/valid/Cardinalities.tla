@@ -32,4 +32,15 @@ THEOREM Crd10 == ASSUME NEW n \in Nat, NEW W \in SUBSET (1 .. n), Cardinality(W)
 OBVIOUS
 THEOREM Crd11 == ASSUME NEW n \in Nat, NEW W, W \subseteq (1 .. n) \X {"a", "b"} PROVE Cardinality(W) \in Nat
 OBVIOUS
+\* the inner operands of a new value count, too
+THEOREM Crd12 == ASSUME NEW old, NEW new, IsFiniteSet(old), new = old \cup {<<x, 1>> : x \in S} \cup {<<x, 2>> : x \in T}
+  PROVE IsFiniteSet(new)
+BY SFinite, TFinite
+\* a set inside a new value is measured only under a quantifier
+Pairs(F) == F \subseteq SUBSET S /\ \A p \in F : Cardinality(p) = 2
+THEOREM Crd13 == ASSUME NEW old, NEW new, NEW a \in S, NEW b \in S, a # b, Pairs(old), new = old \cup {{a, b}} PROVE Pairs(new)
+BY DEF Pairs
+Small(f) == f \in [S -> SUBSET S] /\ \A x \in S : IsFiniteSet(f[x]) /\ Cardinality(f[x]) <= 2
+THEOREM Crd14 == ASSUME NEW old, NEW new, NEW a \in S, NEW b \in S, Small(old), new = [old EXCEPT ![a] = {a, b}] PROVE Small(new)
+BY DEF Small
 ====
