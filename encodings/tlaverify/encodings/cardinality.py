@@ -69,9 +69,10 @@ def cardinality_facts(
     """
     hypotheses = (*known, *more)
     statements = (goal, *hypotheses)
+    finite = [h.args[0] for h in known if isinstance(h, Apply) and h.op == _FINITE]
     if any(map(_measures_parts, statements)):
         for s in islice(dict.fromkeys(_stored(known)), _MAX_SETS):
-            yield from derive_size(s, lemmas)
+            yield from _size_from_operands(s, finite, lemmas)
     measured = dict.fromkeys(s for whole in statements for s in _measured(whole))
     if not measured:
         return
@@ -92,7 +93,7 @@ def cardinality_facts(
             yield lemmas.instance("AllEqual", s)
         if 2 in few and s in measured:
             yield lemmas.instance("SizeTwo", s)
-    yield from _sizes_by_equations(known, chosen, lemmas)
+    yield from _sizes_by_equations(known, chosen, finite, lemmas)
     compared = chosen[:_MAX_COMPARED]
     for a, b in permutations(compared, 2):
         if _may_be_part(a, b):
@@ -107,7 +108,6 @@ def cardinality_facts(
             yield from (lemmas.instance("OverlappingSubsets", *s.args, whole) for whole in wholes)
     yield from islice(_changed_filters(measured, statements, lemmas), _MAX_CHANGE_FACTS)
     if isinstance(goal, Apply) and goal.op == _FINITE:  # two finite sets may cover it
-        finite = [h.args[0] for h in known if isinstance(h, Apply) and h.op == _FINITE]
         for a, b in islice(combinations(finite, 2), _MAX_SUPERSETS):
             yield lemmas.instance("SizeOfUnion", a, b)
             yield lemmas.instance("SizeOfSubset", goal.args[0], builtin("\\cup", a, b))
@@ -117,7 +117,9 @@ def cardinality_facts(
         yield from (lemmas.instance("SizeOfSubset", s, whole) for s in compared if s in measured)
 
 
-def _sizes_by_equations(known: Sequence[Term], sets: Sequence[Term], lemmas: Lemmas) -> Iterator[Fact]:
+def _sizes_by_equations(
+    known: Sequence[Term], sets: Sequence[Term], finite: Sequence[Term], lemmas: Lemmas
+) -> Iterator[Fact]:
     """The size of S from ``S = 1..n`` and the like.  The encoder may give the two sides different names."""
     for h in known:
         if is_builtin(h, "=") and h.args[0] in sets:
@@ -125,7 +127,21 @@ def _sizes_by_equations(known: Sequence[Term], sets: Sequence[Term], lemmas: Lem
             yield from (rules.rewrite(fact, [equation]) for fact in _size(h.args[1], lemmas))
             for part in _parts(h.args[1]):
                 if not set(sets).issuperset((part, *_parts(part))):  # as in a union of three sets
-                    yield from derive_size(part, lemmas)
+                    yield from _size_from_operands(part, finite, lemmas)
+
+
+def _size_from_operands(s: Term, finite: Sequence[Term], lemmas: Lemmas) -> Iterator[Fact]:
+    """Like ``derive_size``, for a set whose innermost operands may be parts of the ``finite`` sets."""
+    yield lemmas.instance("SizeIsNatural", s)
+    if not _is_constructed(s):
+        yield from (
+            lemmas.instance("SizeOfSubset", s, whole) for whole in finite[:_MAX_COMPARED] if whole != s
+        )
+    for part in _parts(s):
+        yield from _size_from_operands(part, finite, lemmas)
+    yield from _size(s, lemmas)
+    if is_builtin(s, "\\") and not _adds_or_removes_one(s):  # all of the second operand may be removed
+        yield lemmas.instance("SizeOfSubset", s.args[1], builtin("\\cap", *s.args))
 
 
 def _measures_parts(term: Term) -> bool:

@@ -43,4 +43,14 @@ BY DEF Pairs
 Small(f) == f \in [S -> SUBSET S] /\ \A x \in S : IsFiniteSet(f[x]) /\ Cardinality(f[x]) <= 2
 THEOREM Crd14 == ASSUME NEW old, NEW new, NEW a \in S, NEW b \in S, Small(old), new = [old EXCEPT ![a] = {a, b}] PROVE Small(new)
 BY DEF Small
+\* an operand is finite as a part of a finite set
+Three(f) == f \in [T -> SUBSET S] /\ \A x \in T : Cardinality(f[x]) = 3
+THEOREM Crd15 == ASSUME NEW old, NEW new, NEW x \in T, NEW a \in old[x], NEW b \in S \ old[x], Three(old),
+    new = [old EXCEPT ![x] = (@ \ {a}) \cup {b}]
+  PROVE Three(new)
+BY SFinite DEF Three
+THEOREM Crd16 == ASSUME NEW old \in SUBSET S, NEW new, NEW out \in SUBSET old, NEW in \in SUBSET S, NEW a,
+    Cardinality(in) <= Cardinality(out), new = ((old \ out) \cup {x \in in : x \notin T}) \ {a}
+  PROVE Cardinality(new) <= Cardinality(old)
+BY SFinite
 ====
