@@ -90,4 +90,5 @@ class _Receipt:
 
     def keep(self, content: bytes) -> None:
         with suppress(OSError):  # the next run then asks for consent
+            self._path.parent.mkdir(parents=True, exist_ok=True)
             write_atomically(self._path, f"{len(content)} {sha256(content).hexdigest()}".encode())

@@ -77,9 +77,7 @@ def _translate_file(file: Path) -> TranslatedFile | None:
     if not os.access(file, os.W_OK):
         raise PermissionError(0, "the file is read-only")
     backup = _back_up(file, data.decode()) if may_be_edited(source, located) else None
-    mode = file.stat().st_mode
     write_atomically(file.resolve(), text.encode(encoding))
-    file.chmod(mode)
     return TranslatedFile(file, "translated", translation.departures, backup=backup)
 
 

@@ -206,5 +206,6 @@ def _write(file: Path, data: bytes) -> bool:
     """Write ``data`` atomically.  Returns whether the file changed."""
     if file.is_file() and file.read_bytes() == data:
         return False
+    file.parent.mkdir(parents=True, exist_ok=True)
     write_atomically(file, data)
     return True

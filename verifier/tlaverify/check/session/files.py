@@ -9,11 +9,16 @@ from tlaverify.language.semantics.files import named_path
 
 
 def write_atomically(file: Path, data: bytes) -> None:
-    """Write ``file`` atomically, and create its folder if necessary.  Raises OSError."""
-    file.parent.mkdir(parents=True, exist_ok=True)
-    part = file.with_name(f".{file.name}.{os.getpid()}.part")
+    """Write all data, or leave the file unchanged.  It keeps its permissions.  Raises OSError."""
+    part = file.with_name(f".{file.name}.{os.urandom(4).hex()}.part")
     try:
-        part.write_bytes(data)
+        part.touch(exist_ok=False)
+        with part.open("wb") as stream:
+            if file.exists():
+                part.chmod(file.stat().st_mode & 0o7777)
+            stream.write(data)
+            stream.flush()
+            os.fsync(stream.fileno())
         part.replace(file)
     finally:
         part.unlink(missing_ok=True)

@@ -5,14 +5,13 @@ from __future__ import annotations
 import hashlib
 import os
 import re
-import tempfile
 from collections.abc import Iterator
-from contextlib import suppress
 from difflib import SequenceMatcher
 from pathlib import Path
 from typing import Final
 
-from tlaverify.check.session.usage import UsageProblem
+from tlaverify.check.session.files import write_atomically
+from tlaverify.check.session.usage import UsageProblem, writing
 
 _MODULE_NAME: Final = re.compile(r"[A-Za-z0-9_]*[A-Za-z][A-Za-z0-9_]*\Z")
 _BOM: Final = b"\xef\xbb\xbf"
@@ -52,22 +51,18 @@ def replace_file(path: Path, before: bytes, after: bytes) -> None:
     Raises UsageProblem if the file has another content, or cannot be written.
     """
     real = Path(os.path.realpath(path))
-    try:
+    with writing(path, "make it writable"):
         if real.read_bytes() != before:
             raise UsageProblem(f"{path} was changed in the meantime: nothing was written", "run it again")
-        _write_atomically(real, after, real.stat().st_mode & 0o7777)
-    except OSError as problem:
-        raise UsageProblem(f"cannot write {path}: {problem.strerror}", "make it writable") from None
+        write_atomically(real, after)
 
 
 def create_file(path: Path, data: bytes) -> None:
     """Raises UsageProblem if the file exists, or cannot be written."""
     if path.exists():
         raise UsageProblem(f"{path} was created in the meantime: nothing was written", "run it again")
-    try:
-        _write_atomically(Path(os.path.realpath(path)), data, None)
-    except OSError as problem:
-        raise UsageProblem(f"cannot write {path}: {problem.strerror}", "name another file") from None
+    with writing(path, "name another file"):
+        write_atomically(Path(os.path.realpath(path)), data)
 
 
 def require_generated(path: Path) -> None:
@@ -90,31 +85,8 @@ def write_generated(path: Path, text: str) -> None:
     Raises UsageProblem.
     """
     require_generated(path)
-    try:
-        mode = path.stat().st_mode & 0o7777 if path.exists() else None
-        _write_atomically(Path(os.path.realpath(path)), f"{text}{_MARK}{_digest(text)}\n".encode(), mode)
-    except OSError as problem:
-        raise UsageProblem(f"cannot write {path}: {problem.strerror}", "name another file") from None
-
-
-def _write_atomically(path: Path, data: bytes, mode: int | None) -> None:
-    """Write all data, or leave the file unchanged.  mode: permissions; None for the default of new files."""
-    handle, name = tempfile.mkstemp(prefix=f".{path.name}.", dir=path.parent)
-    try:
-        with os.fdopen(handle, "wb") as file:
-            file.write(data)
-            file.flush()
-            os.fsync(file.fileno())
-        if mode is None:
-            mask = os.umask(0)
-            os.umask(mask)
-            mode = 0o666 & ~mask
-        Path(name).chmod(mode)
-        Path(name).replace(path)
-    except BaseException:
-        with suppress(OSError):
-            Path(name).unlink()
-        raise
+    with writing(path, "name another file"):
+        write_atomically(Path(os.path.realpath(path)), f"{text}{_MARK}{_digest(text)}\n".encode())
 
 
 def _lines(text: str) -> Iterator[tuple[str, str]]:

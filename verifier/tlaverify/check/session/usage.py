@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from pathlib import Path
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 
@@ -22,3 +23,12 @@ def usage_problems() -> Iterator[None]:
         yield
     except ValueError as error:
         raise UsageProblem(str(error)) from None
+
+
+@contextmanager
+def writing(file: Path, hint: str = "") -> Iterator[None]:
+    """Report an OSError as a file that cannot be written."""
+    try:
+        yield
+    except OSError as problem:
+        raise UsageProblem(f"cannot write {file}: {problem.strerror or problem}", hint) from None

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Annotated, Final
 
 import typer
 
-from tlaverify.check.session.usage import UsageProblem
+from tlaverify.check.session.usage import writing
 
 if TYPE_CHECKING:
     from tlaverify.api.documents.short import FileJson
@@ -33,8 +33,6 @@ def command(
 
     No file is replaced.
     """
-    from importlib import resources
-
     from tlaverify.api.configurations import configurations
     from tlaverify.api.documents.short import FileJson, FilesJson
     from tlaverify.check.session.exits import Exit
@@ -55,17 +53,11 @@ def command(
     if skill_dir is not None:
         skills = skill_dir.absolute()
     for starter, file, purpose in _files(top, skills):
-        text = (
-            resources.files("tlaverify.frontends.cli")
-            .joinpath(f"starters/{starter}")
-            .read_text(encoding="utf-8")
-        )
+        text = read_starter(starter)
         name = (file.relative_to(top) if file.is_relative_to(top) else file).as_posix()
-        try:
+        with writing(file):
             written = write_new(file, text)
             texts[name] = file.read_text(encoding="utf-8", errors="replace")
-        except OSError as problem:
-            raise UsageProblem(f"cannot write {file}: {problem.strerror}") from None
         console.text(f"{'wrote' if written else 'kept '} {name}: {purpose}")
         files.append(FileJson(name, "written" if written else "unchanged"))
         if "verify" not in texts[name]:
@@ -91,6 +83,13 @@ def command(
         following = (*(Suggestion(f"{line}: {why}", line) for line, why in steps), *map(Suggestion, edits))
         reply(Document("init", Exit.PROVED, FilesJson(files), (), following))
     return 0
+
+
+def read_starter(name: str) -> str:
+    """The text of a template in the folder ``starters``."""
+    from importlib import resources
+
+    return (resources.files("tlaverify.frontends.cli") / "starters" / name).read_text(encoding="utf-8")
 
 
 def _propose_models(top: Path, configurations: list[Path], settings: FileJson) -> list[str]:

@@ -7,7 +7,8 @@ from typing import Annotated
 
 import typer
 
-from tlaverify.check.session.usage import UsageProblem
+from tlaverify.check.session.usage import UsageProblem, writing
+from tlaverify.frontends.cli.init.command import read_starter
 
 
 def command(
@@ -16,7 +17,6 @@ def command(
 ) -> int:
     """Write a small example module, with a bug to find and fix."""
     import shlex
-    from importlib import resources
 
     from tlaverify.api.documents.short import FileJson, FilesJson
     from tlaverify.check.session.exits import Exit
@@ -27,15 +27,8 @@ def command(
 
     file = Path(f"{name.removesuffix('.tla')}.tla")
     _demand_module_name(file.stem)
-    text = (
-        resources.files("tlaverify.frontends.cli")
-        .joinpath("starters/Tickets.tla")
-        .read_text(encoding="utf-8")
-    )
-    try:
-        written = write_new(file, text.replace("Tickets", file.stem))
-    except OSError as problem:
-        raise UsageProblem(f"cannot write {file}: {problem.strerror}", "name another folder") from None
+    with writing(file, "name another folder"):
+        written = write_new(file, read_starter("Tickets.tla").replace("Tickets", file.stem))
     if not written:
         raise UsageProblem(f"{file} already exists", "choose another name")
     console = make_console(json)

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from tlaverify.check.session.files import write_atomically
 from tlaverify.check.session.outcome.transcript import Sequents, Transcript
 from tlaverify.check.session.selection.project import Project, open_project
-from tlaverify.check.session.usage import UsageProblem
+from tlaverify.check.session.usage import UsageProblem, writing
 from tlaverify.frontends.cli.config import Settings
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.report.proof_graph import LemmaDiagram
@@ -66,7 +66,6 @@ def write_report(
 
 def write_text(file: Path, text: str) -> None:
     """Write the text of a report.  Raises UsageProblem if the file cannot be written."""
-    try:
+    with writing(file):
+        file.parent.mkdir(parents=True, exist_ok=True)
         write_atomically(file, (text.removesuffix("\n") + "\n").encode("utf-8", "replace"))
-    except OSError as error:
-        raise UsageProblem(f"cannot write {file}: {error.strerror or error}") from None

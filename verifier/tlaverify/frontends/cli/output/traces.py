@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tlaverify.check.session.module_files import check_module_name, require_generated, write_generated
-from tlaverify.check.session.usage import UsageProblem
+from tlaverify.check.session.usage import writing
 
 if TYPE_CHECKING:
     from tlaverify.models.traces.trace import Trace
@@ -41,7 +41,5 @@ def write_trace(trace: Trace, itf: Path | None, tla: Path | None, extended: str 
 
 def write_file(path: Path, text: str) -> None:
     """Write the file.  Raises UsageProblem if this is impossible."""
-    try:
+    with writing(path, "name another file"):
         path.write_text(text, encoding="utf-8")
-    except OSError as problem:
-        raise UsageProblem(f"cannot write {path}: {problem.strerror}", "name another file") from None
