@@ -18,8 +18,7 @@ from tlaverify.api.induction import inductive
 from tlaverify.api.job import Job, Module, ModuleText
 from tlaverify.check.ledger.causes import Causes, find_causes
 from tlaverify.check.ledger.coverage import CheckOutcome
-from tlaverify.check.ledger.files import LedgerProblem, ledger_file, read_ledger
-from tlaverify.check.ledger.record import name_theorems, relative_path
+from tlaverify.check.ledger.record import find_ledger, name_theorems
 from tlaverify.check.ledger.violations import first_line, is_refutation, mark_change, violation_diagnostic
 from tlaverify.check.proofs.recipe import auxiliary_theorems
 from tlaverify.check.session.modules.snapshot import Snapshot
@@ -141,11 +140,8 @@ def diagnose_regression(
     if (program := snapshot.program) is None:
         return None
     module = program.main
-    try:
-        old = read_ledger(ledger_file(ledgers, module.name, relative_path(snapshot.path, ledgers)))
-    except (LedgerProblem, ValueError):
-        return None
-    if not (causes := find_causes(old, program)).has_any:
+    old = find_ledger(ledgers, module.name, snapshot.path)
+    if old is None or not (causes := find_causes(old, program)).has_any:
         return None
     theorems = [theorem for theorem in module.theorems if f"{module.name}!{theorem.id}" in unproved]
     obligations = [o for t in snapshot.theorems.values() if t.id in unproved for o in t.obligations]

@@ -8,7 +8,8 @@ from contextlib import suppress
 from hashlib import sha256
 from pathlib import Path
 
-from tlaverify.check.ledger.files import LedgerProblem, read_ledger, read_model_ledger
+from tlaverify.check.ledger.files import LedgerProblem, read_ledger
+from tlaverify.check.ledger.model import Ledger, ModelLedger
 from tlaverify.check.session.caching import user_cache_folder
 from tlaverify.check.session.files import shown_path, write_atomically
 from tlaverify.kernel.diagnostic import DiagnosticError
@@ -44,9 +45,12 @@ def _is_ledger(file: Path, ledgers: Path) -> bool:
     """Whether the file is a ledger, or a gate would take it for one."""
     if _is_below(file, [ledgers, *(settings.ledgers for settings in settings_above(file))]):
         return True
-    for read in (read_ledger, read_model_ledger) if file.suffix == ".json" else ():
+    if file.suffix == ".json":
         with suppress(LedgerProblem):
-            read(file)
+            read_ledger(file, Ledger)
+            return True
+        with suppress(LedgerProblem):
+            read_ledger(file, ModelLedger)
             return True
     return file.match("ledgers/*.json") or file.match("ledgers/models/*.json")
 

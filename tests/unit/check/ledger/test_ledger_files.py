@@ -10,6 +10,7 @@ import jsonschema
 import pytest
 
 from tlaverify.check.ledger.files import parse_ledger, render_ledger
+from tlaverify.check.ledger.model import Ledger
 from tlaverify.check.ledger.record import natural
 
 pytestmark = pytest.mark.mostly_slow(6)
@@ -21,7 +22,7 @@ def test_the_ledger_fits_its_schema_and_reads_back(workspace):
     for name in ("Lock", "Pairs"):
         text = workspace.file(f"record/{name}.json").read_text(encoding="utf-8")
         jsonschema.validate(json.loads(text), schema)
-        assert render_ledger(parse_ledger(text)) == text
+        assert render_ledger(parse_ledger(text, Ledger)) == text
 
 
 def test_one_sorted_line_for_each_obligation_and_nothing_of_the_machine(workspace):
@@ -46,7 +47,7 @@ def test_a_theorem_that_rests_on_a_refuted_one_is_conditional(workspace):
     jsonschema.validate(json.loads(text), schema)
     lines = {t["theorem"]: (t["verdict"], t["rests_on"]) for t in json.loads(text)["theorems"]}
     assert lines["Pairs!T"] == ("conditional", ["refuted Pairs!Bad"])
-    assert render_ledger(parse_ledger(text)) == text
+    assert render_ledger(parse_ledger(text, Ledger)) == text
 
 
 @pytest.mark.slow

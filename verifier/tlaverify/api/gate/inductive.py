@@ -13,7 +13,7 @@ from tlaverify.api.gate.settings import Gate, GateObserver
 from tlaverify.api.job import Job
 from tlaverify.api.tables import answer_table, describe_failure, find_tables
 from tlaverify.check.ledger.compare import Change
-from tlaverify.check.ledger.files import LedgerProblem, inductive_ledger_files, read_inductive_ledger
+from tlaverify.check.ledger.files import LedgerProblem, inductive_ledger_files, read_ledger
 from tlaverify.check.ledger.inductive import compare_inductive
 from tlaverify.check.ledger.model import InductiveLedger, InductiveLine
 from tlaverify.check.ledger.record import relative_path
@@ -68,7 +68,7 @@ def select_inductive(texts: Sequence[str], project: Project, gate: Gate) -> Indu
     paths = [*map(Path, texts), *modules]
     for file in inductive_ledger_files(gate.ledger_folder):
         try:
-            ledger = read_inductive_ledger(file)
+            ledger = read_ledger(file, InductiveLedger)
         except LedgerProblem as problem:
             message = f"the ledger {shown_path(str(file))} {problem}"
             selection.damaged.append(Change("ledger", file.stem, message, hints=(problem.hint,)))

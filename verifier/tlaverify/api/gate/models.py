@@ -16,7 +16,7 @@ from tlaverify.api.gate.settings import Gate, GateObserver
 from tlaverify.api.model_task import roots_beside
 from tlaverify.check.ledger.compare import ACCEPT, Change
 from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel, models_exit, theorems_of
-from tlaverify.check.ledger.files import LedgerProblem, model_ledger_files, read_model_ledger
+from tlaverify.check.ledger.files import LedgerProblem, model_ledger_files, read_ledger
 from tlaverify.check.ledger.model import ModelLedger
 from tlaverify.check.ledger.models import RecordedModel, compare_models, record_model
 from tlaverify.check.ledger.outcomes import unfinished_diagnostic
@@ -134,7 +134,7 @@ def select_models(texts: Sequence[str], gate: Gate) -> ModelSelection:
     selection = ModelSelection(configurations(texts, gate.folders, gate.skip_models))
     for file in model_ledger_files(folder):
         try:
-            ledger = read_model_ledger(file)
+            ledger = read_ledger(file, ModelLedger)
         except LedgerProblem as problem:
             message, place = f"the ledger {shown_path(str(file))} {problem}", Place(str(file), 1, 1, 1, 1)
             selection.damaged.append(Change("ledger", file.stem, message, (), place, hints=(problem.hint,)))

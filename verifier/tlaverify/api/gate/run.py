@@ -141,7 +141,7 @@ def _module_paths(
 
 def read_listed(file: Path) -> Listed:
     try:
-        return Listed(file, read_ledger(file))
+        return Listed(file, read_ledger(file, Ledger))
     except LedgerProblem as problem:
         return Listed(file, None, problem)
 

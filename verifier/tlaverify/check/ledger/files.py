@@ -55,7 +55,7 @@ def ledger_file(folder: Path, module: str, path: str) -> Path:
     if qualified.is_file():
         return qualified
     with suppress(LedgerProblem):
-        owner = read_ledger(plain).path
+        owner = read_ledger(plain, Ledger).path
         if owner != path and (folder / owner).is_file():
             return qualified
     return plain
@@ -78,44 +78,29 @@ def inductive_ledger_file(folder: Path, ledger: InductiveLedger) -> Path:
     return folder / "inductive" / _flat_name(ledger.path)
 
 
-def read_inductive_ledger(file: Path) -> InductiveLedger:
-    """Raises LedgerProblem."""
-    return _parse(_read(file), InductiveLedger)
-
-
-def read_ledger(file: Path) -> Ledger:
-    """The ledger of a module in ``file``.  Raises LedgerProblem."""
-    return parse_ledger(_read(file))
-
-
-def read_model_ledger(file: Path) -> ModelLedger:
-    """The ledger of a TLC model in ``file``.  Raises LedgerProblem."""
-    return _parse(_read(file), ModelLedger)
+def read_ledger(file: Path, kind: type[_Ledger]) -> _Ledger:
+    """The ledger of a module, of a TLC model or of inductive invariants.  Raises LedgerProblem."""
+    try:
+        text = file.read_text(encoding="utf-8")
+    except (OSError, UnicodeDecodeError) as error:
+        raise LedgerProblem(f"cannot be read: {error}") from None
+    return parse_ledger(text, kind)
 
 
 def definition_digests(folder: Path) -> dict[str, str]:
     """The digests of the definitions in all readable ledgers of the folder, by ``Module!Name``."""
     found: dict[str, str] = {}
-    for files, read in ((ledger_files(folder), read_ledger), (model_ledger_files(folder), read_model_ledger)):
-        for file in files:
-            with suppress(LedgerProblem):
-                found.update((d.definition, d.statement) for d in read(file).definitions)
+    for file in ledger_files(folder):
+        with suppress(LedgerProblem):
+            found.update((d.definition, d.statement) for d in read_ledger(file, Ledger).definitions)
+    for file in model_ledger_files(folder):
+        with suppress(LedgerProblem):
+            found.update((d.definition, d.statement) for d in read_ledger(file, ModelLedger).definitions)
     return found
 
 
-def _read(file: Path) -> str:
-    try:
-        return file.read_text(encoding="utf-8")
-    except (OSError, UnicodeDecodeError) as error:
-        raise LedgerProblem(f"cannot be read: {error}") from None
-
-
-def parse_ledger(text: str) -> Ledger:
+def parse_ledger(text: str, kind: type[_Ledger]) -> _Ledger:
     """Parse a ledger.  Raises LedgerProblem for anything but a complete ledger of this format."""
-    return _parse(text, Ledger)
-
-
-def _parse(text: str, kind: type[_Ledger]) -> _Ledger:
     try:
         data = json.loads(text)
     except ValueError as error:

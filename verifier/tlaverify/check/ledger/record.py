@@ -11,6 +11,7 @@ from typing import Final
 
 from tlaverify.check.audit.dependencies import Dependencies
 from tlaverify.check.ledger.compare import rename_id
+from tlaverify.check.ledger.files import LedgerProblem, ledger_file, read_ledger
 from tlaverify.check.ledger.model import (
     AssumptionRecord,
     DefinitionRecord,
@@ -236,3 +237,11 @@ def definition_records(info: ModuleInfo, program: Program) -> dict[str, tuple[De
 
 def _qualify_name(symbol: Symbol) -> str:
     return f"{symbol.scope}!{symbol.name}" if symbol.scope else symbol.name
+
+
+def find_ledger(folder: Path, module: str, file: Path) -> Ledger | None:
+    """The ledger in ``folder`` for the module with this name and file; None if it has no readable one."""
+    try:
+        return read_ledger(ledger_file(folder, module, relative_path(file, folder)), Ledger)
+    except (LedgerProblem, ValueError):
+        return None

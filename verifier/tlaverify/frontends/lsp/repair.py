@@ -7,8 +7,7 @@ from pathlib import Path
 from typing import Final
 
 from tlaverify.api.job import Job, ModuleText
-from tlaverify.check.ledger.files import LedgerProblem, ledger_file, read_ledger
-from tlaverify.check.ledger.record import find_proved_lines, relative_path
+from tlaverify.check.ledger.record import find_ledger, find_proved_lines
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Cancellation, Prover
 from tlaverify.frontends.lsp.invariants import Surroundings, shown_behaviour
@@ -59,9 +58,7 @@ def outcomes_of(
 ) -> Iterator[Diagnostic]:
     """For the theorems that the ledger lists as proved: what the gate would say of them now."""
     program = None if state.snapshot is None else state.snapshot.program
-    try:
-        ledger = read_ledger(ledger_file(ledgers, state.path.stem, relative_path(state.path, ledgers)))
-    except (LedgerProblem, ValueError):
+    if (ledger := find_ledger(ledgers, state.path.stem, state.path)) is None:
         return
     if state.snapshot is None or program is None or (ledgers / ledger.path).resolve() != state.path.resolve():
         return
