@@ -229,10 +229,8 @@ def _apply(
 
 def _integer(least: int) -> Callable[[object], int]:
     def convert(value: object) -> int:
-        if isinstance(value, bool) or not isinstance(value, int | str):
-            raise ValueError(f"expected a whole number, not {value!r}")
         try:
-            number = int(value)
+            number = int(str(value))
         except ValueError:
             raise ValueError(f"expected a whole number, not {value!r}") from None
         if number < least:
@@ -243,10 +241,8 @@ def _integer(least: int) -> Callable[[object], int]:
 
 
 def _positive(value: object) -> float:
-    if isinstance(value, bool) or not isinstance(value, int | float | str):
-        raise ValueError(f"expected a number, not {value!r}")
     try:
-        number = float(value)
+        number = float(str(value))
     except ValueError:
         raise ValueError(f"expected a number, not {value!r}") from None
     if not 0 < number < float("inf"):
@@ -256,14 +252,9 @@ def _positive(value: object) -> float:
 
 def _share(value: object) -> float:
     """A share, given as ``5%`` or 0.05."""
-    text = value.strip() if isinstance(value, str) else value
-    percent = isinstance(text, str) and text.endswith("%")
-    if isinstance(text, str) and percent:
-        text = text[:-1]
+    text = str(value).strip()
     try:
-        if isinstance(text, bool) or not isinstance(text, int | float | str):
-            raise ValueError
-        share = float(text) / (100 if percent else 1)
+        share = float(text.removesuffix("%")) / (100 if text.endswith("%") else 1)
     except ValueError:
         raise ValueError(f"expected a percentage such as 5%, not {value!r}") from None
     if not 0 <= share <= 1:
