@@ -12,7 +12,9 @@ from wire import Editor
 
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.frontends.lsp.messages import Messages
-from tlaverify.frontends.lsp.state import Known, States
+from tlaverify.frontends.lsp.reading import ReadText
+from tlaverify.frontends.lsp.results import Results
+from tlaverify.frontends.lsp.state import States
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.solvers.schedule.result import result_for
 
@@ -87,12 +89,13 @@ def test_what_was_proved_for_an_edit_is_known_once_it_is_made(edit: Edit, tmp_pa
 def test_of_steps_without_news_nothing_is_made_anew(tmp_path: Path) -> None:
     """A module may have hundreds of steps, and a result comes for each."""
     snapshot = Workspace().change(tmp_path / "Offers.tla", MODULE)
-    states, messages, known = States(), Messages("file:///Offers.tla"), Known({}, {}, {}, {})
-    before = [*states.state(snapshot, MODULE, 1, known).steps()]
-    marks, _ = messages.of(states.state(snapshot, MODULE, 1, known))
+    reading = ReadText(MODULE, 1, snapshot, cited=(), links={}, renamed={})
+    states, messages, known = States(), Messages("file:///Offers.tla"), Results()
+    before = [*states.state(reading, known).steps()]
+    marks, _ = messages.of(states.state(reading, known))
     first = next(iter(snapshot.theorems.values()))
-    results = {first.digests[0]: result_for(first.obligations[0], Unknown("too hard"))}
-    now = states.state(snapshot, MODULE, 1, Known(results, {}, {}, {}))
+    known.keep(first.digests[0], result_for(first.obligations[0], Unknown("too hard")))
+    now = states.state(reading, known)
     changed = [n for n, (old, new) in enumerate(zip(before, now.steps(), strict=True)) if old is not new]
     assert [before[n].outline.name for n in changed] == ["Forgot", "<1>5"]
     others = [new is old for new, old in zip(messages.of(now)[0], marks, strict=True)]

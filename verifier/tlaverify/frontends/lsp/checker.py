@@ -24,13 +24,13 @@ from tlaverify.frontends.lsp.grounds import Contradictions, find_contradictions
 from tlaverify.frontends.lsp.reading import ModuleReader, ReadText, keep_whole, whole_module
 from tlaverify.frontends.lsp.repair import outcomes_of
 from tlaverify.frontends.lsp.results import RememberingProver, Results
-from tlaverify.frontends.lsp.state import Known, ModuleState, States
+from tlaverify.frontends.lsp.state import ModuleState, States
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.obligations.step_outline import StepOutline
-from tlaverify.solvers.schedule.job import CANCELLED
+from tlaverify.solvers.schedule.job import CANCELLED, Goal
 from tlaverify.solvers.schedule.module_cache import LastVerdict, ModuleCache
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result
@@ -217,17 +217,7 @@ class DocumentChecker:
 
     def _state(self, states: States, reading: ReadText) -> ModuleState:
         running = {} if self._run is None or self._run.token.cancelled else self._run.tokens
-        results = self._known
-        known = Known(results.results, running, results.missing, results.lemmas, results.absurd)
-        return states.state(
-            reading.snapshot,
-            reading.text,
-            reading.version,
-            known,
-            cited=reading.cited,
-            links=reading.links,
-            renamed=reading.renamed,
-        )
+        return states.state(reading, replace(self._known, running=running))
 
     def _read(self) -> None:
         reader = ModuleReader(self.setup.options, self.setup.cache)
@@ -395,7 +385,7 @@ class DocumentChecker:
             run.tokens.update((digest, Cancellation(run.token)) for digest, _ in goals)
         self._publish(run.path)
         found: dict[str, Result] = {}
-        for number, result in prover.results(run.goals(goals)):
+        for number, result in prover.results(Goal(o, run.tokens.get(digest)) for digest, o in goals):
             digest, obligation = goals[number]
             with self._changed:
                 run.tokens.pop(digest, None)

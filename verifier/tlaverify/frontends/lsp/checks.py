@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Final
 
@@ -16,7 +16,6 @@ from tlaverify.frontends.lsp.fixes import with_citations
 from tlaverify.frontends.lsp.reading import ReadText, whole_module
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.obligations.generate import ProofContext
-from tlaverify.solvers.schedule.job import Goal
 from tlaverify.solvers.schedule.portfolio import probing
 
 _MAX_HINTS: Final = 3
@@ -34,10 +33,6 @@ class ModuleTask(Struct):
     total: int = 0
     token: Cancellation = field(default_factory=Cancellation)
     tokens: dict[str, Cancellation] = field(default_factory=dict)
-
-    def goals(self, asked: Sequence[tuple[str, Obligation]]) -> Iterator[Goal]:
-        """The obligations with their tokens."""
-        return (Goal(obligation, self.tokens.get(digest)) for digest, obligation in asked)
 
 
 def hints_for(

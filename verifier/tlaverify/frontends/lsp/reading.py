@@ -45,9 +45,10 @@ _OFTEN: Final = (
 class ReadText(Struct, frozen=True):
     """A text that was read.
 
-    cited    the state of the other modules' theorems on which its own theorems depend.
+    cited    the state of the other modules' theorems on which its own theorems depend; a module comes
+             after those that it cites.
     links    by the id of a theorem without a proof, its link to a proof in another module.
-    renamed  obligations that had another id before.
+    renamed  obligations that had another id before.  Their results are stored under their first digests.
     """
 
     text: str

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections import OrderedDict
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from typing import Final
+
+from msgspec import Struct, field
 
 from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.prove import Prover
@@ -21,20 +23,21 @@ _MAX_RESULTS: Final = 20_000
 """Each edit adds results, so the oldest ones are dropped to bound the memory of a long session."""
 
 
-class Results:
+class Results(Struct, frozen=True):
     """The last results and hints.  The caller must synchronise threads.
 
     missing  citations with which an obligation is proved.
     lemmas   as for ``server.state.ObligationState``.
     absurd   contradictory presuppositions of theorems.
+    running  the obligations that are being proved.
     """
 
-    def __init__(self) -> None:
-        self.results: Final[OrderedDict[str, Result]] = OrderedDict()
-        self.missing: Final[dict[str, MissingCitations]] = {}
-        self.lemmas: Final[dict[str, tuple[str, ...]]] = {}
-        self.absurd: Final[Contradictions] = {}
-        self._unsaved: Final[set[str]] = set()
+    results: OrderedDict[str, Result] = field(default_factory=OrderedDict)
+    missing: dict[str, MissingCitations] = field(default_factory=dict)
+    lemmas: dict[str, tuple[str, ...]] = field(default_factory=dict)
+    absurd: Contradictions = field(default_factory=dict)
+    running: Collection[str] = ()
+    _unsaved: set[str] = field(default_factory=set)
 
     def keep(self, digest: str, result: Result, saved: bool = True) -> None:
         """Add a result; ``saved`` says whether it is also in the cache."""

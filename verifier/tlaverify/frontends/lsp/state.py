@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum
 from pathlib import Path
 
@@ -13,9 +13,11 @@ from tlaverify.check.session.modules.snapshot import Snapshot, TheoremSnapshot
 from tlaverify.check.session.selection.cited import in_citation_order
 from tlaverify.check.session.selection.project import SelectedModule, SelectedTheorem
 from tlaverify.explain.citations.missing import MissingCitations
+from tlaverify.frontends.lsp.reading import ReadText
 from tlaverify.frontends.lsp.renamed import Renamed
+from tlaverify.frontends.lsp.results import Results
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.kernel.sequent import Cited, Obligation
+from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Omitted, Proved
 from tlaverify.obligations.step_outline import StepOutline
@@ -120,22 +122,6 @@ class ModuleState(Struct, frozen=True):
         return found
 
 
-class Known(Struct, frozen=True):
-    """The results of obligations, by digest.
-
-    running  the obligations that are being proved.
-    missing  citations that suffice.
-    lemmas   as for ``ObligationState``.
-    absurd   for each theorem, by its obligations' digests, its contradictory presuppositions.
-    """
-
-    results: Mapping[str, Result]
-    running: Collection[str]
-    missing: Mapping[str, MissingCitations]
-    lemmas: Mapping[str, tuple[str, ...]]
-    absurd: Mapping[tuple[str, ...], tuple[Cited, ...]] = field(default_factory=dict)
-
-
 class _Proof(Struct, frozen=True):
     """The states of a theorem's obligations, in order, and of its steps, by id."""
 
@@ -153,29 +139,15 @@ class States:
     def __init__(self) -> None:
         self._proofs: dict[str, _Proof] = {}
 
-    def state(
-        self,
-        snapshot: Snapshot,
-        text: str,
-        version: int,
-        known: Known,
-        *,
-        cited: Sequence[SelectedModule] = (),
-        links: Mapping[str, Obligation] | None = None,
-        renamed: Renamed | None = None,
-    ) -> ModuleState:
-        """The present state.
-
-        cited    the state of cited theorems of other modules; a module comes after those that it cites.
-        links    by the id of a theorem without a proof, its link to a proof among those theorems.
-        renamed  obligations whose results are stored under their first digests.
-        """
+    def state(self, reading: ReadText, known: Results) -> ModuleState:
+        """The present state."""
+        snapshot, links = reading.snapshot, reading.links
         proofs = {}
         for name, proof in snapshot.theorems.items():
-            if links and name in links:
+            if name in links:
                 proofs[name] = _linked_proof(proof, links[name], self._proofs.get(name))
             elif proof.obligations:
-                proofs[name] = _proof(proof, known, renamed or {}, self._proofs.get(name))
+                proofs[name] = _proof(proof, known, reading.renamed, self._proofs.get(name))
         self._proofs = proofs
         own = SelectedModule(
             snapshot.path,
@@ -185,7 +157,7 @@ class States:
         )
         # The two kinds of theorems are ordered together, because a linked proof may cite this module.
         dependency_graph, open_ = DependencyGraph(), {}
-        for module, theorem in in_citation_order((*cited, own)):
+        for module, theorem in in_citation_order((*reading.cited, own)):
             dependencies = dependency_graph.add(
                 theorem, module.meanings, module.contradictions.get(theorem.outline.id, ())
             )
@@ -193,29 +165,26 @@ class States:
                 open_[theorem.outline.id] = dependencies.open
         theorems = (_conditional(proof.steps[name], open_[name]) for name, proof in proofs.items())
         return ModuleState(
-            snapshot.path, text, version, snapshot, problems=snapshot.diagnostics, theorems=tuple(theorems)
+            snapshot.path,
+            reading.text,
+            reading.version,
+            snapshot,
+            problems=snapshot.diagnostics,
+            theorems=tuple(theorems),
         )
 
 
-def _proof(proof: TheoremSnapshot, known: Known, renamed: Renamed, before: _Proof | None) -> _Proof:
+def _proof(proof: TheoremSnapshot, known: Results, renamed: Renamed, before: _Proof | None) -> _Proof:
     """The state of a theorem's proof; unchanged parts are objects from ``before``."""
     old = {} if before is None else {state.digest: state for state in before.states}
     own: dict[str, list[ObligationState]] = {}
     states = []
+    outlines = {step.id: step for step in proof.outline.walk()}
     for obligation, digest in zip(proof.obligations, proof.digests, strict=True):
         step = obligation.step
         if digest in renamed and digest not in known.results and digest not in known.running:
             digest, obligation = renamed[digest]
-        states.append(
-            _state(
-                proof.outline,
-                step=step,
-                obligation=obligation,
-                digest=digest,
-                known=known,
-                before=old.get(digest),
-            )
-        )
+        states.append(_state(outlines.get(step, proof.outline), obligation, digest, known, old.get(digest)))
         own.setdefault(step, []).append(states[-1])
     if before is not None and before.selected.outline is proof.outline and _same(before.states, states):
         return before
@@ -268,12 +237,7 @@ def _same(old: Sequence[object], new: Sequence[object]) -> bool:
 
 
 def _state(
-    theorem: StepOutline,
-    step: str,
-    obligation: Obligation,
-    digest: str,
-    known: Known,
-    before: ObligationState | None,
+    step: StepOutline, obligation: Obligation, digest: str, known: Results, before: ObligationState | None
 ) -> ObligationState:
     """The state of an obligation; the object ``before`` if nothing has changed."""
     found, running = known.results.get(digest), digest in known.running
@@ -284,7 +248,7 @@ def _state(
         and ((before.status is EditorStatus.PROGRESS) == running and (before.missing, before.lemmas) == hints)
     ):
         return before
-    status = EditorStatus.PROGRESS if running else _status(theorem, step, obligation, found)
+    status = EditorStatus.PROGRESS if running else _status(step, obligation, found)
     return ObligationState(
         obligation, status, digest, found, *hints, judged=_current_result(obligation, digest, found)
     )
@@ -317,11 +281,10 @@ def _conditional(step: StepState, open_: Sequence[OpenFact]) -> StepState:
     return replace(step, status=EditorStatus.OMITTED if omitted else EditorStatus.FAILED, open=known)
 
 
-def _status(theorem: StepOutline, name: str, obligation: Obligation, result: Result | None) -> EditorStatus:
+def _status(step: StepOutline, obligation: Obligation, result: Result | None) -> EditorStatus:
     if obligation.refused:
         return EditorStatus.FAILED
     if obligation.omitted:
-        step = next((s for s in theorem.walk() if s.id == name), theorem)
         return EditorStatus.MISSING if step.head == step.place else EditorStatus.OMITTED
     if result is None:
         return EditorStatus.PENDING
