@@ -315,14 +315,7 @@ class ProofRequest(Struct, frozen=True):
             if not made or not all(r.proved for r in results):
                 left = () if whole else _open_obligations(theorem, attempt.draft, step)
                 return conditional or FoundProof(theorem, step, attempt, False, diagnostics=absurd, open=left)
-            blamed, said = consistency_of_proof(
-                theorem.module,
-                theorem=theorem.unit,
-                obligations=made,
-                results=results,
-                options=self.options,
-                pool=self.pool,
-            )
+            blamed, said = consistency_of_proof(theorem, made, results, self.options, self.pool)
             diagnostics = () if said is None else (said,)
             certificate = certify(
                 asked_for,

@@ -26,7 +26,6 @@ from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import word
-from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.language.syntax import ast
 from tlaverify.report.failures import conditional_message
 from tlaverify.solvers.schedule.options import REFUTER, Options
@@ -121,8 +120,7 @@ class _Slot:
         self.step: Final = ids.pop()
         self.editor: Final = ModuleEditor(module.info.source.text)
         theorem = next(t for t in module.snapshot.theorems.values() if covers(t.id, self.step))
-        unit, names = theorem.context.unit, self.step.removeprefix(theorem.id).split("!")[1:]
-        node = node_of(unit.node, names) if isinstance(unit, TheoremUnit) else None
+        node = node_of(theorem.context, self.step)
         if node is None or _find(self.editor.tree, node) is None or not _takes_proof(node):
             raise UsageProblem(f"{self.step} takes no proof", "name a step that has a statement to prove")
         self._node: Final = node

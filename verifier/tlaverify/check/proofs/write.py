@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 import textwrap
-from collections.abc import Sequence
 
-from tlaverify.check.proofs.draft import Draft
-from tlaverify.check.proofs.edit import ModuleEditor, proof_text
+from tlaverify.check.proofs.edit import ModuleEditor
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Kind, Level, Term, builtin
@@ -15,31 +13,20 @@ from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.extends import extending
 from tlaverify.language.syntax.parse import parse_module
 from tlaverify.language.syntax.source import Source
-from tlaverify.obligations.outline import step_names
+from tlaverify.obligations.generate import ProofContext
+from tlaverify.obligations.outline import walk_steps
 
 
-def node_of(theorem: ast.Theorem, names: Sequence[str]) -> ast.Theorem | ast.Step | None:
-    """The step that a path of step names, such as ``<1>2`` and ``<2>QED``, leads to from the theorem."""
-    node: ast.Theorem | ast.Step | None = theorem
-    for name in names:
-        steps = node.proof.steps if node is not None and isinstance(node.proof, ast.Steps) else ()
-        node = next((s for n, s in zip(step_names(steps), steps, strict=True) if n == name), None)
-    return node
+def node_of(theorem: ProofContext, step: str) -> ast.Theorem | ast.Step | None:
+    """The theorem itself, or the step of its proof with this id; None if there is no such step."""
+    if not isinstance(theorem.unit, TheoremUnit):
+        return None
+    return next((node for name, node in walk_steps(theorem.id, theorem.unit.node) if name == step), None)
 
 
 def has_proof(node: ast.Theorem | ast.Step) -> bool:
     """Whether there is a proof other than OBVIOUS or OMITTED, even one that cannot be parsed."""
     return isinstance(node.proof, ast.By | ast.Steps | ast.Unreadable)
-
-
-def with_proof(source: Source, theorem: ast.Theorem | ast.Step, draft: Draft) -> str:
-    """The module's text with the draft in place of OBVIOUS, OMITTED or no proof; the rest is unchanged.
-
-    Raises ValueError if the theorem or step ``has_proof``.
-    """
-    if has_proof(theorem):
-        raise ValueError("the theorem or step already has a proof")
-    return _with_proof_text(ModuleEditor(source.text), theorem, proof_text(theorem, draft))
 
 
 def with_proof_module(module: ModuleInfo, theorem: TheoremUnit, generated: str, claimed: bool) -> str:
@@ -67,7 +54,7 @@ def with_proof_module(module: ModuleInfo, theorem: TheoremUnit, generated: str, 
         names = dict.fromkeys([*_temporal(module, theorem.statement), *own])
         if new := [name for name in names if name not in unfolded]:
             steps += f"{',' if unfolded else ' DEF'} {', '.join(new)}"
-        text = _with_proof_text(source, node, textwrap.indent(steps, " " * (node.span.column - 1)))
+        text = with_proof(source, node, textwrap.indent(steps, " " * (node.span.column - 1)))
         at, inserted = source.offset(node.span.line), f"{lemmas}\n\n"
     else:
         text, inserted = source.text, f"\n\n{lemmas}\n\n{statement}{steps}\n"
@@ -85,7 +72,8 @@ def _temporal(module: ModuleInfo, statement: Term | Sequent) -> list[str]:
     return [s.name for s in found if s.kind is Kind.DEFINED and s.level is Level.TEMPORAL]
 
 
-def _with_proof_text(source: ModuleEditor, theorem: ast.Theorem | ast.Step, proof: str) -> str:
+def with_proof(source: ModuleEditor, theorem: ast.Theorem | ast.Step, proof: str) -> str:
+    """The module's text with these lines as the proof of the theorem or step; the rest is unchanged."""
     if theorem.proof is None:
         at = source.offset(theorem.span.end_line, theorem.span.end_column)
         return f"{source.text[:at]}\n{proof}{source.text[at:]}"

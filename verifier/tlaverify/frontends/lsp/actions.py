@@ -62,10 +62,10 @@ def theorem_at(state: ModuleState, line: int) -> ProofContext | None:
 
 def open_step(state: ModuleState, theorem: ProofContext, line: int) -> StepState | None:
     """The innermost step at a line, or the theorem, if it is not proved and has no written proof."""
-    step, unit = state.at(line), theorem.unit
-    if step is None or step.status is EditorStatus.PROVED or not isinstance(unit, TheoremUnit):
+    step = state.at(line)
+    if step is None or step.status is EditorStatus.PROVED:
         return None
-    node = node_of(unit.node, step.outline.id.removeprefix(theorem.id).split("!")[1:])
+    node = node_of(theorem, step.outline.id)
     return None if node is None or has_proof(node) else step
 
 

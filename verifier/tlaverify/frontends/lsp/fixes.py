@@ -24,9 +24,7 @@ from tlaverify.obligations.generate import ProofContext
 
 def leaf_proof(theorem: ProofContext, step: str) -> ast.Proof | None:
     """The proof of the step with this id; None if it has none."""
-    if not isinstance(theorem.unit, TheoremUnit):
-        return None
-    node = node_of(theorem.unit.node, step.removeprefix(theorem.id).split("!")[1:])
+    node = node_of(theorem, step)
     return None if node is None else node.proof
 
 

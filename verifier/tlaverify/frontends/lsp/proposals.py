@@ -9,6 +9,7 @@ from msgspec import Struct
 
 from tlaverify.api.proving import BUDGET_S, ProofRequest
 from tlaverify.check.proofs.draft import Draft, OpenLeaf, level_below, replaced
+from tlaverify.check.proofs.edit import ModuleEditor, proof_text
 from tlaverify.check.proofs.elaborate import obligations_of_draft
 from tlaverify.check.proofs.write import node_of, with_proof
 from tlaverify.check.session.advice.fact_checker import FactChecker
@@ -19,7 +20,6 @@ from tlaverify.frontends.lsp.reading import whole_module
 from tlaverify.frontends.lsp.state import ModuleState
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import replace
-from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.obligations.generate import ProofContext
 from tlaverify.search.proof_search.citations import SufficientPremises, cite
 from tlaverify.search.proof_search.decompose import list_decompositions
@@ -130,15 +130,7 @@ def _prove_leaves(prover: Prover, theorem: ProofContext, step: str, draft: Draft
     results = [found[number] for number in range(len(own))]
     if not all(result.proved for result in results):
         return False
-    assert isinstance(theorem.unit, TheoremUnit)
-    blamed, said = consistency_of_proof(
-        theorem.module,
-        theorem=theorem.unit,
-        obligations=own,
-        results=results,
-        options=prover.options,
-        pool=prover.pool,
-    )
+    blamed, said = consistency_of_proof(theorem, own, results, prover.options, prover.pool)
     if said is not None and said.code == "vacuous":
         raise NothingFound(said.message)
     if blamed:
@@ -152,10 +144,9 @@ def insert_draft(state: ModuleState, theorem: ProofContext, step: str, draft: Dr
 
     The theorem's own source may be older than the module's text (``modules.unchanged``).
     """
-    assert isinstance(theorem.unit, TheoremUnit) and state.snapshot is not None
-    node = node_of(theorem.unit.node, step.removeprefix(theorem.id).split("!")[1:])
-    assert node is not None and state.snapshot.program is not None
-    return with_proof(state.snapshot.program.main.source, node, draft)
+    node = node_of(theorem, step)
+    assert node is not None and state.snapshot is not None and state.snapshot.program is not None
+    return with_proof(ModuleEditor(state.snapshot.program.main.source.text), node, proof_text(node, draft))
 
 
 def shorter_proofs(state: ModuleState, theorem: ProofContext) -> EditProposal:

@@ -47,8 +47,7 @@ def insert_proof(
     found = None if module.snapshot is None else _find_counterpart(theorem, module.snapshot, now)
     if now.program is None or found is None:
         return "the theorem was changed in the meantime"
-    assert isinstance(found.context.unit, TheoremUnit)
-    node = node_of(found.context.unit.node, names)
+    node = node_of(found.context, "!".join((found.id, *names)))
     old = [o for o in found.obligations if covers("!".join((found.id, *names)), o.step) and not o.omitted]
     if node is None or isinstance(node.proof, ast.Unreadable) or (has_proof(node) and proved(old)):
         return "it already has a proof"

@@ -37,6 +37,7 @@ if TYPE_CHECKING:
     from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
     from tlaverify.language.semantics.scope import FactEntry
     from tlaverify.models.systems.system import TransitionSystem
+    from tlaverify.obligations.generate import ProofContext
     from tlaverify.solvers.schedule.module_cache import ModuleCache
     from tlaverify.solvers.schedule.options import Options
     from tlaverify.solvers.schedule.result import Result
@@ -248,8 +249,7 @@ def known_contradictions(
 
 
 def consistency_of_proof(
-    info: ModuleInfo,
-    theorem: TheoremUnit,
+    proved: ProofContext,
     obligations: Sequence[Obligation],
     results: Sequence[Result],
     options: Options,
@@ -264,9 +264,11 @@ def consistency_of_proof(
     """
     from tlaverify.check.session.vacuity.check import VacuityCheck
     from tlaverify.explain.vacuity.contradiction import context_of_theorem
-    from tlaverify.language.semantics.program import with_assumptions
+    from tlaverify.language.semantics.program import TheoremUnit, with_assumptions
     from tlaverify.language.syntax.ast import Steps
 
+    info, theorem = proved.module, proved.unit
+    assert isinstance(theorem, TheoremUnit)
     in_scope = next(facts for unit, facts in with_assumptions(info) if unit is theorem)
     cites_theorem = any(cited.kind == "theorem" for o in obligations for cited in o.rests_on)
     has_other_steps = isinstance(theorem.node.proof, Steps)
