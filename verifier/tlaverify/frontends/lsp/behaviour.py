@@ -9,12 +9,8 @@ if TYPE_CHECKING:
     from tlaverify.explain.render.trace_text import PrintedAction, PrintedTrace
 
 
-def behaviour_text(trace: PrintedTrace) -> str:
+def behaviour_lines(trace: PrintedTrace) -> Iterator[str]:
     """Each state lists all variables; ``*`` marks those that the step has changed."""
-    return "\n".join(_lines(trace)) + "\n"
-
-
-def _lines(trace: PrintedTrace) -> Iterator[str]:
     yield trace.headline
     if trace.constants:
         yield from ("", "Constants", *(f"    {name} = {value}" for name, value in trace.constants.items()))

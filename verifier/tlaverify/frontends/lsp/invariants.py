@@ -16,7 +16,7 @@ from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Cancellation, Prover
 from tlaverify.explain.render.trace_text import print_trace
-from tlaverify.frontends.lsp.behaviour import behaviour_text
+from tlaverify.frontends.lsp.behaviour import behaviour_lines
 from tlaverify.frontends.lsp.proposals import EditProposal, NothingFound
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState, StepState
 from tlaverify.kernel.structs import replace
@@ -184,7 +184,7 @@ def shown_behaviour(why: str, trace: Trace, path: Path, *flags: str) -> NothingF
     picture = picture_of(trace)
     made = Circumstances(version(), shlex.join(["verify", "infer", path.name, *flags]), exit=10)
     page = document("html", behaviour_transcript(trace, picture, made, 0.0), dict, None, picture)
-    return NothingFound(why, behaviour_text(print_trace(trace)), page)
+    return NothingFound(why, "\n".join(behaviour_lines(print_trace(trace))) + "\n", page)
 
 
 def _why(answer: InvariantJson) -> str:

@@ -179,36 +179,24 @@ def details(state: ModuleState, uri: str, line: int) -> dict[str, Any] | None:
     """The step at a line (from 1) for the view "Current Proof Step"; if there is none, the module."""
     text = text_of(state.text)
     step = state.at(line)
+    if step is None and not state.theorems:
+        return None
     if step is None:
-        if not state.theorems:
-            return None
-        start = types.Position(0, 0)
-        where = types.Range(start, start)
-        return _details("module", state.status, uri, where, obligations=[], below=state.theorems)
-    kind = "struct" if step.children else "leaf"
-    bare = all(one.obligation.omitted for one in step.obligations)
-    if step.status in (EditorStatus.OMITTED, EditorStatus.MISSING) and bare and not step.children:
+        kind, status, below = "module", state.status, state.theorems
+        where = types.Range(types.Position(0, 0), types.Position(0, 0))
+    else:
+        kind, status, below = "struct" if step.children else "leaf", step.status, step.children
+        where = text.range(step.outline.head)
+    own = () if step is None else step.obligations
+    bare = all(one.obligation.omitted for one in own)
+    if kind == "leaf" and bare and status in (EditorStatus.OMITTED, EditorStatus.MISSING):
         kind = "omitted"
-    own = [_obligation(one, text, number == 0) for number, one in enumerate(step.obligations)]
-    return _details(
-        kind, step.status, uri, where=text.range(step.outline.head), obligations=own, below=step.children
-    )
-
-
-def _details(
-    kind: str,
-    status: EditorStatus,
-    uri: str,
-    where: types.Range,
-    obligations: list[dict[str, Any]],
-    below: tuple[StepState, ...],
-) -> dict[str, Any]:
-    counts = Counter(step.status for step in below)
+    counts = Counter(child.status for child in below)
     return {
         "kind": kind,
         "status": str(status),
         "location": {"uri": uri, "range": where},
-        "obligations": obligations,
+        "obligations": [_obligation(one, text, number == 0) for number, one in enumerate(own)],
         "sub_count": {str(s): counts[s] for s in EditorStatus},
     }
 

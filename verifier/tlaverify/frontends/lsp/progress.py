@@ -38,13 +38,10 @@ class ProgressDisplay:
                 ls.work_done_progress.end(token, types.WorkDoneProgressEnd())
         elif counted != self._shown and counted[1]:
             self._shown = counted
-            self._report(_message(counted), _percentage(counted))
+            self.say(_message(counted), _percentage(counted))
 
-    def say(self, text: str) -> None:
+    def say(self, text: str, percentage: int | None = None) -> None:
         """Show a message about the progress."""
-        self._report(text, None)
-
-    def _report(self, text: str, percentage: int | None) -> None:
         progress = self._server.work_done_progress
         if self._token in progress.tokens:
             report = types.WorkDoneProgressReport(message=text, percentage=percentage)

@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, Final
 from lsprotocol import types
 
 from tlaverify.frontends.lsp.arguments import check_command, path_of
-from tlaverify.frontends.lsp.folding import folding_ranges
 from tlaverify.frontends.lsp.lookup import definition_text, register_lookup
 from tlaverify.frontends.lsp.messages import hover
 from tlaverify.frontends.lsp.state import EditorStatus
@@ -24,12 +23,7 @@ _IN_WORDS: Final = {
 """What the code lenses say where the status alone would not be understood."""
 
 
-def register_requests(server: Server) -> None:
-    _documents(server)
-    _looks(server)
-
-
-def _documents(server: Server) -> None:
+def register_documents(server: Server) -> None:
     @server.feature(types.INITIALIZE)
     def initialize(ls: Server, params: types.InitializeParams) -> None:
         ls.start()
@@ -58,7 +52,7 @@ def _documents(server: Server) -> None:
         ls.text_document_publish_diagnostics(types.PublishDiagnosticsParams(params.text_document.uri, []))
 
 
-def _looks(server: Server) -> None:
+def register_views(server: Server) -> None:
     @server.feature(types.TEXT_DOCUMENT_HOVER)
     async def hovered(ls: Server, params: types.HoverParams) -> types.Hover | None:
         state = await ls.read(params.text_document.uri)
@@ -76,8 +70,11 @@ def _looks(server: Server) -> None:
 
     @server.feature(types.TEXT_DOCUMENT_FOLDING_RANGE)
     async def folded(ls: Server, params: types.FoldingRangeParams) -> list[types.FoldingRange]:
+        """A range for each theorem and step with more than one line."""
         state = await ls.read(params.text_document.uri)
-        return [] if state is None or state.snapshot is None else folding_ranges(state.snapshot.outline)
+        theorems = () if state is None or state.snapshot is None else state.snapshot.outline
+        steps = (step for theorem in theorems for step in theorem.walk() if step.last_line > step.place.line)
+        return [types.FoldingRange(step.place.line - 1, step.last_line - 1) for step in steps]
 
     @server.feature(types.TEXT_DOCUMENT_CODE_LENS)
     async def lenses(ls: Server, params: types.CodeLensParams) -> list[types.CodeLens]:

@@ -16,14 +16,14 @@ from tlaverify.frontends.lsp.edits import register_edits
 from tlaverify.frontends.lsp.lookup import register_names
 from tlaverify.frontends.lsp.lsp import Server
 from tlaverify.frontends.lsp.renaming import register_renaming
-from tlaverify.frontends.lsp.requests import register_requests
+from tlaverify.frontends.lsp.requests import register_documents, register_views
 
 _CURRENT: Final = "tlaplus.tlaps.currentProofStep.set.lsp"
 _MARKERS: Final = "tlaplus.tlaps.proofStepMarkers.fetch.lsp"
 _PATHS: Final = "tlaplus.tlaps.moduleSearchPaths.updated.lsp"
 
 
-def _commands(server: Server) -> None:
+def _register_commands(server: Server, folder: Path) -> None:
     @server.command(CHECK)
     def check(ls: Server, document: Any, place: Any) -> None:
         """Prove the selected steps, or the step at a place, with all steps below them."""
@@ -49,8 +49,6 @@ def _commands(server: Server) -> None:
     def cancelled(ls: Server, params: types.WorkDoneProgressCancelParams) -> None:
         ls.checker.stop()
 
-
-def _end(server: Server, folder: Path) -> None:
     @server.feature(types.SHUTDOWN)
     def shutdown(ls: Server, params: None) -> None:
         """Clean up here, because some editors kill the server right after this response."""
@@ -62,9 +60,15 @@ def serve(setup: Setup) -> None:
     """Serve one editor on standard input and output until it disconnects."""
     with tempfile.TemporaryDirectory(prefix="tlaverify-lsp-", ignore_cleanup_errors=True) as folder:
         server = Server(setup, Path(folder))
-        for register in (_commands, register_requests, register_edits, register_names, register_renaming):
+        for register in (
+            register_documents,
+            register_views,
+            register_edits,
+            register_names,
+            register_renaming,
+        ):
             register(server)
-        _end(server, Path(folder))
+        _register_commands(server, Path(folder))
         try:
             server.start_io()
         finally:
