@@ -70,17 +70,11 @@ def print_reply(code: int) -> None:
         _print(replace(document, exit=Exit(code)))
 
 
-def report_problem(diagnostics: Sequence[Diagnostic], code: Exit) -> int:
-    """Print a problem that ended the command, and return ``code``."""
+def _report_failure(diagnostics: Sequence[Diagnostic], code: Exit, schema: str | None) -> int:
     from tlaverify.frontends.cli.output.console import make_console
 
-    make_console(colour="--no-color" not in sys.argv).diagnostics(diagnostics)
-    return code
-
-
-def _report_failure(diagnostics: Sequence[Diagnostic], code: Exit, schema: str | None) -> int:
     document, asked = take_reply()
-    report_problem(diagnostics, code)
+    make_console(colour="--no-color" not in sys.argv).diagnostics(diagnostics)
     if document is not None:
         _print(replace(document, exit=code, diagnostics=(*document.diagnostics, *diagnostics)))
     elif schema is not None:

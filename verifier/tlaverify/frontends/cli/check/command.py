@@ -35,4 +35,4 @@ def _check(selectors: Sequence[str], flags: RunFlags) -> int:
     flags.require_one_task()
     only = "models" if flags.simulate or flags.symbolic or flags.reach else flags.only
     settings = read_settings(flags.settings())
-    return run_checks(selectors, flags, settings, flags.reports or (), only=only)
+    return run_checks(selectors, flags, settings, only=only)

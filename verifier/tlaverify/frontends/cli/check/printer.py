@@ -42,7 +42,48 @@ class ConsoleObserver(session.Observer):
         self._dependency_graph = DependencyGraph()
 
     def watch(self, batch: Sequence[SelectedModule]) -> Progress:
-        return _progress(batch, self._settings, self._console, self._dependency_graph, self._folded)
+        settings, console = self._settings, self._console
+        runs = {m.path: ModuleRun(m.name, str(m.path)) for m in batch}
+        plan: Plan = [
+            (runs[m.path], [(TheoremRun(t.outline, (), t.left_out), t.ids)])
+            for m, t in in_citation_order(batch)
+        ]
+        goal = goals(batch)
+        meanings = {str(m.path): m.meanings for m in batch}
+        outlines = {name: t.outline for m in batch for t in m.theorems for name in t.ids}
+        selected = {(str(m.path), t.outline.id) for m in batch for t in m.theorems}
+
+        def judged(module: ModuleRun, theorem: TheoremRun) -> TheoremRun | None:
+            theorem = replace(
+                theorem, dependencies=self._dependency_graph.add(theorem, meanings[module.path])
+            )
+            return theorem if (module.path, theorem.outline.id) in selected else None
+
+        def details(theorem: TheoremRun) -> list[str]:
+            result = checked_theorem(theorem, goal, console.width)
+            found = map(
+                failure, result.obligations
+            )  # dependent theorems are reported once, in the last lines
+            shown = [d for d in found if d is not None and d.code != "omitted"]
+            return ["", *console.rendered(shown, source=_sources(batch))] if shown else []
+
+        def stream(result: Result) -> None:
+            if settings.output_format == "jsonl" and result.id in outlines:
+                from tlaverify.report.json_lines import result_line
+
+                console.document(result_line(checked(outlines[result.id], result)))
+
+        live = console.live and any(t.obligations for m in batch for t in m.known)
+        view = View(
+            console.width,
+            console.colour,
+            failing_only=settings.quiet and not live,
+            folded=self._folded,
+            details=details,
+            stream=stream,
+            judged=judged,
+        )
+        return LiveProgress(plan, view, console.machine) if live else Progress(plan, console.text, view)
 
     def warn(self, diagnostics: Iterable[Diagnostic]) -> None:
         self._console.diagnostics(diagnostics)
@@ -105,51 +146,6 @@ class CheckPrinter(ConsoleObserver, CheckObserver):
         self._console.status()
         if self._has_results and not self._traces:
             self._console.lines([""])
-
-
-def _progress(
-    batch: Sequence[SelectedModule],
-    settings: Settings,
-    console: Console,
-    dependency_graph: DependencyGraph,
-    folded: bool,
-) -> Progress:
-    runs = {m.path: ModuleRun(m.name, str(m.path)) for m in batch}
-    plan: Plan = [
-        (runs[m.path], [(TheoremRun(t.outline, (), t.left_out), t.ids)]) for m, t in in_citation_order(batch)
-    ]
-    goal = goals(batch)
-    meanings = {str(m.path): m.meanings for m in batch}
-    outlines = {name: t.outline for m in batch for t in m.theorems for name in t.ids}
-    selected = {(str(m.path), t.outline.id) for m in batch for t in m.theorems}
-
-    def judged(module: ModuleRun, theorem: TheoremRun) -> TheoremRun | None:
-        theorem = replace(theorem, dependencies=dependency_graph.add(theorem, meanings[module.path]))
-        return theorem if (module.path, theorem.outline.id) in selected else None
-
-    def details(theorem: TheoremRun) -> list[str]:
-        result = checked_theorem(theorem, goal, console.width)
-        found = map(failure, result.obligations)  # dependent theorems are reported once, in the last lines
-        shown = [d for d in found if d is not None and d.code != "omitted"]
-        return ["", *console.rendered(shown, source=_sources(batch))] if shown else []
-
-    def stream(result: Result) -> None:
-        if settings.output_format == "jsonl" and result.id in outlines:
-            from tlaverify.report.json_lines import result_line
-
-            console.document(result_line(checked(outlines[result.id], result)))
-
-    live = console.live and any(t.obligations for m in batch for t in m.known)
-    view = View(
-        console.width,
-        console.colour,
-        failing_only=settings.quiet and not live,
-        folded=folded,
-        details=details,
-        stream=stream,
-        judged=judged,
-    )
-    return LiveProgress(plan, view, console.machine) if live else Progress(plan, console.text, view)
 
 
 def _sources(batch: Sequence[SelectedModule]) -> Lines:

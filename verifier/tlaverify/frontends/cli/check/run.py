@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from pathlib import Path
 
 from tlaverify.api.check_request import CheckRequest
 from tlaverify.api.checking import check_selection
@@ -18,7 +17,7 @@ from tlaverify.frontends.cli.diagnoses import list_diagnoses
 from tlaverify.frontends.cli.flags import Flags, RunFlags
 from tlaverify.frontends.cli.output.console import Console, make_console
 from tlaverify.frontends.cli.output.reply import reply
-from tlaverify.frontends.cli.output.reports import formats_of, sequents_of, write_report
+from tlaverify.frontends.cli.output.reports import formats_of, sequents_of, write_text
 from tlaverify.frontends.cli.output.transcripts import transcript_of
 from tlaverify.frontends.cli.signals import final_exit, reporting, stop_requested
 from tlaverify.frontends.cli.solver_options import options_of
@@ -34,7 +33,6 @@ def run_checks(
     texts: Sequence[str],
     flags: Flags,
     settings: Settings,
-    reports: Sequence[Path] = (),
     *,
     only: str | None = None,
     with_remarks: bool = False,
@@ -42,12 +40,11 @@ def run_checks(
     """Check the selected steps and TLC models, and report the results; returns the exit code.
 
     texts       the selectors; if empty, everything in the configured paths, or else in the working directory.
-    reports     the report files; their extensions determine the formats.
     only        "proofs" or "models"; None for both.
     with_remarks  whether warnings and notes are printed even in quiet mode.
     """
-    wanted = formats_of(reports)
     run_flags = flags if isinstance(flags, RunFlags) else RunFlags()
+    wanted = formats_of(run_flags.reports or ())
     console = make_console(settings.output_format not in ("text", "github"), settings.quiet, settings.color)
     if not with_remarks:
         console.limit_remarks()
@@ -86,7 +83,7 @@ def run_checks(
             reply(run_document(transcript, lambda: sequents_of(project, settings)))
         print_conclusion(run, transcript, settings, console, result.advice)
         for name, file in wanted:
-            write_report(name, file, transcript, lambda: sequents_of(project, settings))
+            write_text(file, document(name, transcript, lambda: sequents_of(project, settings)))
     return code
 
 

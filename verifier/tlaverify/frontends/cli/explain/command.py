@@ -53,12 +53,7 @@ def verify_explain(selectors: Sequence[str], flags: ExplainFlags) -> int:
     settings, console, project = open_selected(selectors, flags, example, with_cited=True)
     width = min(console.width or _WIDTH, _MAX_WIDTH)
     shown = ShownFindings(
-        console,
-        project,
-        width,
-        settings.quiet,
-        lambda one: _write_files(flags, [one], console),
-        verbose=flags.verbose,
+        console, project, width, lambda one: _write_files(flags, [one], console), verbose=flags.verbose
     )
     options = replace(options_of(settings), refuter="")  # the search is wider than that of the workers
     with WorkerPool(options) as pool, console.during(""):

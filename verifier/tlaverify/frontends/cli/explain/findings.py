@@ -37,13 +37,12 @@ class ShownFindings(Findings):
         console: Console,
         project: Project,
         width: int,
-        quiet: bool,
         export: Callable[[Explanation], None],
         *,
         verbose: bool,
     ) -> None:
         super().__init__(console.status)
-        self._console, self._project, self._width, self._quiet = console, project, width, quiet
+        self._console, self._project, self._width = console, project, width
         self._export: Callable[[Explanation], None] | None = export
         self._hinted = False
         self._verbose = verbose
@@ -53,7 +52,7 @@ class ShownFindings(Findings):
     def settled(self, obligation: Obligation, result: Result, claim: ClaimSearch | None) -> None:
         if not result.proved:
             self._print([f"{obligation.id}: {reason(result.verdict)}"])
-        elif not self._quiet:
+        elif not self._console.quiet:
             self._proved.append(proved_line(obligation))
         self._print(() if claim is None else claim.lines(self._width))
 

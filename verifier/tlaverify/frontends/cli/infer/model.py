@@ -146,15 +146,8 @@ def answer_model(
         from tlaverify.frontends.cli.infer.report import write_reports
 
         with reporting():
-            write_reports(
-                flags.reports,
-                report=report,
-                table=table,
-                settings=settings,
-                code=final_exit(code, _known_exits(table)),
-                console=console,
-                command=printer.command(),
-            )
+            final = final_exit(code, _known_exits(table))
+            write_reports(flags.reports, report, table, settings, final, console=console)
     if settings.output_format != "json":
         return ModelResult(code, table)
     return ModelResult(code, table, replace(infer_document(result, written), exit=code))

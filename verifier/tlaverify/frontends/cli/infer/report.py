@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from pathlib import Path
 
+from tlaverify.api.documents.infer import infer_command
 from tlaverify.check.audit.dependencies import DependencyGraph
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.outcome.results import ModuleRun, Run, TheoremRun
@@ -13,7 +14,7 @@ from tlaverify.check.session.outcome.transcript import CheckTable, Transcript
 from tlaverify.explain.render.picture import picture_of
 from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.output.console import Console
-from tlaverify.frontends.cli.output.reports import ENDINGS, PICTURE, formats_of, write_report
+from tlaverify.frontends.cli.output.reports import ENDINGS, PICTURE, formats_of, write_text
 from tlaverify.frontends.cli.output.transcripts import circumstances
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.structs import replace
@@ -37,9 +38,8 @@ def write_reports(
     settings: Settings,
     code: Exit,
     console: Console,
-    command: str,
 ) -> None:
-    """Write reports of the first violation, or else of the proofs; ``command`` repeats the question.
+    """Write reports of the first violation, or else of the proofs.
 
     Raises UsageProblem if a file cannot be written.
     """
@@ -59,10 +59,10 @@ def write_reports(
         return replace(transcript, models=(table,)) if name == "html" else transcript
 
     if (violation := report.first_violation) is not None:
-        picture, made = picture_of(violation.trace), replace(made, command=command)
+        picture, made = picture_of(violation.trace), replace(made, command=infer_command(report.question))
         transcript = behaviour_transcript(violation.trace, picture, made, report.seconds)
         for name, file in every:
-            write_report(name, file, add_table(name, transcript), dict, picture=picture)
+            write_text(file, document(name, add_table(name, transcript), picture=picture))
     elif wanted and proofs:
         problem, found = proofs[0]
         obligations = {o.id: o for t in found.checked.module.theorems.values() for o in t.obligations}
@@ -70,16 +70,15 @@ def write_reports(
         read = () if (program := found.checked.module.program) is None else program.modules.values()
         texts = {module.source.path: module.source.text for module in read if not module.library}
         transcript = transcribe(run, made, lambda name: show(obligations[name].goal), texts)
+        graph = graph_of(problem, found)
         for name, file in wanted:
-            write_report(
-                name, file, add_table(name, transcript), lambda: obligations, graph_of(problem, found)
-            )
+            write_text(file, document(name, add_table(name, transcript), lambda: obligations, graph))
         if len(proofs) > 1:
             console.text(f"the reports show the proof of {goal_name(problem)}; --property selects another")
     elif wanted:
         transcript = transcribe(Run((), problems, interrupted=report.interrupted), made)
         for name, file in wanted:
-            write_report(name, file, replace(transcript, models=(table,)), dict)
+            write_text(file, document(name, replace(transcript, models=(table,))))
     else:
         console.text("there is no behaviour to draw")
 

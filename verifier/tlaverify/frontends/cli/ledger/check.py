@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.session.exits import Exit
@@ -29,9 +28,7 @@ def ledger_check(selectors: Sequence[str], flags: CheckFlags) -> int:
     The exit code is 13 if a result is worse than in the ledgers, or if a meaning has changed.
     The TLC models are tested: a violation fails, and so does an unfinished test that no theorem covers.
     """
-    return _print_comparison(
-        selectors, flags, all_changes=False, brief=not flags.verbose, reports=flags.reports or ()
-    )
+    return _print_comparison(selectors, flags)
 
 
 def ledger_diff(selectors: Sequence[str], flags: LedgerFlags) -> int:
@@ -39,34 +36,30 @@ def ledger_diff(selectors: Sequence[str], flags: LedgerFlags) -> int:
 
     The exit codes are those of verify ledger check.
     """
-    return _print_comparison(selectors, flags, all_changes=True)
+    return _print_comparison(selectors, flags)
 
 
-def _print_comparison(
-    selectors: Sequence[str],
-    flags: LedgerFlags,
-    all_changes: bool,
-    brief: bool = False,
-    reports: Sequence[Path] = (),
-) -> int:
+def _print_comparison(selectors: Sequence[str], flags: LedgerFlags) -> int:
     """Print how the modules differ from their ledgers; returns the exit code.
 
-    all_changes  whether to print also the changes that are no regressions.
-    brief        whether to shorten the report of an edit that has violated nothing.
-    reports      the report files; their extensions determine the formats.
+    ``diff`` also prints the changes that are no regressions.  ``check`` writes the requested reports, and
+    without --verbose it shortens its output after an edit that has violated nothing.
     """
     from tlaverify.api.checking import CheckResult
     from tlaverify.api.gate.compare import compare_with_ledgers
     from tlaverify.api.gate.run import run_gate
     from tlaverify.frontends.cli.ledger.console import BriefGateObserver, gate_of
     from tlaverify.frontends.cli.output.console import MAX_REMARKS, make_console
-    from tlaverify.frontends.cli.output.reports import formats_of, sequents_of, write_report
+    from tlaverify.frontends.cli.output.reports import formats_of, sequents_of, write_text
     from tlaverify.frontends.cli.output.transcripts import transcript_of
     from tlaverify.kernel.words import plural
     from tlaverify.report.confirmed import tested_lines
+    from tlaverify.report.formats import document
     from tlaverify.report.tree import summary_line
 
-    settings, wanted = gate_settings(flags), formats_of(reports)
+    brief = isinstance(flags, CheckFlags) and not flags.verbose
+    reports = flags.reports if isinstance(flags, CheckFlags) else None
+    settings, wanted = gate_settings(flags), formats_of(reports or ())
     require_format(("text", "json", "github"), settings.output_format)
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)
     console.limit_remarks(MAX_REMARKS if brief else None)
@@ -79,7 +72,7 @@ def _print_comparison(
     reported = replace(transcript, diagnostics=(*transcript.diagnostics, *failures))
     with reporting():
         for name, file in wanted:
-            write_report(name, file, reported, lambda: sequents_of(work.project, settings))
+            write_text(file, document(name, reported, lambda: sequents_of(work.project, settings)))
     if console.machine:
         from tlaverify.api.documents.ledger import comparison_document
 
@@ -96,7 +89,7 @@ def _print_comparison(
         console.diagnostics(observer.unknown_names)
         console.lines(console.rendered(failures))
     harmless = [c.message for c in comparison.changes if not c.fails]
-    if all_changes:
+    if not isinstance(flags, CheckFlags):
         console.lines(harmless)
     elif harmless and not (settings.quiet or shortened):
         console.text(

@@ -4,18 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from tlaverify.check.session.files import write_atomically
-from tlaverify.check.session.outcome.transcript import Sequents, Transcript
 from tlaverify.check.session.selection.project import Project, open_project
 from tlaverify.check.session.usage import UsageProblem, writing
 from tlaverify.frontends.cli.config import Settings
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.report.proof_graph import LemmaDiagram
-
-if TYPE_CHECKING:
-    from tlaverify.explain.render.picture import Picture
 
 ENDINGS = {
     ".html": "html",
@@ -48,20 +42,6 @@ def sequents_of(project: Project, settings: Settings) -> Mapping[str, Obligation
     cached = [str(m.path) for m in project.modules if m.record is not None or m.unchanged]
     read = open_project(cached, settings.folders).obligations if cached else []
     return {o.id: o for o in (*project.obligations, *read)}
-
-
-def write_report(
-    name: str,
-    file: Path,
-    run: Transcript,
-    sequents: Sequents,
-    graph: LemmaDiagram | None = None,
-    picture: Picture | None = None,
-) -> None:
-    """Raises UsageProblem if the file cannot be written."""
-    from tlaverify.report.formats import document
-
-    write_text(file, document(name, run, sequents, graph, picture))
 
 
 def write_text(file: Path, text: str) -> None:
