@@ -30,7 +30,7 @@ from tlaverify.language.semantics.files import state_of
 from tlaverify.models.evaluate.show import show_value
 from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile
 from tlaverify.models.modelcheck.decision import contradiction
-from tlaverify.models.modelcheck.exploration import ExplorationListener
+from tlaverify.models.modelcheck.exploration import Exploration, ExplorationListener
 from tlaverify.models.modelcheck.model import TlcModel
 from tlaverify.models.modelcheck.results import Check, Finding, Status
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
@@ -109,12 +109,14 @@ class ModelExplorer:
         self._project, self._run, self._tell = project, run, tell
         self._task, self._checkpoints = request.task, request.checkpoints
         options = request.options
-        self._resources = resources_of(options.jobs, options.memory, options.cluster)
-        self._symbolic = None
+        resources = resources_of(options.jobs, options.memory, options.cluster)
+        self._explorer: Callable[..., Exploration] = partial(
+            Exploration, resources=resources, simulation=request.task.simulation
+        )
         if (depth := request.task.symbolic_depth) is not None:
             from tlaverify.induction.symbolic import SymbolicExploration
 
-            self._symbolic = partial(SymbolicExploration, depth=depth, options=options, token=token)
+            self._explorer = partial(SymbolicExploration, depth=depth, options=options, token=token)
 
     @cached_property
     def _theorems(self) -> list[SpecTheorem]:
@@ -156,11 +158,9 @@ class ModelExplorer:
                 self._project.workspace(),
                 file,
                 roots,
-                self._resources,
                 overrides=record,
-                simulation=task.simulation,
                 reach=task.reach,
-                explorer=self._symbolic,
+                explorer=self._explorer,
             )
             if checkpoint := self._checkpoint_file(model.model, config_state):
                 self._tell(model.resume(checkpoint, ExplorationListener(violated, listener.status)))

@@ -30,7 +30,7 @@ from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile, Unusable
 from tlaverify.models.modelcheck.decision import Decision, Proof, decide
 from tlaverify.models.modelcheck.exploration import MAX_STATES, Exploration, ExplorationListener
 from tlaverify.models.modelcheck.model import TlcModel
-from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources, Simulation
+from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources
 from tlaverify.models.modelcheck.results import (
     ASSERTIONS,
     ASSUMPTIONS,
@@ -135,8 +135,8 @@ class ConfiguredModel:
     checks  what the configuration asks for.  A module without variables only has its ASSUMEs.
     guessed  the module's file, if that is a guess; else None.
 
-    For ``simulation`` and ``reach`` see ``api.model_task.ModelTask``.  ``explorer`` begins another kind
-    of exploration.
+    For ``reach`` see ``api.model_task.ModelTask``.  ``explorer`` begins another kind of exploration, such
+    as a simulation.
     """
 
     def __init__(
@@ -147,7 +147,6 @@ class ConfiguredModel:
         resources: Resources = ONE_PROCESS,
         *,
         overrides: ModelRecord = NO_OVERRIDES,
-        simulation: Simulation | None = None,
         reach: Sequence[str] = (),
         explorer: Callable[[TlcModel, TransitionSystem, Sequence[Check]], Exploration] | None = None,
     ) -> None:
@@ -160,7 +159,7 @@ class ConfiguredModel:
             # A target need not respect the reductions, which could then hide its witness.
             sections = {**model.configuration.others, "symmetry": (), "view": ()}
             model = replace(model, configuration=replace(model.configuration, others=sections))
-        self._explorer = explorer or partial(Exploration, resources=resources, simulation=simulation)
+        self._explorer = explorer or partial(Exploration, resources=resources)
         self._only_reaches = bool(reach)
         self.file: Final = file
         self.model: Final[TlcModel] = model

@@ -39,6 +39,11 @@ from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.trace import Trace
 
+FIRST_STATES: Final = 2_000
+"""A repair explores so many before the whole portfolio runs on the steps that the first passes leave.
+
+They cost less than one false step.
+"""
 SMALL_STATES: Final = 10_000
 """The theorem has failed the gate already; this search only looks for a better message."""
 _LEMMA_STATES: Final = 200
@@ -148,18 +153,18 @@ def find_violations(
     module: ModuleInfo,
     doubtful: Sequence[TheoremUnit],
     states: int,
-    thorough: bool,
     status: Callable[[str], None],
 ) -> list[CheckOutcome]:
     """Violations of the models' checks, or else of one of the module's unproved theorems ``doubtful``.
 
-    states    the number of states to explore in each model.
-    thorough  whether small instances are also explored for the theorems that a model checks.
-    status    is called with a line about the progress.
+    states  the number of states to explore in each model.  With more than ``FIRST_STATES``, small instances
+            are also explored for the theorems that a model checks.
+    status  is called with a line about the progress.
     """
     for model in models:
         if false := [o for o in model.outcomes((), states, status) if o.verdict == "violated"]:
             return false
+    thorough = states > FIRST_STATES
     for theorem in doubtful:
         if thorough or not any(m.is_stated(c, module, theorem) for m in models for c in m.checks):
             status(f"looking for a behaviour that violates {theorem.id}")

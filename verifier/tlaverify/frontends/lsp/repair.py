@@ -94,14 +94,7 @@ def outcomes_of(
         units[t.outline.id] for t in own if t.status is not EditorStatus.PROVED and t.outline.id in units
     ]
     models = models_of(program, Workspace(texts.items()), state.snapshot.roots)[0]
-    false = find_violations(
-        models.values(),
-        module=module,
-        doubtful=doubtful,
-        states=_STATES,
-        thorough=True,
-        status=stop_if_cancelled,
-    )
+    false = find_violations(models.values(), module, doubtful, _STATES, stop_if_cancelled)
     reasons = [violation_diagnostic(outcome, find_causes(ledger, program)) for outcome in false]
     if not reasons:
         job = Job(Options(jobs=1), texts=[ModuleText(*pair) for pair in texts.items()], token=token)

@@ -12,7 +12,13 @@ from typing import Final
 from msgspec import Struct, field
 
 from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel, SpecTheorem, theorems_of
-from tlaverify.check.ledger.violations import describe_false_lemmas, find_violations, is_refutation, models_of
+from tlaverify.check.ledger.violations import (
+    FIRST_STATES,
+    describe_false_lemmas,
+    find_violations,
+    is_refutation,
+    models_of,
+)
 from tlaverify.check.proofs.edit import Edit, ModuleEditor
 from tlaverify.check.proofs.recipe import Recipe, recipe_of
 from tlaverify.check.session.caching import Caches
@@ -56,12 +62,6 @@ from tlaverify.search.repair.regenerate import list_doubtful_theorems, regenerat
 from tlaverify.search.repair.statements import list_premises, name_of
 from tlaverify.search.repair.table import fill_table_again, take_proof
 from tlaverify.search.repair.workbench import Version, Workbench
-
-_FIRST_STATES: Final = 2_000
-"""The states to explore before the whole portfolio runs on the steps that the first passes do not prove.
-
-They cost less than one false step.
-"""
 
 
 class RepairOptions(Struct, frozen=True):
@@ -126,30 +126,24 @@ class FalseProperty(Exception):
         self.violations = tuple(violations)
 
 
-class Repairer:
+class Repairer(Struct, frozen=True, eq=False):
     """Repairs one module after the other.  The workspace then has their new texts; no file is written.
 
     Modules must come after those that they extend.  ``status`` may raise KeyboardInterrupt.
 
+    texts               the texts that differ from their files.
     has_counterexample  whether a cell has one, given the ids of the unproved theorems.  It may raise
                         FalseProperty.
     """
 
-    def __init__(
-        self,
-        workspace: Workspace,
-        prover: Prover,
-        options: RepairOptions,
-        caches: Caches | None = None,
-        status: Callable[[str], None] = lambda _: None,
-        texts: Mapping[Path, str] | None = None,
-        has_counterexample: Callable[[Snapshot, Set[str]], bool] = lambda *_: False,
-    ) -> None:
-        self.workspace, self.prover, self.options = workspace, prover, options
-        self.caches, self.status, self.has_counterexample = caches, status, has_counterexample
-        self.texts: Final = dict(texts or {})
-        """The texts that differ from their files."""
-        self.theorems: Final[list[SpecTheorem]] = []
+    workspace: Workspace
+    prover: Prover
+    options: RepairOptions
+    caches: Caches | None = None
+    status: Callable[[str], None] = lambda _: None
+    texts: dict[Path, str] = field(default_factory=dict)
+    has_counterexample: Callable[[Snapshot, Set[str]], bool] = lambda *_: False
+    theorems: list[SpecTheorem] = field(default_factory=list)
 
     def repair(self, path: Path, text: str, roots: Sequence[Path] = ()) -> ModuleRepair:
         """Repair the module with this text.  Raises KeyboardInterrupt."""
@@ -293,7 +287,7 @@ class _ModuleRepairer:
         version, assumptions = insert_assumptions(bench, version, asked)
         self._allowed |= {digest(a.statement, version.module) for a in version.module.assumes}
         if bench.list_suspects(version):
-            self._refute(version, _FIRST_STATES, [o.step for o in bench.list_suspects(version)])
+            self._refute(version, FIRST_STATES, [o.step for o in bench.list_suspects(version)])
             if false := describe_false_lemmas(version.module, self._models.values()):
                 # A theorem states these lemmas, so no edit of its steps can succeed.
                 self._notes.update(dict.fromkeys(false))
@@ -353,14 +347,7 @@ class _ModuleRepairer:
         """Raise FalseProperty if a check of a model, or a theorem with a failing step, is violated."""
         module, names = version.module, list_doubtful_theorems(version.module, failing)
         doubtful = [t for t in module.theorems if t.id in names]
-        if false := find_violations(
-            self._models.values(),
-            module=module,
-            doubtful=doubtful,
-            states=states,
-            thorough=states > _FIRST_STATES,
-            status=self._bench.status,
-        ):
+        if false := find_violations(self._models.values(), module, doubtful, states, self._bench.status):
             raise FalseProperty(false)
 
     def _test_models(self, models: Mapping[Path, ConfiguredModel], theorems: Sequence[SpecTheorem]) -> bool:
@@ -433,7 +420,7 @@ class _ModuleRepairer:
             (f for f, m in self._models.items() if m.model.module.name in own and f.suffix == ".cfg"), None
         )
         question = Question(bench.path, (name,), hints=(*hints,), configuration=file)
-        options = InferOptions(bench.roots, bench.prover.options.budget, 10 * _FIRST_STATES)
+        options = InferOptions(bench.roots, bench.prover.options.budget, 10 * FIRST_STATES)
         for asked in dict.fromkeys((replace(question, hints=(*hints, *recipe.values("--hint"))), question)):
             with suppress(DiagnosticError):  # a recorded hint may mention a name that is gone
                 report = answer_question(

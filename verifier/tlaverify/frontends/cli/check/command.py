@@ -10,21 +10,6 @@ from tlaverify.frontends.cli.flags import RunFlags
 
 def verify_all(selectors: Sequence[str], flags: RunFlags) -> int:
     """Check all proofs and TLC models of the project."""
-    return _check(selectors, flags)
-
-
-def verify_check(selectors: Sequence[str], flags: RunFlags) -> int:
-    """Check the proofs and TLC models of files, or single lemmas.
-
-    No proofs are searched for. The exit code is 0 only if every proof passes, and every check of every model
-    holds in all states or is covered by a theorem. `verify Spec.tla` means `verify check Spec.tla`.
-    """
-    if not selectors and flags.keywords is None and flags.config is None:
-        raise UsageProblem("nothing is selected", "name a file, a folder or a theorem, or run `verify all`")
-    return _check(selectors, flags)
-
-
-def _check(selectors: Sequence[str], flags: RunFlags) -> int:
     from tlaverify.frontends.cli.check.run import run_checks
     from tlaverify.frontends.cli.config import read_settings
 
@@ -36,3 +21,14 @@ def _check(selectors: Sequence[str], flags: RunFlags) -> int:
     only = "models" if flags.simulate or flags.symbolic or flags.reach else flags.only
     settings = read_settings(flags.settings())
     return run_checks(selectors, flags, settings, only=only)
+
+
+def verify_check(selectors: Sequence[str], flags: RunFlags) -> int:
+    """Check the proofs and TLC models of files, or single lemmas.
+
+    No proofs are searched for. The exit code is 0 only if every proof passes, and every check of every model
+    holds in all states or is covered by a theorem. `verify Spec.tla` means `verify check Spec.tla`.
+    """
+    if not selectors and flags.keywords is None and flags.config is None:
+        raise UsageProblem("nothing is selected", "name a file, a folder or a theorem, or run `verify all`")
+    return verify_all(selectors, flags)

@@ -118,8 +118,6 @@ def _checked_files(
         raise UsageProblem(f"{file}: no such file")
     if flags.fixed_constants and target is not None:
         raise UsageProblem("--fixed-constants gives no proof to write", "leave it out, or leave out --write")
-    if flags.max_states is not None and flags.max_states < 1:
-        raise UsageProblem("--max-states must be at least 1")
     if settings.output_format not in ("text", "json"):
         raise UsageProblem(
             f"verify inductive has no output format {settings.output_format}", "use text or json"
