@@ -6,6 +6,7 @@ import asyncio
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
+from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -125,19 +126,13 @@ def _collect_edits(
     return found
 
 
-def _extending(texts: Mapping[Path, str], module: str) -> set[str]:
+def _extending(texts: Mapping[Path, str], module: str) -> list[str]:
     """The module and all modules that import it, directly or not, by EXTENDS or an unnamed INSTANCE."""
-    found = {module}
-    for _ in texts:
-        more = {
-            path.stem
-            for path, said in texts.items()
-            if path.stem not in found
-            and any(set(re.findall(r"\w+", " ".join(m))) & found for m in _EXTENDS.findall(said))
-        }
-        if not more:
-            break
-        found |= more
+    clauses = {path: " ".join(chain(*_EXTENDS.findall(said))) for path, said in texts.items()}
+    imports = {path: re.findall(r"\w+", text) for path, text in clauses.items()}
+    found = [module]
+    for used in found:  # grows during the iteration
+        found += [path.stem for path, names in imports.items() if used in names and path.stem not in found]
     return found
 
 

@@ -6,6 +6,7 @@ import os
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from fnmatch import fnmatchcase
+from functools import cached_property
 from glob import glob
 from pathlib import Path
 
@@ -75,7 +76,6 @@ class _Finder:
         self._folders = folders
         self.found = ModuleFiles()
         self._by_path: dict[Path, ModuleFile] = {}
-        self._all_files: list[tuple[Path, Path]] | None = None
 
     def add(self, path: Path, root: Path) -> ModuleFile:
         key = _real(path)
@@ -120,7 +120,7 @@ class _Finder:
 
     def by_id(self, selector: IdSelector) -> None:
         """Find the files of a module by the file's name, or else by the text (a nested module, a theorem)."""
-        modules = self.known()
+        modules = self.known
         fits = [(f, top) for f, top in modules if _fits(f.stem, selector)]
         if not fits and not selector.pattern:
             fits = [(f, top) for f, top in modules if _declares(f, "MODULE", selector.module)]
@@ -134,16 +134,16 @@ class _Finder:
             self.found.unmatched.append(selector.text)
             self.found.modules = frozenset(f.stem for f, _ in modules)
 
+    @cached_property
     def known(self) -> list[tuple[Path, Path]]:
         """All module files below the configured paths, or else below the working directory."""
-        if self._all_files is None:
-            self._all_files = []
-            for path in self._folders.paths or (Path(),):
-                if path.is_dir():
-                    self._all_files.extend((file, path) for file in self.below(path))
-                else:
-                    self._all_files.append((path, path.parent))
-        return self._all_files
+        files: list[tuple[Path, Path]] = []
+        for path in self._folders.paths or (Path(),):
+            if path.is_dir():
+                files.extend((file, path) for file in self.below(path))
+            else:
+                files.append((path, path.parent))
+        return files
 
 
 def _real(path: Path) -> Path:
