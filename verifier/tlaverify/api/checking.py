@@ -248,27 +248,21 @@ def _read_proofs(
     records = None if request.confirm or request.confirm_tlapm else caches  # these need the obligations
     last = records.modules.last if records and not request.options.recheck else None
 
+    def find_or_start_workers(path: Path, roots: Sequence[Path]) -> ModuleRecord | None:
+        """If a module must be read and proved, the workers are started at the same time."""
+        record = None if records is None else records.find(path, roots)
+        if record is None:
+            with usage_problems():
+                pool.ahead()
+        return record
+
     def read(find: Find) -> Project:
         selected = open_project(proofs, selection.folders, selection.keywords, find, last)
         return add_cited(selected, None if records is None else records.modules.find)
 
     reuses_advice = records is not None and request.advise and not request.options.fail_fast
     unchanged = advice.unchanged(read) if reuses_advice else None
-    return unchanged or read(_make_finder(records, pool))
-
-
-def _make_finder(caches: Caches | None, pool: WorkerPool) -> Find:
-    """Look up modules in the caches.  If a module must be read and proved, the workers are started at the
-    same time."""
-
-    def find(path: Path, roots: Sequence[Path]) -> ModuleRecord | None:
-        record = None if caches is None else caches.find(path, roots)
-        if record is None:
-            with usage_problems():
-                pool.ahead()
-        return record
-
-    return find
+    return unchanged or read(find_or_start_workers)
 
 
 def _account_for_files(

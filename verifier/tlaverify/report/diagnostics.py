@@ -107,9 +107,10 @@ def _excerpt(
     annotation: Annotation, lines: Lines, gutter: int, width: int | None, code: str, colour: bool
 ) -> list[str]:
     place = annotation.place
-    text = _line(lines(place.path), place)
-    if text is None:
+    source = lines(place.path)
+    if not 0 < place.line <= len(source):
         return [f"{' ' * gutter} = {annotation.label}"] if annotation.label else []
+    text = source[place.line - 1]
     start, stop = _range(place, text)
     before, marked, after = _plain(text[:start]), _plain(text[start:stop]), _plain(text[stop:])
     before, marked, after = _fit(before, marked, after, max(12, (width or _MAX_COLUMNS) - gutter - 3))
@@ -120,10 +121,6 @@ def _excerpt(
         f"{place.line:>{gutter}} {bar} {before}{marked}{after}".rstrip(),
         f"{'':>{gutter}} {bar} {' ' * _cells(before)}{paint_text(carets + label, code, colour)}",
     ]
-
-
-def _line(lines: Sequence[str], place: Place) -> str | None:
-    return lines[place.line - 1] if 0 < place.line <= len(lines) else None
 
 
 def _range(place: Place, text: str) -> tuple[int, int]:

@@ -51,9 +51,9 @@ def document(
 
             return to_sarif(run)
         case "markdown":
-            from tlaverify.report.markdown import to_markdown
+            from tlaverify.report.markdown import markdown_lines
 
-            return to_markdown(run)
+            return "\n".join(markdown_lines(run))
         case "svg" if picture is not None:
             from tlaverify.report.html.behaviour import behaviour_picture
 

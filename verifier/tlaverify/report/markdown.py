@@ -15,12 +15,8 @@ from tlaverify.report.not_proved import omitted_at
 from tlaverify.report.tree import rests_on, result_lines, should_fold
 
 
-def to_markdown(run: Transcript) -> str:
+def markdown_lines(run: Transcript) -> Iterator[str]:
     """The unproved steps, and a table of the theorems.  If there are many modules, each has one row."""
-    return "\n".join(_lines(run))
-
-
-def _lines(run: Transcript) -> Iterator[str]:
     violated = [d for d in run.diagnostics if d.code == "violated"]
     if violated:  # a false property matters more than the proofs that it breaks
         yield from ("### False properties", "", *map(_item, violated), "")

@@ -16,7 +16,7 @@ from tlaverify.report.html.frame import footer, resource, whole_page
 from tlaverify.report.html.listing import listing
 from tlaverify.report.html.markup import Html, data_table, tag
 from tlaverify.report.html.proof_graph import graph_section
-from tlaverify.report.html.tree import anchors_of, proof_tree
+from tlaverify.report.html.tree import ProofTree, anchors_of
 from tlaverify.report.html.words import badge, duration
 from tlaverify.report.not_proved import omitted_at
 from tlaverify.report.proof_graph import LemmaDiagram
@@ -251,7 +251,8 @@ def _module(
         tag("span", figures, class_="figures"),
     )
     text = tag("pre", listing(module, number, anchors), class_="listing", tabindex=0) if module.text else None
-    proofs = proof_tree(module, number, anchors, sequents) if module.theorems else None
+    tree = ProofTree(module, number, anchors, sequents)
+    proofs = tag("ul", *map(tree.theorem, module.theorems), class_="tree") if module.theorems else None
     inside = tag(
         "div",
         tag("div", proofs, class_="proof") if proofs is not None else None,

@@ -37,8 +37,11 @@ def anchors_of(modules: Sequence[CheckedModule]) -> list[dict[str, str]]:
 _NAME = re.compile(r"(<\d+>[\w*]*\.?|(LEMMA|THEOREM|PROPOSITION|COROLLARY)( \w+ ?==)?) ?")
 
 
-class _Tree:
-    """The tree of one module, with the data that its parts share."""
+class ProofTree:
+    """The theorems of module ``number`` of the report, with the data that their parts share.
+
+    sequents  the text of each obligation by id, if known.
+    """
 
     def __init__(
         self, module: CheckedModule, number: int, anchors: Mapping[str, str], sequents: Mapping[str, str]
@@ -182,14 +185,3 @@ def _list_names(names: Sequence[str]) -> Iterator[str]:
         if n:
             yield ", "
         yield tag("code", name)
-
-
-def proof_tree(
-    module: CheckedModule, number: int, anchors: Mapping[str, str], sequents: Mapping[str, str]
-) -> Html:
-    """The theorems of module ``number`` of the report.
-
-    sequents  the text of each obligation by id, if known.
-    """
-    tree = _Tree(module, number, anchors, sequents)
-    return tag("ul", *(tree.theorem(t) for t in module.theorems), class_="tree")
