@@ -5,6 +5,7 @@ from __future__ import annotations
 import textwrap
 import unicodedata
 from collections.abc import Callable, Sequence
+from itertools import accumulate
 from pathlib import Path
 
 from tlaverify.check.session.files import shown_path
@@ -143,10 +144,5 @@ def _head(text: str, room: int) -> str:
     """The first ``room`` columns of the text; the last one is "…" if something is cut off."""
     if _cells(text) <= room:
         return text
-    used, kept = 0, 0
-    for c in text:
-        used += _cells(c)
-        if used > room - 1:
-            break
-        kept += 1
+    kept = sum(used < room for used in accumulate(map(_cells, text)))
     return f"{text[:kept]}…" if room > 0 else ""

@@ -62,7 +62,7 @@ def listen(time_limit: float | None = None) -> None:
     if threading.current_thread() is not threading.main_thread():
         return
     requests, report_ignored = _Running.requests, sys.unraisablehook
-    requests.undo.enter_context(_stopped_by_limits())
+    _stop_at_limits(requests)
 
     def on_signal(_number: int, _frame: FrameType | None) -> None:
         own, requests.own_signal = requests.own_signal, False
@@ -151,8 +151,7 @@ def final_exit(code: int, known: Iterable[Exit] = ()) -> Exit:
     return Exit.INTERRUPTED if stop_requested() else Exit(code)
 
 
-@contextmanager
-def _stopped_by_limits() -> Iterator[None]:
+def _stop_at_limits(requests: _Requests) -> None:
     """Treat signals that limit the run time like Ctrl-C, so that the results found so far are printed."""
     process = os.getpid()
     signals = [getattr(signal, name) for name in ("SIGTERM", "SIGXCPU") if hasattr(signal, name)]
@@ -161,7 +160,6 @@ def _stopped_by_limits() -> Iterator[None]:
         if os.getpid() != process:  # a forked worker has nothing to report
             signal.signal(number, signal.SIG_DFL)
             signal.raise_signal(number)
-        requests = _Running.requests
         requests.interrupted = True
         if requests.postponed:  # results are being printed
             _call_after(_RETRY_SECONDS, lambda: os.kill(process, number), requests)
@@ -169,9 +167,5 @@ def _stopped_by_limits() -> Iterator[None]:
         signal.signal(number, signal.SIG_IGN)  # the kernel repeats SIGXCPU every second
         raise KeyboardInterrupt
 
-    before = [signal.signal(s, stop) for s in signals]
-    try:
-        yield
-    finally:
-        for s, handler in zip(signals, before, strict=True):
-            signal.signal(s, handler)
+    for number in signals:
+        requests.undo.callback(signal.signal, number, signal.signal(number, stop))

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import textwrap
 from collections.abc import Iterator, Sequence
+from itertools import accumulate
 from typing import Final
 
 from msgspec import Struct
@@ -155,10 +156,7 @@ def _columns(picture: Picture) -> _Columns:
     missing = titles - sum(widths) - _GAP_PX * (len(widths) + 1)
     if missing > 0:
         widths = [w + missing // len(widths) + 1 for w in widths]
-    left, x = [], _GAP_PX
-    for width in widths:
-        left.append(x)
-        x += width + _GAP_PX
+    left = accumulate((width + _GAP_PX for width in widths[:-1]), initial=_GAP_PX)
     return _Columns(tuple(left), tuple(widths))
 
 

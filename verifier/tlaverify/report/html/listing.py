@@ -71,14 +71,13 @@ def _innermost(module: CheckedModule, last: int) -> dict[int, CheckedStep]:
 
 def _colour_lines(text: str, count: int) -> Iterator[Html]:
     """The lines, with markup for comments, strings, keywords and step names."""
-    lines: list[list[str]] = [[] for _ in range(count + 1)]
-    line = 0
+    lines: list[list[str]] = [[]]
     for kind, piece in _pieces(text):
         for n, part in enumerate(piece.split("\n")):
             if n:
-                line += 1
-            if part and line <= count:
-                lines[line].append(tag("span", part, class_=kind) if kind else part)
+                lines.append([])
+            if part:
+                lines[-1].append(tag("span", part, class_=kind) if kind else part)
     return (join(parts) for parts in lines[:count])
 
 

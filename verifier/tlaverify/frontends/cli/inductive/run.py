@@ -60,29 +60,26 @@ def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
             printed.append(cell.name)
             console.lines([*cell_lines(cell, console.width or _WIDTH, flags.verbose), ""])
 
-    try:
-        with usage_problems():
-            result = inductive(
-                file,
-                flags.invariant or (),
-                flags.lemma or (),
-                specification=flags.spec or "",
-                assume=flags.assume or (),
-                configuration=flags.config,
-                overrides=flags.record(),
-                max_states=flags.max_states,
-                cache=(settings.cache_dir or user_cache_folder()) if settings.cache else None,
-                proof_file=target,
-                on_columns=set_columns,
-                on_cells=cells.update,
-                on_counterexample=print_counterexample,
-                fixed_constants=flags.fixed_constants,
-                only=flags.only or (),
-                fail_fast=bool(flags.fail_fast),
-                job=job,
-            )
-    finally:
-        console.status()
+    with console.during(""), usage_problems():
+        result = inductive(
+            file,
+            flags.invariant or (),
+            flags.lemma or (),
+            specification=flags.spec or "",
+            assume=flags.assume or (),
+            configuration=flags.config,
+            overrides=flags.record(),
+            max_states=flags.max_states,
+            cache=(settings.cache_dir or user_cache_folder()) if settings.cache else None,
+            proof_file=target,
+            on_columns=set_columns,
+            on_cells=cells.update,
+            on_counterexample=print_counterexample,
+            fixed_constants=flags.fixed_constants,
+            only=flags.only or (),
+            fail_fast=bool(flags.fail_fast),
+            job=job,
+        )
     with reporting():
         console.diagnostics(result.diagnostics)
         if console.machine:
