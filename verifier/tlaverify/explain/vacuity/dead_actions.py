@@ -14,7 +14,6 @@ from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.mentions import mentions_next, symbols_in
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import builtin, is_builtin
-from tlaverify.models.evaluate.show import show_value
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.explore import State, is_huge
 from tlaverify.models.states.instance import Instance
@@ -65,13 +64,14 @@ def idle_actions(system: TransitionSystem) -> Iterator[Diagnostic]:
         key = system.actions[number].name, system.actions[number].place
         if key not in working:
             happens[key] = happens.get(key, False) or idle[number]
+    values = instance.show_constants(instance.constants)
     for (name, place), does in happens.items():
         if name == "Terminating" and all(_stutters(system, a) for a in system.actions if a.name == name):
             continue  # PlusCal's translator adds it, also to an algorithm that is not meant to end
         what = "never changes anything" if does else "never happens"
         yield Diagnostic(
             IDLE,
-            f"{name} {what} in the instances explored{_constants(instance)}",
+            f"{name} {what} in the instances explored" + (f" ({values})" if values else ""),
             (Annotation(place),),
             "note",
             hints=("check its guard; the proofs are valid in any case",),
@@ -121,10 +121,3 @@ def _strike_active(left: dict[int, bool], instance: Instance, states: Iterable[S
                 left[number] = True
                 if after != state or (final and _stutters(instance.system, instance.system.actions[number])):
                     del left[number]
-
-
-def _constants(instance: Instance) -> str:
-    """The constants as text: `` (Node = {n1, n2}, Max = 2)``; empty if there are none."""
-    known = instance.constants
-    values = [f"{c.name} = {show_value(known[c])}" for c in instance.system.constants if c in known]
-    return f" ({', '.join(values)})" if values else ""

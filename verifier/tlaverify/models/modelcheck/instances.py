@@ -13,7 +13,6 @@ from tlaverify.kernel.meter import uninterrupted
 from tlaverify.kernel.sequent import Hypothesis, Place
 from tlaverify.kernel.term import Kind, Term
 from tlaverify.language.semantics.printing import show
-from tlaverify.models.evaluate.show import show_value
 from tlaverify.models.modelcheck.checker import ModelChecker
 from tlaverify.models.modelcheck.checks import not_checked
 from tlaverify.models.modelcheck.model import FiniteModel, symbols_under
@@ -62,13 +61,9 @@ def evaluate_assumptions(instance: Instance, assumptions: Iterable[Hypothesis]) 
                 pass
             if holds:
                 continue
-            used, known = symbols_under([statement], instance.definitions), instance.constants
-            values = [
-                f"{c.name} = {show_value(known[c])}"
-                for c in instance.system.constants
-                if c in used and c in known
-            ]
-            about = f" for {', '.join(values)}" if values else ""
+            used = symbols_under([statement], instance.definitions)
+            values = instance.show_constants(used)
+            about = f" for {values}" if values else ""
             name = f"ASSUME {assumption.name or show(statement, 1_000)}"
             asks_tlc = any((s.scope, s.name) == ("TLC", "TLCGet") for s in used)
             if holds is not None and not asks_tlc:  # TLC may be meant to run with other flags

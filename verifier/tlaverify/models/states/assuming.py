@@ -10,7 +10,6 @@ from typing import Final
 from tlaverify.kernel.term import Apply, Kind, Term
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.evaluate import Interpretation, truth
-from tlaverify.models.evaluate.show import show_value
 from tlaverify.models.states.compile.facts import TermProperties
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
@@ -48,9 +47,8 @@ def conditions(instance: Instance) -> tuple[str, ...]:
         if found is True:
             continue
         used = {t.op: None for t in TermProperties(definitions).all_of(statement) if isinstance(t, Apply)}
-        known = instance.constants
-        values = [f"{c.name} = {show_value(known[c])}" for c in system.constants if c in used and c in known]
-        about = f" for {', '.join(values)}" if values else ""
+        values = instance.show_constants(used)
+        about = f" for {values}" if values else ""
         if found is False:
             raise NotExplored(f"ASSUME {name or show(statement)} is false{about}", fact.hypothesis.place)
         replacements.append(f"ASSUME {name or show(statement)} holds{about}")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from functools import cached_property
 from math import isqrt
@@ -20,6 +20,7 @@ from tlaverify.language.semantics.places import Places
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.models.evaluate.evaluate import Interpretation
 from tlaverify.models.evaluate.reach import Reach
+from tlaverify.models.evaluate.show import show_value
 from tlaverify.models.evaluate.values import (
     Function,
     LazySet,
@@ -369,6 +370,11 @@ class Instance:
             return True
 
         return always
+
+    def show_constants(self, among: Container[Symbol]) -> str:
+        """``Node = {n1, n2}, Max = 2``, for those of these constants that have a value."""
+        shown = (c for c in self.system.constants if c in among and c in self.constants)
+        return ", ".join(f"{c.name} = {show_value(self.constants[c])}" for c in shown)
 
     def interpretation(self) -> Interpretation:
         """The constants and definitions for the evaluator, which shares no code with generated functions."""

@@ -33,13 +33,6 @@ _CONCLUSIONS: Final = {
     Inductiveness.FALSE: "refuted",
     Inductiveness.NOT_INDUCTIVE: "refuted",
 }
-_MEANINGS: Final = {
-    "proved": "proved",
-    "conditional": "holds for these constants",
-    "partial": "no counterexample within the bounds",
-    "refuted": "counterexample to induction",
-    "unknown": "unknown",
-}
 
 
 def table_page(table: InductionTable | None, diagnostics: Sequence[Diagnostic] = ()) -> str:
@@ -56,7 +49,7 @@ def table_page(table: InductionTable | None, diagnostics: Sequence[Diagnostic] =
         _next(words.next_step(table)),
         class_="top",
     )
-    legend = (tag("li", _mark(verdict, meaning), meaning) for verdict, meaning in _MEANINGS.items())
+    legend = (tag("li", _mark(_VERDICTS[status], text), text) for status, text in words.MEANINGS.items())
     assumed = [tag("pre", f"{name}: {formula}" if name else formula) for name, formula in table.assumptions]
     conjuncts = (
         tag(

@@ -30,13 +30,7 @@ _WORDS: Final = {
     CellStatus.COUNTEREXAMPLE: "CTI",
     CellStatus.UNKNOWN: "",
 }
-_LEGEND: Final = {
-    "ok": "proved",
-    "holds": "holds for these constants",
-    "bound": "no counterexample within the bounds",
-    "CTI": "counterexample to induction",
-    "?": "unknown",
-}
+_LEGEND: Final = {_WORDS[status] or "?": meaning for status, meaning in words.MEANINGS.items()}
 _SKIPPED: Final = "-"
 _MARKS: Final = {
     CellStatus.PROVED: ".",

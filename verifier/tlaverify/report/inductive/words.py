@@ -26,6 +26,14 @@ from tlaverify.kernel.structs import replace
 from tlaverify.report.document import Suggestion
 from tlaverify.report.sizes import describe_sizes
 
+MEANINGS: Final = {
+    CellStatus.PROVED: "proved",
+    CellStatus.HOLDS: "holds for these constants",
+    CellStatus.BOUNDED: "no counterexample within the bounds",
+    CellStatus.COUNTEREXAMPLE: "counterexample to induction",
+    CellStatus.UNKNOWN: "unknown",
+}
+"""For the legend of a table."""
 _COUNTED: Final = {
     CellStatus.PROVED: "proved",
     CellStatus.HOLDS: "hold for these constants",
