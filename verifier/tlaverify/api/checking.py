@@ -31,7 +31,7 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import word
-from tlaverify.models.states.tlc.record import ModelRecord
+from tlaverify.models.states.tlc.record import InductiveRecord, ModelRecord
 from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.options import REFUTER, Options
 from tlaverify.solvers.schedule.record import ModuleRecord
@@ -183,21 +183,17 @@ def check_selection(
         result = replace(result, run=replace(result.run, interrupted=interrupted), models=tuple(reports))
     if caches is not None:
         caches.outcomes.close()
-    result = _check_tables(selection, result, Job(request.options, selection.folders.roots), observer, token)
+    job = Job(request.options, selection.folders.roots, on_progress=observer.on_status)
+    result = _check_tables(selection.tables, result, replace(job, token=token or job.token), observer)
     with observer.protect_results():
         return replace(result, gaps=tuple(_account_for_files(selection, result, observer)))
 
 
 def _check_tables(
-    selection: CheckSelection,
-    result: CheckResult,
-    job: Job,
-    observer: CheckObserver,
-    token: Cancellation | None,
+    records: Sequence[InductiveRecord], result: CheckResult, job: Job, observer: CheckObserver
 ) -> CheckResult:
     """Add a report for each ``[[inductive]]`` table."""
-    job = replace(job, on_progress=observer.on_status, token=token or job.token)
-    for record in () if result.interrupted else selection.tables:
+    for record in () if result.interrupted else records:
         try:
             report = report_table(record, answer_table(record, job))
         except KeyboardInterrupt:

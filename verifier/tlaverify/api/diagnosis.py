@@ -54,8 +54,6 @@ from tlaverify.search.repair.statements import collect_names, index_units, reach
 _TABLE_SECONDS: Final = 15.0
 """Nominal seconds.  The proof has failed already, and the user waits only for the reason."""
 _WIDTH: Final = 96
-_GUIDED_STATES: Final = 2_000
-"""Each search takes a second or two."""
 
 
 class PropertyFalse(Struct, frozen=True):
@@ -496,7 +494,7 @@ def _search_trace(
 ) -> PropertyFalse | DoubtfulTrace | NotPreserved:
     assert cell.refutation is not None
     found, goal = cell.refutation.counterexample, builtin("/\\", *(claim.invariant for claim in doubtful))
-    count, searches = 0, search_towards(system, goal, found.constants, found.state, _GUIDED_STATES)
+    count, searches = 0, search_towards(system, goal, found.constants, found.state)
     for search in searches if doubtful else ():
         if (trace := search.trace) is None:
             count += len(search.reached.states) if search.reached else 0

@@ -2,33 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from lsprotocol import types
-from msgspec import Struct
 
 from tlaverify.frontends.lsp.arguments import path_of
 from tlaverify.frontends.lsp.fixes import changed_lines
-from tlaverify.frontends.lsp.merge import merge_changes
 from tlaverify.frontends.lsp.text import TextLines, text_of
 
 if TYPE_CHECKING:
     from tlaverify.frontends.lsp.lsp import Server
-
-
-class TextChange(Struct, frozen=True):
-    """A new text for a module.
-
-    read     the text for which it was computed.
-    wanted   the new text.
-    theorem  the lines of the theorem concerned, from 0.
-    """
-
-    title: str
-    read: TextLines
-    wanted: str
-    theorem: range
 
 
 def edit_of(ls: Server, uri: str, version: int, edits: Sequence[types.TextEdit]) -> types.WorkspaceEdit:
@@ -53,8 +37,10 @@ def edits_of(
     )
 
 
-async def apply_change(ls: Server, uri: str, change: TextChange) -> None:
-    """Apply the change to the editor's current text, or report that the theorem has changed.
+async def apply_change(ls: Server, uri: str, title: str, change: Callable[[TextLines], str | None]) -> None:
+    """Apply a change to the editor's current text, or report that the theorem has changed.
+
+    change  returns the new text for the current one; None if it no longer applies.
 
     An editor refuses an edit if its text has changed in the meantime.  The edit is then computed again for
     the new text.
@@ -64,12 +50,11 @@ async def apply_change(ls: Server, uri: str, change: TextChange) -> None:
         document = ls.workspace.get_text_document(uri)
         # the text can change during the next request
         now, version = text_of(document.source), document.version or 0
-        text = merge_changes(change.read, change.wanted, now, change.theorem)
-        if text is None:
+        if (text := change(now)) is None:
             ls.say("this theorem has changed in the meantime: nothing was edited")
             return
         edit = edit_of(ls, uri, version, changed_lines(now, text))
-        answer = await ls.workspace_apply_edit_async(types.ApplyWorkspaceEditParams(edit, change.title))
+        answer = await ls.workspace_apply_edit_async(types.ApplyWorkspaceEditParams(edit, title))
         if answer is None or answer.applied:
             return
         if answer.failure_reason:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from lsprotocol import types
@@ -21,10 +22,11 @@ from tlaverify.frontends.lsp.actions import (
     open_step,
     theorem_at,
 )
-from tlaverify.frontends.lsp.apply import TextChange, apply_change
+from tlaverify.frontends.lsp.apply import apply_change
 from tlaverify.frontends.lsp.arguments import line_of, path_of, uri_of
 from tlaverify.frontends.lsp.induction import induction_table
 from tlaverify.frontends.lsp.invariants import Surroundings, found_invariant, question_at
+from tlaverify.frontends.lsp.merge import merge_changes
 from tlaverify.frontends.lsp.proposals import (
     EditProposal,
     NothingFound,
@@ -125,7 +127,7 @@ def _begin(ls: Server, uri: str, state: ModuleState, proposal: EditProposal, lin
             said, shown, page, kind = str(nothing), nothing.shown, nothing.page, nothing.kind
             unless_stopped(lambda: ls.say(said, shown, page, kind))
         else:
-            change = TextChange(proposal.title, read, new, lines)
-            unless_stopped(lambda: ls.begin(apply_change(ls, uri, change)))
+            change = partial(merge_changes, read, new, theorem=lines)
+            unless_stopped(lambda: ls.begin(apply_change(ls, uri, proposal.title, change)))
 
     ls.checker.work(path_of(uri), work)

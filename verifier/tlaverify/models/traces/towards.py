@@ -29,6 +29,8 @@ from tlaverify.models.traces.trace import TraceSearch, read_trace
 
 _MAX_NUMBER: Final = 4
 """Each further ballot or round multiplies the successors."""
+_MAX_STATES: Final = 2_000
+"""The number of states whose successors each search computes.  That takes a second or two."""
 _INITIAL_STATES: Final = 20
 _ITERATIONS: Final = 5_000
 """The work of generated code for each state, on average."""
@@ -37,16 +39,9 @@ _ANSWERS: Final = 20
 
 
 def search_towards(
-    system: TransitionSystem,
-    goal: Term,
-    constants: Mapping[Symbol, Value],
-    target: Mapping[Symbol, Value],
-    limit: int,
+    system: TransitionSystem, goal: Term, constants: Mapping[Symbol, Value], target: Mapping[Symbol, Value]
 ) -> Iterator[TraceSearch]:
-    """One search with the counterexample's constants, and one with small ones and its numbers.
-
-    limit  the number of states whose successors each search computes.
-    """
+    """One search with the counterexample's constants, and one with small ones and its numbers."""
     wanted = _count_shapes(frozenset(_list_features(tuple(target.get(v, 0) for v in system.variables))))
     numbers = [n for n in _list_numbers(tuple(target.values())) if n <= _MAX_NUMBER]
     size = max(SIZES[0], max(numbers, default=0) + 1)
@@ -57,12 +52,12 @@ def search_towards(
         choices += (i.constants for i in small_instances(system, SIZES[-1], explores=False))
     for own in choices:
         instance = Instance(system, own, reach=Reach(range(size), size, samples=True), in_order=True)
-        allowed = instance.allowing(_ITERATIONS * limit, _ANSWERS)
+        allowed = instance.allowing(_ITERATIONS * _MAX_STATES, _ANSWERS)
         with suppress(NotExplored, OutOfSteps, RecursionError), allowed:
-            yield _search(instance, goal, wanted, limit)
+            yield _search(instance, goal, wanted)
 
 
-def _search(instance: Instance, goal: Term, wanted: Counter[Hashable], limit: int) -> TraceSearch:
+def _search(instance: Instance, goal: Term, wanted: Counter[Hashable]) -> TraceSearch:
     holds = instance.predicate(goal)
     numbers: dict[State, int] = {}
     states: list[State] = []
@@ -85,7 +80,7 @@ def _search(instance: Instance, goal: Term, wanted: Counter[Hashable], limit: in
     for state in islice(instance.initial(), _INITIAL_STATES):
         add(state, -1, -1)
     visited: list[State] = []
-    while queue and len(visited) < limit:
+    while queue and len(visited) < _MAX_STATES:
         number = heapq.heappop(queue)[-1]
         visited.append(states[number])
         if not instance.call(holds, states[number]):

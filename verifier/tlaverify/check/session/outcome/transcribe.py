@@ -118,9 +118,7 @@ def checked(
     """
     solver, version, encoding, budget = provenance(result)
     counterexample = result.verdict.counterexample if isinstance(result.verdict, Refuted) else None
-    explained = (
-        counterexample if counterexample is not None and isinstance(counterexample, _Describable) else None
-    )
+    explained = counterexample if isinstance(counterexample, _Describable) else None
     return CheckedObligation(
         result.id,
         result.step,
