@@ -32,11 +32,10 @@ def _command(diagnostic: Diagnostic) -> str:
             ("file", shown_path(place.path)),
             ("line", str(place.line)),
             ("endLine", str(place.end_line)),
-            ("col", str(place.column)),
-            ("endColumn", str(max(place.column, place.end_column - 1))),
         ]
-        if place.end_line != place.line:  # columns are only allowed within one line
-            properties = [p for p in properties if p[0] not in ("col", "endColumn")]
+        if place.end_line == place.line:  # columns are only allowed within one line
+            last = max(place.column, place.end_column - 1)
+            properties += [("col", str(place.column)), ("endColumn", str(last))]
     properties.append(("title", diagnostic.code))
     listed = ",".join(f"{name}={_property(value)}" for name, value in properties)
     body = "\n".join([diagnostic.message, *filter(None, [label]), *diagnostic.notes, *diagnostic.hints])

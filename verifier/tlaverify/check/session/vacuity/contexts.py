@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Sequence
 from functools import cache, partial
 from typing import TYPE_CHECKING, Final
 
@@ -73,7 +73,13 @@ def with_consistency(
         module = replace(module, searched=assumed[module.path])
         consistency = _cached_results(module, [*contexts.values()], memory)
         asked = [c for c in contexts.values() if c.id not in consistency]
-        computed = _satisfied(module, asked, dependencies(), options, pool) if asked else {}
+        computed: dict[str, Consistency] = {}
+        if asked:  # a context needs no search if an example satisfies it
+            from tlaverify.check.session.vacuity.satisfiable import satisfiable_theorems
+
+            unknown = {name: c for name, c in contexts.items() if c.id not in consistency}
+            satisfied = satisfiable_theorems(module, unknown, dependencies(), options, pool)
+            computed = {unknown[name].id: Consistency() for name in satisfied}
         if left := [c for c in asked if c.id not in computed]:  # a cached run must not import the solvers
             computed |= check_consistency(left, options, pool)
         if memory is not None and asked:
@@ -207,21 +213,6 @@ def _proves_falsehood(module: SelectedModule, name: str, results: Sequence[Resul
         return False
     proved = {result.id for result in results if result.proved}
     return any(t.outline.id == name and not t.left_out and proved.issuperset(t.ids) for t in module.known)
-
-
-def _satisfied(
-    module: SelectedModule,
-    contexts: Sequence[Obligation],
-    dependencies: Mapping[str, Dependencies],
-    options: Options,
-    pool: WorkerPool | None,
-) -> dict[str, Consistency]:
-    """The results, by id, of the contexts that need no search because an example satisfies them."""
-    from tlaverify.check.session.vacuity.satisfiable import satisfiable_theorems
-
-    by_theorem = {context.id.removesuffix("/context"): context for context in contexts}
-    satisfied = satisfiable_theorems(module, by_theorem, dependencies, options, pool)
-    return {by_theorem[name].id: Consistency() for name in satisfied}
 
 
 def _dependencies(batch: Sequence[SelectedModule], results: Sequence[Result]) -> dict[str, Dependencies]:
