@@ -18,8 +18,7 @@ from tlaverify.explain.counterexample.finite_search import Counterexample, inter
 from tlaverify.explain.counterexample.names import chosen_names, field_order, models_of, rename_model_values
 from tlaverify.explain.counterexample.reading import read_counterexample
 from tlaverify.explain.layout import Layout
-from tlaverify.explain.render.tlc_names import TlcNames
-from tlaverify.explain.render.trace_tlc import TlcModule
+from tlaverify.explain.render.trace_tlc import TlcModule, TlcNames
 from tlaverify.kernel.binders import fresh_like, instantiate
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import (

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import suppress
 from glob import glob
 from pathlib import Path
 
@@ -10,6 +11,7 @@ from tlaverify.check.session.selection.find_modules import find_modules
 from tlaverify.check.session.selection.folders import Folders, is_inside
 from tlaverify.check.session.selection.selectors import IdSelector, PathSelector, parse_selector
 from tlaverify.check.session.usage import UsageProblem
+from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.files import named_path
 from tlaverify.models.states.tlc.find import (
@@ -17,6 +19,7 @@ from tlaverify.models.states.tlc.find import (
     configurations_of,
     is_guessed,
     is_model,
+    load_configuration,
     module_of,
     own_configurations,
 )
@@ -128,3 +131,15 @@ def _modules_named(text: str, texts: Sequence[str], folders: Folders) -> list[st
 def expand_pattern(text: str) -> list[str]:
     """The path itself if it exists, or else the paths that match it as a pattern."""
     return [text] if Path(text).exists() else sorted(glob(text, recursive=True))  # noqa: PTH207 -- may be absolute
+
+
+def configured_checks(file: Path, configuration: Path | None, *sections: str) -> list[str]:
+    """The invariants of the module's configuration, and the names in more ``sections``; else the file.
+
+    That is what a question about a TLC model asks for, even if its module cannot be read.
+    """
+    with suppress(DiagnosticError, OSError):
+        if found := configuration or next(configurations_of(file), None):
+            read = load_configuration(found)[0]
+            return [name for part in ("invariants", *sections) for name in read.named(part)] or [str(file)]
+    return [str(file)]

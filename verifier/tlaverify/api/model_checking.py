@@ -8,9 +8,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tlaverify.api.check_observer import CheckObserver
-from tlaverify.api.check_request import CheckRequest
+from tlaverify.api.check_request import CheckRequest, roots_beside
 from tlaverify.api.model_cache import CachedModel, ModelReport
-from tlaverify.api.model_task import roots_beside
 from tlaverify.api.selection import CheckSelection
 from tlaverify.check.session.caching import Caches
 from tlaverify.check.session.outcome.results import Run

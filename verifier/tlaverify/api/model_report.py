@@ -5,9 +5,9 @@ from __future__ import annotations
 import shlex
 from collections.abc import Iterator
 
+from tlaverify.api.check_request import ModelTask
 from tlaverify.api.exploring import ExploredModel
 from tlaverify.api.model_cache import ModelReport
-from tlaverify.api.model_task import ModelTask
 from tlaverify.check.session.modules.snapshot import warnings_of_all
 from tlaverify.check.session.modules.translations import judge_staleness
 from tlaverify.check.session.outcome.transcript import CheckTable

@@ -35,7 +35,7 @@ def document(
 
             return to_json(run_document(run, sequents).as_object())
         case "jsonl":
-            from tlaverify.report.json_lines import json_lines
+            from tlaverify.report.json_report import json_lines
 
             return "\n".join(json_lines(run))
         case "github":

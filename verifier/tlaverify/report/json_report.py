@@ -1,4 +1,7 @@
-"""The JSON document of a run (the schema ``check``)."""
+"""The JSON document of a run (the schema ``check``).
+
+As JSON Lines, it has one object for each obligation as soon as its verdict is known, and the summary last.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +29,7 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.report.confirmed import ConfirmedProofs, TestedTheorems, count_confirmed, count_tested
 from tlaverify.report.document import INTERRUPTED, Document, next_steps
 from tlaverify.report.failures import failures
-from tlaverify.report.serialise import INLINE, OPTIONAL, if_unanswered
+from tlaverify.report.serialise import INLINE, OPTIONAL, if_unanswered, serialise
 from tlaverify.solvers.schedule.result import Parts
 
 _UNANSWERED = {INTERRUPTED: INTERRUPTED, "cancelled": INTERRUPTED, STOPPED: STOPPED}
@@ -327,3 +330,24 @@ def describe_obligation(obligation: CheckedObligation) -> ObligationJson:
         budget=obligation.budget,
         solver_s=round(obligation.seconds, 4),
     )
+
+
+def result_line(obligation: CheckedObligation) -> str:
+    """``{"type": "obligation", ...}``, with the same keys as an obligation in ``--json``."""
+    return json.dumps({"type": "obligation", **serialise(describe_obligation(obligation))})
+
+
+def summary_json_line(transcript: Transcript) -> str:
+    """``{"type": "summary", ...}``: ``--json`` without modules and open steps, with conditional theorems."""
+    whole = run_document(transcript).as_object()
+    rest = {k: v for k, v in whole.items() if k not in ("schema", "modules", "open_steps")}
+    conditional = [
+        {"id": t.root.id, "open": serialise(describe_open_facts(t))} for t in transcript.theorems if t.open
+    ]
+    return json.dumps({"type": "summary"} | rest | {"conditional": conditional})
+
+
+def json_lines(transcript: Transcript) -> Iterator[str]:
+    """The lines for a complete run, in the order of the text."""
+    yield from (result_line(o) for o in transcript.obligations)
+    yield summary_json_line(transcript)

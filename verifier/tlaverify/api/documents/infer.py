@@ -8,7 +8,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from tlaverify.api.documents.models import configured_checks
+from tlaverify.api.configurations import configured_checks
 from tlaverify.api.inferring import InferResult
 from tlaverify.check.session.exits import Exit, first_of, refusal_exit
 from tlaverify.induction.question.subject import Question

@@ -10,10 +10,10 @@ from typing import Final
 from msgspec import Struct, field
 
 from tlaverify.api.accounting import left_out_models, selection_notes
+from tlaverify.api.check_request import roots_beside
 from tlaverify.api.configurations import configurations
 from tlaverify.api.gate.inductive import InductiveSelection, check_inductive
 from tlaverify.api.gate.settings import Gate, GateObserver
-from tlaverify.api.model_task import roots_beside
 from tlaverify.check.ledger.compare import ACCEPT, Change
 from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel, models_exit, theorems_of
 from tlaverify.check.ledger.files import LedgerProblem, model_ledger_files, read_ledger

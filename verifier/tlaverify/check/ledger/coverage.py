@@ -135,7 +135,7 @@ class ConfiguredModel:
     checks  what the configuration asks for.  A module without variables only has its ASSUMEs.
     guessed  the module's file, if that is a guess; else None.
 
-    For ``reach`` see ``api.model_task.ModelTask``.  ``explorer`` begins another kind of exploration, such
+    For ``reach`` see ``api.check_request.ModelTask``.  ``explorer`` begins another kind of exploration, such
     as a simulation.
     """
 

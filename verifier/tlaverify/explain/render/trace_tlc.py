@@ -6,15 +6,14 @@ as violated after exactly these steps, or a property.  A lasso must also satisfy
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Final
 
 from msgspec import Struct
 
 from tlaverify.explain.counterexample.names import rename_model_values
 from tlaverify.explain.layout import Layout
-from tlaverify.explain.render.tlc_names import TlcNames
-from tlaverify.kernel.term import Level, Symbol
+from tlaverify.kernel.term import Level, Symbol, free_name
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, Writer
@@ -119,3 +118,17 @@ class _Writer:
 
     def _format_assignment(self, head: str, value: Value, indent: int) -> list[str]:
         return self.layout.assigned(head, rename_model_values(value, self.models), indent)
+
+
+class TlcNames:
+    """Assigns unique names to all symbols in a generated module; ``I!Op`` becomes ``I_Op``."""
+
+    def __init__(self, reserved: Iterable[str]) -> None:
+        self._taken = set(reserved)
+
+    def new(self, wanted: str) -> str:
+        """``wanted``, or the first of ``wanted_1``, ``wanted_2``, ... that is free."""
+        base = wanted.replace("!", "_").replace("$", "_")
+        name = free_name(base, lambda name: name in self._taken, "_")
+        self._taken.add(name)
+        return name

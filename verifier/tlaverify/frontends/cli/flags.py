@@ -18,7 +18,7 @@ from tlaverify.kernel.structs import list_fields, replace
 from tlaverify.models.states.tlc.record import ModelRecord
 
 if TYPE_CHECKING:  # ``with_flags`` evaluates the annotations with typer, ``quick`` without it
-    from tlaverify.api.model_task import ModelTask
+    from tlaverify.api.check_request import ModelTask
 
 _SYMBOLIC_DEPTH: Final = 10
 """As in Apalache."""
@@ -220,7 +220,7 @@ class RunFlags(ReportFlags, ModelFlags, ConfirmFlags):
 
     def task(self, max_states: int | None, fail_fast: bool) -> ModelTask:
         """What to do with each model.  A simulation without --seed gets a new one."""
-        from tlaverify.api.model_task import ModelTask
+        from tlaverify.api.check_request import ModelTask
         from tlaverify.models.modelcheck.resources import Simulation
 
         if self.symbolic:

@@ -15,8 +15,7 @@ from tlaverify.check.session.internal import version
 from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Cancellation, Prover
-from tlaverify.explain.render.trace_text import print_trace
-from tlaverify.frontends.lsp.behaviour import behaviour_lines
+from tlaverify.explain.render.trace_text import PrintedAction, PrintedTrace, print_trace
 from tlaverify.frontends.lsp.proposals import EditProposal, NothingFound
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState, StepState
 from tlaverify.kernel.structs import replace
@@ -200,3 +199,26 @@ def _why(answer: InvariantJson) -> str:
     if answer.result == "not proved":
         return f"an invariant was found, but not all of its proof holds{lemmas}"
     return f"no invariant was found{lemmas}"
+
+
+def behaviour_lines(trace: PrintedTrace) -> Iterator[str]:
+    """A behaviour that violates a property, as text for an editor.
+
+    Each state lists all variables; ``*`` marks those that the step has changed.
+    """
+    yield trace.headline
+    if trace.constants:
+        yield from ("", "Constants", *(f"    {name} = {value}" for name, value in trace.constants.items()))
+    before: Mapping[str, str] = {}
+    named = ["initial state", *(_action(action) for action in trace.actions)]
+    for number, (action, state) in enumerate(zip(named, trace.states, strict=True), 1):
+        yield from ("", f"State {number}: {action}")
+        for name, value in state.items():
+            changed = bool(before) and before.get(name) != value
+            yield f"  {'*' if changed else ' '} {name} = {value}"
+        before = state
+
+
+def _action(action: PrintedAction) -> str:
+    arguments = ", ".join("?" if value is None else value for value in action.arguments)
+    return f"{action.name}({arguments})" if arguments else action.name

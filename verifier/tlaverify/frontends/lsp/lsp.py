@@ -17,8 +17,7 @@ from pygls.protocol.json_rpc import JsonRPCNotification
 from tlaverify.check.session.internal import version
 from tlaverify.frontends.lsp.arguments import path_of
 from tlaverify.frontends.lsp.checker import DocumentChecker, Setup
-from tlaverify.frontends.lsp.messages import Messages, details
-from tlaverify.frontends.lsp.moved import Marked
+from tlaverify.frontends.lsp.messages import Marked, Messages, details
 from tlaverify.frontends.lsp.progress import ProgressDisplay
 from tlaverify.frontends.lsp.search_paths import SearchPaths, own_modules
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState

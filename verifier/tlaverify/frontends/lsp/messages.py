@@ -6,7 +6,7 @@ Marks and ``details`` are those of the TLA+ extension of VS Code (``tlaplus/tlap
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any, Final
 
@@ -15,6 +15,7 @@ from msgspec import Struct
 
 from tlaverify.check.session.outcome.transcribe import checked
 from tlaverify.explain.refute import Refutation
+from tlaverify.frontends.lsp.merge import places, together
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState, ObligationState, StepState
 from tlaverify.frontends.lsp.text import TextLines, range_of, text_of
 from tlaverify.kernel.diagnostic import Diagnostic
@@ -230,3 +231,28 @@ def _obligation(one: ObligationState, text: TextLines, main: bool) -> dict[str, 
         "results": results,
         "notes": notes,
     }
+
+
+class Marked:
+    """The marks that the editor has, with the lines of their steps.  They follow a text that is not read."""
+
+    def __init__(self, state: ModuleState, marks: Sequence[Mark]) -> None:
+        self._state, self._marks = state, marks
+
+    def after(self, text: str) -> list[Mark]:
+        """The marks at their new lines; changed steps are pending."""
+        old, new = text_of(self._state.text).lines, text_of(text).lines
+        same, now = places(old, new), places(old, new, changed=True)
+        out = []
+        for mark, step in zip(self._marks, self._state.steps(), strict=True):
+            first, last = step.outline.place.line - 1, step.outline.place.end_line - 1
+            if first not in now:
+                continue  # the line was deleted
+            # a proof may begin on the next line
+            whole = together(same, range(first, min(last + 2, len(old))))
+            by = now[first] - first
+            moved = {name: {**at, "line": at["line"] + by} for name, at in mark["range"].items()}
+            out.append(
+                {**mark, "status": mark["status"] if whole else str(EditorStatus.PENDING), "range": moved}
+            )
+        return out

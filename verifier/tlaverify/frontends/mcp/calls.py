@@ -169,8 +169,8 @@ def _infer(
 
 
 def _inductive(module: Module, job: api.Job, _: ServedFolder, **given: Any) -> Document:
+    from tlaverify.api.configurations import configured_checks
     from tlaverify.api.documents.inductive import inductive_document
-    from tlaverify.api.documents.models import configured_checks
     from tlaverify.check.session.module_files import check_module_name
     from tlaverify.induction.table.written.target import ProofTarget
 

@@ -21,8 +21,8 @@ from tlaverify.models.evaluate.values import to_text
 from tlaverify.models.modelcheck.results import CheckKind, Finding, Status, Violation
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.report.answers.coverage import action_rows
-from tlaverify.report.answers.missing import missing_assumptions
 from tlaverify.report.answers.property_text import ranking_rows, step_map_rows
+from tlaverify.report.answers.retries import missing_assumptions
 from tlaverify.report.answers.table import summary
 from tlaverify.report.answers.text import goal_name
 from tlaverify.report.serialise import ANSWERED, INLINE, OPTIONAL, JsonObject

@@ -9,12 +9,13 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.explain.refute import Refutation
+from tlaverify.induction.assumptions.assumptions import state_disjoint
+from tlaverify.induction.assumptions.missing_assumptions import guess_assumptions
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Cause, Refuted, Unknown
 from tlaverify.language.semantics.printing import ONE_LINE, show
-from tlaverify.report.answers.missing import missing_assumptions
 from tlaverify.search.answers.answer import CheckAnswer, ProofAttempt
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
 
@@ -138,3 +139,21 @@ def _assume_finite_sets(name: str, attempt: ProofAttempt) -> list[Retry]:
 
 def _assume_options(formulas: Iterable[str]) -> str:
     return " ".join(f"--assume {shlex.quote(formula)}" for formula in formulas)
+
+
+def missing_assumptions(problem: Problem, found: Synthesised) -> list[Term]:
+    r"""The missing assumptions: those of ``guess_assumptions``, and ``S \cap T = {}`` for constant sets.
+
+    Their absence may be the reason for a failed proof.
+    The latter are suggested if S and T have common elements in the counterexample to a proof step.
+    """
+    guessed = guess_assumptions(problem, [lemma.formula for lemma in found.lemmas.values()])
+    return list(dict.fromkeys([*guessed, *_apart(problem, found)]))
+
+
+def _apart(problem: Problem, found: Synthesised) -> Iterator[Term]:
+    for result in found.checked.unproved:
+        verdict = result.verdict
+        if not isinstance(verdict, Refuted) or not isinstance(verdict.counterexample, Refutation):
+            continue
+        yield from state_disjoint(problem.system, verdict.counterexample.counterexample.constants)

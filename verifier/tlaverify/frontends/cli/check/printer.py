@@ -69,7 +69,7 @@ class ConsoleObserver(session.Observer):
 
         def stream(result: Result) -> None:
             if settings.output_format == "jsonl" and result.id in outlines:
-                from tlaverify.report.json_lines import result_line
+                from tlaverify.report.json_report import result_line
 
                 console.document(result_line(checked(outlines[result.id], result)))
 

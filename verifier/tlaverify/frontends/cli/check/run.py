@@ -118,7 +118,7 @@ def print_conclusion(
     """Print the end of the output: the requested document, the dependencies, the unproved steps, and the
     summary."""
     if settings.output_format == "jsonl":
-        from tlaverify.report.json_lines import summary_json_line
+        from tlaverify.report.json_report import summary_json_line
 
         console.document(summary_json_line(transcript))
     elif settings.output_format not in ("text", "json"):

@@ -97,8 +97,8 @@ def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
 def _describe(
     result: InductiveResult, file: Path, flags: InductiveFlags, written: str | None = None
 ) -> Document:
+    from tlaverify.api.configurations import configured_checks
     from tlaverify.api.documents.inductive import inductive_document
-    from tlaverify.api.documents.models import configured_checks
 
     asked = [*(flags.invariant or ()), *(flags.lemma or ())] or configured_checks(file, flags.config)
     return inductive_document(result, asked, written)

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator
 from functools import cached_property
 from typing import Final
 
+from tlaverify.api.configurations import configured_checks
 from tlaverify.api.documents.infer import infer_command
-from tlaverify.api.documents.models import configured_checks
 from tlaverify.frontends.cli.output.console import MAX_REMARKS, Console
 from tlaverify.induction.engine.turns import get_share_left
 from tlaverify.induction.question.subject import Question
