@@ -17,12 +17,12 @@ from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.blank import comment_end
 from tlaverify.language.syntax.recover import parse_readable
 from tlaverify.language.syntax.source import Source
 from tlaverify.language.syntax.walk import nodes
 
 _TOKEN: Final = re.compile(r'"(?:[^"\\\n]|\\.)*"|(?P<line>\\\*[^\n]*)|(?P<block>\(\*)')
-_EDGE: Final = re.compile(r"\(\*|\*\)")
 
 
 class Edit(Struct, frozen=True, order=True):
@@ -56,9 +56,8 @@ class ModuleEditor:
         found, at = [], 0
         while token := _TOKEN.search(self.text, at):
             at = token.end()
-            depth = int(bool(token["block"]))
-            while depth and (edge := _EDGE.search(self.text, at)):
-                depth, at = depth + (1 if edge[0] == "(*" else -1), edge.end()
+            if token["block"]:
+                at = comment_end(self.text, token.start()) or at
             if token["line"] or token["block"]:
                 found.append((token.start(), at))
         return found

@@ -15,7 +15,7 @@ from tlaverify.frontends.lsp.state import ModuleState
 from tlaverify.frontends.lsp.text import TextLines, range_of, text_of
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.load import library_modules
-from tlaverify.language.semantics.scope import Declared, Defined, FactEntry
+from tlaverify.language.semantics.scope import Declared, Defined, FactEntry, place_of
 from tlaverify.models.systems.read import find_entry
 from tlaverify.obligations.step_outline import StepOutline
 
@@ -119,12 +119,10 @@ def _place(state: ModuleState, position: types.Position) -> Place | None:
     before = text_of(state.text).lines[word.line - 1][: word.column - 1]
     instances = _INSTANCES.search(before)
     entry = find_entry(snapshot.program.main, f"{instances[0] if instances else ''}{word.text}")
-    if isinstance(entry, Defined):
-        return entry.definition.place
     if isinstance(entry, FactEntry):
         outline = snapshot.theorems.get(f"{entry.module}!{entry.name}")
         return outline.outline.head if outline is not None else entry.place
-    return entry.place if isinstance(entry, Declared) else None
+    return place_of(entry) if isinstance(entry, Declared | Defined) else None
 
 
 def _symbols(state: ModuleState) -> Iterator[types.DocumentSymbol]:

@@ -19,7 +19,7 @@ from tlaverify.frontends.lsp.fixes import apply_text_edits, edits_of_names
 from tlaverify.frontends.lsp.names import Word, occurrences, step_list, word_at, words
 from tlaverify.frontends.lsp.state import ModuleState
 from tlaverify.frontends.lsp.text import TextLines, text_of
-from tlaverify.language.semantics.scope import Declared, Defined, FactEntry
+from tlaverify.language.semantics.scope import Declared, Defined, FactEntry, place_of
 
 if TYPE_CHECKING:
     from tlaverify.frontends.lsp.lsp import Server
@@ -70,9 +70,7 @@ def _find_renamable_name(state: ModuleState, position: types.Position) -> Word:
         if word.is_step:
             return word
         entry = program.main.scope.lookup(word.text)
-        place = entry.place if isinstance(entry, Declared | FactEntry) else None
-        if isinstance(entry, Defined):
-            place = entry.definition.place
+        place = place_of(entry) if isinstance(entry, Declared | Defined | FactEntry) else None
         if place is not None and place.path == str(state.path):
             return word
     raise JsonRpcInvalidParams("only steps and names introduced in this module can be renamed")
