@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
-from tlaverify.frontends.lsp.state import EditorStatus, ModuleState, StepState
+from tlaverify.frontends.lsp.state import EditorStatus, ModuleState, StepState, worst_status
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.solvers.schedule.module_cache import LastVerdict
 
@@ -54,11 +54,7 @@ def _step(outline: StepOutline, own: Mapping[str, Sequence[LastVerdict]]) -> Ste
     for verdict in own.get(outline.id, ()):
         missing = verdict.word == "omitted" and outline.head == outline.place
         every.append(EditorStatus.MISSING if missing else _STATUS.get(verdict.word, EditorStatus.PENDING))
-    return StepState(outline, _worst(every), (), children) if every else None
-
-
-def _worst(statuses: Iterable[EditorStatus]) -> EditorStatus:
-    return max(statuses, key=tuple(EditorStatus).index)
+    return StepState(outline, worst_status(every), (), children) if every else None
 
 
 def _open(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from enum import StrEnum
 from pathlib import Path
 
@@ -36,7 +36,8 @@ class EditorStatus(StrEnum):
     PROGRESS = "progress"
 
 
-_ORDER = tuple(EditorStatus)
+def worst_status(statuses: Iterable[EditorStatus]) -> EditorStatus:
+    return max(statuses, key=tuple(EditorStatus).index, default=EditorStatus.PROVED)
 
 
 class ObligationState(Struct, frozen=True):
@@ -103,7 +104,7 @@ class ModuleState(Struct, frozen=True):
 
     @property
     def status(self) -> EditorStatus:
-        return max((t.status for t in self.theorems), key=_ORDER.index, default=EditorStatus.PROVED)
+        return worst_status(t.status for t in self.theorems)
 
     def selected(self, first: int, last: int) -> frozenset[str]:
         """The ids of the innermost steps at these lines; empty if there are none."""
@@ -226,7 +227,7 @@ def _add_step(
         or not _same((*old.obligations, *old.children), (*obligations, *children))
     ):
         every = [*(o.status for o in obligations), *(c.status for c in children)]
-        old = StepState(outline, max(every, key=_ORDER.index), obligations, children)
+        old = StepState(outline, worst_status(every), obligations, children)
     steps[outline.id] = old
     return old
 

@@ -16,12 +16,11 @@ from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Refuted, Unknown
-from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.evaluate.values import to_text
 from tlaverify.models.modelcheck.results import CheckKind, Finding, Status, Violation
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.report.answers.coverage import action_rows
-from tlaverify.report.answers.property_text import ranking_rows, step_map_rows
+from tlaverify.report.answers.property_text import flat_text, ranking_rows, step_map_rows
 from tlaverify.report.answers.retries import missing_assumptions
 from tlaverify.report.answers.table import summary
 from tlaverify.report.answers.text import goal_name
@@ -265,7 +264,7 @@ def _describe_violation(violation: Violation) -> ViolationJson:
         behaviour=print_trace(violation.trace),
         shortest=violation.shortest,
         conditions=violation.trace.given,
-        false=None if violation.culprit is None else _flat(violation.culprit),
+        false=None if violation.culprit is None else flat_text(violation.culprit),
         bindings={name: to_text(value) for name, value in violation.bindings},
         cause=violation.cause,
     )
@@ -293,7 +292,7 @@ def _describe_invariant(answer: CheckAnswer, interrupted: bool) -> InvariantJson
     assert answer.check.formula is not None
     invariant = InvariantJson(
         result=_result_word(answer, attempt, interrupted),
-        property=NamedFormula(answer.check.name, _flat(answer.check.formula)),
+        property=NamedFormula(answer.check.name, flat_text(answer.check.formula)),
         trace=None if violation is None or answer.status is Status.PROVED else _describe_violation(violation),
         model=_describe_model(answer.finding),
         refused=[*(d.message for d in attempt.refused), *filter(None, [attempt.objection])],
@@ -332,10 +331,10 @@ def _add_search(invariant: InvariantJson, problem: Problem, outcome: Inference) 
         invariant,
         module=problem.additions.module or problem.system.module.name,
         specification=problem.system.name,
-        property=NamedFormula(goal_name(problem), _flat(unfold_head(problem.goal, definitions))),
-        types=NamedFormula(problem.typing.name, _flat(unfold_head(problem.typing.formula, definitions))),
+        property=NamedFormula(goal_name(problem), flat_text(unfold_head(problem.goal, definitions))),
+        types=NamedFormula(problem.typing.name, flat_text(unfold_head(problem.typing.formula, definitions))),
         assumptions=_name_formulas(assumed),
-        unsaid=[_flat(formula) for formula in missing],
+        unsaid=[flat_text(formula) for formula in missing],
         lemmas=_describe_lemmas(problem, outcome),
         open=_describe_open_step(outcome.open)
         if isinstance(outcome, Inconclusive) and outcome.open
@@ -351,7 +350,7 @@ def _describe_lemmas(problem: Problem, outcome: Inference) -> list[LemmaJson]:
         lemmas = tuple(describe_lemma(lemma, problem) for lemma in outcome.lemmas)
     else:
         lemmas = outcome.list_lemmas(goal_name(problem))
-    return [LemmaJson(x.name, _flat(x.formula), [NeedJson(*need) for need in x.needs]) for x in lemmas]
+    return [LemmaJson(x.name, flat_text(x.formula), [NeedJson(*need) for need in x.needs]) for x in lemmas]
 
 
 def _describe_open_step(step: OpenStep) -> CounterexampleToInduction:
@@ -363,7 +362,7 @@ def _describe_open_step(step: OpenStep) -> CounterexampleToInduction:
         states=trace.states,
         itf=trace.itf | {"#meta": trace.itf["#meta"] | {"description": about}},
         action=trace.actions[0] if trace.actions else PrintedAction(step.action, []),
-        breaks=_flat(step.way.goal),
+        breaks=flat_text(step.way.goal),
         together=[value.name for value in step.apart.values],
         missing=step.apart.describe(),
     )
@@ -376,7 +375,8 @@ def _describe_proof(found: Synthesised) -> ProofJson:
         text=checked.text,
         obligations=len(checked.results),
         unproved=[
-            _describe_unproved(r, checked.find_statement(r) or _flat(goals[r.id])) for r in checked.unproved
+            _describe_unproved(r, checked.find_statement(r) or flat_text(goals[r.id]))
+            for r in checked.unproved
         ],
     )
 
@@ -391,11 +391,7 @@ def _describe_unproved(result: Result, formula: str) -> UnprovedJson:
 
 
 def _name_formulas(formulas: Iterable[tuple[str, Term]]) -> list[NamedFormula]:
-    return [NamedFormula(name, _flat(formula)) for name, formula in formulas]
-
-
-def _flat(formula: Term) -> str:
-    return show(formula, ONE_LINE)
+    return [NamedFormula(name, flat_text(formula)) for name, formula in formulas]
 
 
 def _outcome_word(outcome: Inference) -> str:

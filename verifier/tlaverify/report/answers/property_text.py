@@ -82,18 +82,18 @@ def step_map_rows(temporal: PropertyOutcome) -> Iterator[tuple[str, str]]:
     for mapped in (a for part in temporal.parts for a in part.mapped):
         call = mapped.action.formula
         if isinstance(call, Apply) and call.op.name == mapped.action.name:
-            own = _flat(call)
+            own = flat_text(call)
         else:
             own = mapped.action.name
         exact = mapped.exact in (*proved, mapped.premise)
-        yield _flat(mapped.case[0]) if mapped.case else own, _targets(mapped, exact)
+        yield flat_text(mapped.case[0]) if mapped.case else own, _targets(mapped, exact)
 
 
 def ranking_rows(temporal: PropertyOutcome) -> Iterator[tuple[str, list[str]]]:
     """Each liveness part, with the components of its ranking in words."""
     for reduced in temporal.parts:
         if (ranking := reduced.ranking) is not None:
-            kept = [f"holds throughout: {_flat(conjunction(ranking.kept))}"] if ranking.kept else []
+            kept = [f"holds throughout: {flat_text(conjunction(ranking.kept))}"] if ranking.kept else []
             yield _title(reduced.part), [*kept, *map(_words, ranking.components)]
 
 
@@ -103,8 +103,8 @@ def _title(part: PropertyPart) -> str:
     for operator in ("[]", "<>"):
         step = step.args[0] if is_builtin(step, operator) else None
     if is_builtin(step, "<<>>_"):
-        return f"the fairness of {_flat(step.args[0])}"
-    return _flat(for_all(part.bounds, part.formula))
+        return f"the fairness of {flat_text(step.args[0])}"
+    return flat_text(for_all(part.bounds, part.formula))
 
 
 def _reduction_lines(name: str, temporal: PropertyOutcome, proved: bool, width: int) -> Iterator[str]:
@@ -122,23 +122,23 @@ def _reduction_lines(name: str, temporal: PropertyOutcome, proved: bool, width: 
 
 def _targets(mapped: MappedAction, exact: bool) -> str:
     if not mapped.targets:
-        return f"implements {_flat(mapped.abstract.args[0])}, or stutters"
+        return f"implements {flat_text(mapped.abstract.args[0])}, or stutters"
     if not exact:  # the premise may allow stuttering
-        actions = [f"implements {_flat(t.shown)}" for t in mapped.targets if t.action is not None]
+        actions = [f"implements {flat_text(t.shown)}" for t in mapped.targets if t.action is not None]
         return ", or ".join(dict.fromkeys([*actions, "stutters"]))
     return "; else ".join(
-        ("stutters" if t.action is None else f"implements {_flat(t.shown)}")
-        + (f" if {_flat(t.condition)}" if t.condition is not None and t.condition != TRUE else "")
+        ("stutters" if t.action is None else f"implements {flat_text(t.shown)}")
+        + (f" if {flat_text(t.condition)}" if t.condition is not None and t.condition != TRUE else "")
         for t in mapped.targets
     )
 
 
 def _words(component: Component) -> str:
-    each = ", ".join(f"{b.symbol.name} \\in {_flat(b.domain)}" for b in component.bounds if b.domain)
+    each = ", ".join(f"{b.symbol.name} \\in {flat_text(b.domain)}" for b in component.bounds if b.domain)
     case = component.case if isinstance(component, Helpful | Measure) else TRUE
     phrases = [_role(component)]
     if case != TRUE:
-        phrases.append(f"while {_flat(case)}")
+        phrases.append(f"while {flat_text(case)}")
     if each:
         phrases.append(f"for each {each}")
     return ", ".join(phrases)
@@ -147,18 +147,18 @@ def _words(component: Component) -> str:
 def _role(component: Component) -> str:
     match component:
         case Helpful(fair=fair) if fair.taken == FALSE:
-            return f"recurs: {_flat(negation(fair.enabled))}"
+            return f"recurs: {flat_text(negation(fair.enabled))}"
         case Helpful():
-            return f"helpful: {_flat(component.fair.formula)}"
+            return f"helpful: {flat_text(component.fair.formula)}"
         case Monotone():
-            return f"stays true: {_flat(component.predicate)}"
+            return f"stays true: {flat_text(component.predicate)}"
         case Measure():
-            return f"{'advances' if component.is_label else 'decreases'}: {_flat(component.title)}"
+            return f"{'advances' if component.is_label else 'decreases'}: {flat_text(component.title)}"
         case Shrinking():
-            return f"decreases: the size of {_flat(component.elements)}"
+            return f"decreases: the size of {flat_text(component.elements)}"
         case Position():
-            which = f"the {'last' if component.last else 'first'} element with {_flat(component.element)}"
-            return f"decreases: the position in {_flat(component.queue)} of {which}"
+            which = f"the {'last' if component.last else 'first'} element with {flat_text(component.element)}"
+            return f"decreases: the position in {flat_text(component.queue)} of {which}"
 
 
 def proved_line(name: str, attempt: ProofAttempt) -> str:
@@ -200,5 +200,5 @@ def _wrap_after_head(head: str, text: str, width: int) -> list[str]:
     )
 
 
-def _flat(term: Term) -> str:
+def flat_text(term: Term) -> str:
     return show(term, ONE_LINE)

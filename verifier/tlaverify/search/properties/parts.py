@@ -207,18 +207,16 @@ class TemporalReader:
     def _read_safety(self, term: Term, given: tuple[Term, ...]) -> Initially | Always | None:
         constant = [g for g in given if self._find_level(g) is Level.CONSTANT]
 
-        def add_guard(formula: Term) -> Term:
-            return builtin("=>", conjunction(constant), formula) if constant else formula
-
         if not self._is_temporal(term):
-            return Initially(add_guard(term))
+            return Initially(build_implication(constant, term))
         if (formula := self._match_under(term, True, "[]")) is not None:
             initial = [g for g in given if self._find_level(g) is Level.STATE]
-            return Always(add_guard(formula), conjunction([self._system.init, *initial]) if initial else TRUE)
+            start = conjunction([self._system.init, *initial]) if initial else TRUE
+            return Always(build_implication(constant, formula), start)
         inner = self._unfold_head(term.args[0]) if is_builtin(term, "[]") else None
         if is_builtin(inner, "=>") and self._find_level(inner.args[0]) <= Level.STATE:
             formula = self._match_under(inner.args[1], True, "[]")
-            return None if formula is None else Always(add_guard(formula), inner.args[0])
+            return None if formula is None else Always(build_implication(constant, formula), inner.args[0])
         return None
 
     def _read_liveness(self, formula: Term) -> Liveness:

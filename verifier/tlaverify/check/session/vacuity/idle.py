@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from tlaverify.kernel.structs import replace
@@ -50,8 +51,6 @@ def _systems(module: SelectedModule) -> list[TransitionSystem]:
     claimed = (c for c in claims(module.info) if f"{module.name}!{c.theorem.id}" in selected)
     out = []
     for theorem in {c.specification: c.theorem.id for c in claimed}.values():
-        try:
+        with suppress(DiagnosticError):
             out.append(read_system(module.info, theorem))
-        except DiagnosticError:
-            continue
     return out
