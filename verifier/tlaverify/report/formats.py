@@ -4,12 +4,16 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from tlaverify.check.session.outcome.transcript import Sequents, Transcript
+from tlaverify.check.session.outcome.results import ModuleRun, Run
+from tlaverify.check.session.outcome.transcribe import transcribe
+from tlaverify.check.session.outcome.transcript import Circumstances, Sequents, Transcript
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.report.failures import failures
 from tlaverify.report.proof_graph import LemmaDiagram
 
 if TYPE_CHECKING:
     from tlaverify.explain.render.picture import Picture
+    from tlaverify.models.traces.trace import Trace
 
 
 def document(
@@ -68,3 +72,13 @@ def document(
 
             return to_html(run, {name: "\n".join(sequent_lines(o)) for name, o in sequents().items()}, graph)
     raise ValueError(f"there is no format {name!r}")
+
+
+def behaviour_transcript(trace: Trace, picture: Picture, made: Circumstances, seconds: float) -> Transcript:
+    """A transcript whose only diagnostic is the violation; ``seconds`` is the duration of the search."""
+    system = trace.instance.system
+    source = system.module.source
+    notes = ("\n".join(picture.text),)
+    diagnostic = Diagnostic("refuted", picture.headline, (Annotation(system.place),), notes=notes)
+    run = Run((ModuleRun(system.module.name, source.path, ()),), (diagnostic,), wall_s=seconds)
+    return transcribe(run, made, texts={source.path: source.text})

@@ -177,8 +177,7 @@ def shown_behaviour(why: str, trace: Trace, path: Path, *flags: str) -> NothingF
     """
     from tlaverify.check.session.outcome.transcript import Circumstances
     from tlaverify.explain.render.picture import picture_of
-    from tlaverify.report.behaviour import behaviour_transcript
-    from tlaverify.report.formats import document
+    from tlaverify.report.formats import behaviour_transcript, document
 
     picture = picture_of(trace)
     made = Circumstances(version(), shlex.join(["verify", "infer", path.name, *flags]), exit=10)

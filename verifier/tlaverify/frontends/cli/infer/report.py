@@ -22,9 +22,8 @@ from tlaverify.language.semantics.printing import show
 from tlaverify.models.modelcheck.results import CheckKind
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.report.answers.text import goal_name
-from tlaverify.report.behaviour import behaviour_transcript
 from tlaverify.report.checks import all_diagnostics, checks_json_lines, checks_markdown
-from tlaverify.report.formats import document
+from tlaverify.report.formats import behaviour_transcript, document
 from tlaverify.report.junit import checks_junit
 from tlaverify.report.proof_graph import GraphNode, LemmaDiagram, Need
 from tlaverify.search.answers.answer import InferReport
