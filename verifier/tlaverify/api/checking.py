@@ -11,10 +11,9 @@ from pathlib import Path
 from tlaverify.api.accounting import left_out_models, selection_notes, unchecked_arguments
 from tlaverify.api.advice import Advice
 from tlaverify.api.check_observer import CheckObserver
-from tlaverify.api.check_request import CheckRequest
+from tlaverify.api.check_request import CheckRequest, ModelTask
 from tlaverify.api.job import Job, Module, ModuleText
 from tlaverify.api.model_cache import ModelReport
-from tlaverify.api.model_task import ModelTask
 from tlaverify.api.selection import CheckSelection, select_module
 from tlaverify.api.suggest_infer import without_theorems
 from tlaverify.api.tables import answer_table, name_table, report_table
@@ -31,7 +30,7 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import word
-from tlaverify.models.states.tlc.record import ModelRecord
+from tlaverify.models.states.tlc.record import InductiveRecord, ModelRecord
 from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.options import REFUTER, Options
 from tlaverify.solvers.schedule.record import ModuleRecord
@@ -183,21 +182,17 @@ def check_selection(
         result = replace(result, run=replace(result.run, interrupted=interrupted), models=tuple(reports))
     if caches is not None:
         caches.outcomes.close()
-    result = _check_tables(selection, result, Job(request.options, selection.folders.roots), observer, token)
+    job = Job(request.options, selection.folders.roots, on_progress=observer.on_status)
+    result = _check_tables(selection.tables, result, replace(job, token=token or job.token), observer)
     with observer.protect_results():
         return replace(result, gaps=tuple(_account_for_files(selection, result, observer)))
 
 
 def _check_tables(
-    selection: CheckSelection,
-    result: CheckResult,
-    job: Job,
-    observer: CheckObserver,
-    token: Cancellation | None,
+    records: Sequence[InductiveRecord], result: CheckResult, job: Job, observer: CheckObserver
 ) -> CheckResult:
     """Add a report for each ``[[inductive]]`` table."""
-    job = replace(job, on_progress=observer.on_status, token=token or job.token)
-    for record in () if result.interrupted else selection.tables:
+    for record in () if result.interrupted else records:
         try:
             report = report_table(record, answer_table(record, job))
         except KeyboardInterrupt:
@@ -248,27 +243,21 @@ def _read_proofs(
     records = None if request.confirm or request.confirm_tlapm else caches  # these need the obligations
     last = records.modules.last if records and not request.options.recheck else None
 
+    def find_or_start_workers(path: Path, roots: Sequence[Path]) -> ModuleRecord | None:
+        """If a module must be read and proved, the workers are started at the same time."""
+        record = None if records is None else records.find(path, roots)
+        if record is None:
+            with usage_problems():
+                pool.ahead()
+        return record
+
     def read(find: Find) -> Project:
         selected = open_project(proofs, selection.folders, selection.keywords, find, last)
         return add_cited(selected, None if records is None else records.modules.find)
 
     reuses_advice = records is not None and request.advise and not request.options.fail_fast
     unchanged = advice.unchanged(read) if reuses_advice else None
-    return unchanged or read(_make_finder(records, pool))
-
-
-def _make_finder(caches: Caches | None, pool: WorkerPool) -> Find:
-    """Look up modules in the caches.  If a module must be read and proved, the workers are started at the
-    same time."""
-
-    def find(path: Path, roots: Sequence[Path]) -> ModuleRecord | None:
-        record = None if caches is None else caches.find(path, roots)
-        if record is None:
-            with usage_problems():
-                pool.ahead()
-        return record
-
-    return find
+    return unchanged or read(find_or_start_workers)
 
 
 def _account_for_files(

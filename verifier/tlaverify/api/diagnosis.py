@@ -18,8 +18,7 @@ from tlaverify.api.induction import inductive
 from tlaverify.api.job import Job, Module, ModuleText
 from tlaverify.check.ledger.causes import Causes, find_causes
 from tlaverify.check.ledger.coverage import CheckOutcome
-from tlaverify.check.ledger.files import LedgerProblem, ledger_file, read_ledger
-from tlaverify.check.ledger.record import name_theorems, relative_path
+from tlaverify.check.ledger.record import find_ledger, name_theorems
 from tlaverify.check.ledger.violations import first_line, is_refutation, mark_change, violation_diagnostic
 from tlaverify.check.proofs.recipe import auxiliary_theorems
 from tlaverify.check.session.modules.snapshot import Snapshot
@@ -55,8 +54,6 @@ from tlaverify.search.repair.statements import collect_names, index_units, reach
 _TABLE_SECONDS: Final = 15.0
 """Nominal seconds.  The proof has failed already, and the user waits only for the reason."""
 _WIDTH: Final = 96
-_GUIDED_STATES: Final = 2_000
-"""Each search takes a second or two."""
 
 
 class PropertyFalse(Struct, frozen=True):
@@ -141,11 +138,8 @@ def diagnose_regression(
     if (program := snapshot.program) is None:
         return None
     module = program.main
-    try:
-        old = read_ledger(ledger_file(ledgers, module.name, relative_path(snapshot.path, ledgers)))
-    except (LedgerProblem, ValueError):
-        return None
-    if not (causes := find_causes(old, program)).has_any:
+    old = find_ledger(ledgers, module.name, snapshot.path)
+    if old is None or not (causes := find_causes(old, program)).has_any:
         return None
     theorems = [theorem for theorem in module.theorems if f"{module.name}!{theorem.id}" in unproved]
     obligations = [o for t in snapshot.theorems.values() if t.id in unproved for o in t.obligations]
@@ -500,7 +494,7 @@ def _search_trace(
 ) -> PropertyFalse | DoubtfulTrace | NotPreserved:
     assert cell.refutation is not None
     found, goal = cell.refutation.counterexample, builtin("/\\", *(claim.invariant for claim in doubtful))
-    count, searches = 0, search_towards(system, goal, found.constants, found.state, _GUIDED_STATES)
+    count, searches = 0, search_towards(system, goal, found.constants, found.state)
     for search in searches if doubtful else ():
         if (trace := search.trace) is None:
             count += len(search.reached.states) if search.reached else 0

@@ -5,6 +5,7 @@ from __future__ import annotations
 import textwrap
 import unicodedata
 from collections.abc import Callable, Sequence
+from itertools import accumulate
 from pathlib import Path
 
 from tlaverify.check.session.files import shown_path
@@ -107,9 +108,10 @@ def _excerpt(
     annotation: Annotation, lines: Lines, gutter: int, width: int | None, code: str, colour: bool
 ) -> list[str]:
     place = annotation.place
-    text = _line(lines(place.path), place)
-    if text is None:
+    source = lines(place.path)
+    if not 0 < place.line <= len(source):
         return [f"{' ' * gutter} = {annotation.label}"] if annotation.label else []
+    text = source[place.line - 1]
     start, stop = _range(place, text)
     before, marked, after = _plain(text[:start]), _plain(text[start:stop]), _plain(text[stop:])
     before, marked, after = _fit(before, marked, after, max(12, (width or _MAX_COLUMNS) - gutter - 3))
@@ -120,10 +122,6 @@ def _excerpt(
         f"{place.line:>{gutter}} {bar} {before}{marked}{after}".rstrip(),
         f"{'':>{gutter}} {bar} {' ' * _cells(before)}{paint_text(carets + label, code, colour)}",
     ]
-
-
-def _line(lines: Sequence[str], place: Place) -> str | None:
-    return lines[place.line - 1] if 0 < place.line <= len(lines) else None
 
 
 def _range(place: Place, text: str) -> tuple[int, int]:
@@ -146,10 +144,5 @@ def _head(text: str, room: int) -> str:
     """The first ``room`` columns of the text; the last one is "…" if something is cut off."""
     if _cells(text) <= room:
         return text
-    used, kept = 0, 0
-    for c in text:
-        used += _cells(c)
-        if used > room - 1:
-            break
-        kept += 1
+    kept = sum(used < room for used in accumulate(map(_cells, text)))
     return f"{text[:kept]}…" if room > 0 else ""

@@ -6,7 +6,7 @@ Marks and ``details`` are those of the TLA+ extension of VS Code (``tlaplus/tlap
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any, Final
 
@@ -15,6 +15,7 @@ from msgspec import Struct
 
 from tlaverify.check.session.outcome.transcribe import checked
 from tlaverify.explain.refute import Refutation
+from tlaverify.frontends.lsp.merge import places, together
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState, ObligationState, StepState
 from tlaverify.frontends.lsp.text import TextLines, range_of, text_of
 from tlaverify.kernel.diagnostic import Diagnostic
@@ -179,36 +180,24 @@ def details(state: ModuleState, uri: str, line: int) -> dict[str, Any] | None:
     """The step at a line (from 1) for the view "Current Proof Step"; if there is none, the module."""
     text = text_of(state.text)
     step = state.at(line)
+    if step is None and not state.theorems:
+        return None
     if step is None:
-        if not state.theorems:
-            return None
-        start = types.Position(0, 0)
-        where = types.Range(start, start)
-        return _details("module", state.status, uri, where, obligations=[], below=state.theorems)
-    kind = "struct" if step.children else "leaf"
-    bare = all(one.obligation.omitted for one in step.obligations)
-    if step.status in (EditorStatus.OMITTED, EditorStatus.MISSING) and bare and not step.children:
+        kind, status, below = "module", state.status, state.theorems
+        where = types.Range(types.Position(0, 0), types.Position(0, 0))
+    else:
+        kind, status, below = "struct" if step.children else "leaf", step.status, step.children
+        where = text.range(step.outline.head)
+    own = () if step is None else step.obligations
+    bare = all(one.obligation.omitted for one in own)
+    if kind == "leaf" and bare and status in (EditorStatus.OMITTED, EditorStatus.MISSING):
         kind = "omitted"
-    own = [_obligation(one, text, number == 0) for number, one in enumerate(step.obligations)]
-    return _details(
-        kind, step.status, uri, where=text.range(step.outline.head), obligations=own, below=step.children
-    )
-
-
-def _details(
-    kind: str,
-    status: EditorStatus,
-    uri: str,
-    where: types.Range,
-    obligations: list[dict[str, Any]],
-    below: tuple[StepState, ...],
-) -> dict[str, Any]:
-    counts = Counter(step.status for step in below)
+    counts = Counter(child.status for child in below)
     return {
         "kind": kind,
         "status": str(status),
         "location": {"uri": uri, "range": where},
-        "obligations": obligations,
+        "obligations": [_obligation(one, text, number == 0) for number, one in enumerate(own)],
         "sub_count": {str(s): counts[s] for s in EditorStatus},
     }
 
@@ -242,3 +231,28 @@ def _obligation(one: ObligationState, text: TextLines, main: bool) -> dict[str, 
         "results": results,
         "notes": notes,
     }
+
+
+class Marked:
+    """The marks that the editor has, with the lines of their steps.  They follow a text that is not read."""
+
+    def __init__(self, state: ModuleState, marks: Sequence[Mark]) -> None:
+        self._state, self._marks = state, marks
+
+    def after(self, text: str) -> list[Mark]:
+        """The marks at their new lines; changed steps are pending."""
+        old, new = text_of(self._state.text).lines, text_of(text).lines
+        same, now = places(old, new), places(old, new, changed=True)
+        out = []
+        for mark, step in zip(self._marks, self._state.steps(), strict=True):
+            first, last = step.outline.place.line - 1, step.outline.place.end_line - 1
+            if first not in now:
+                continue  # the line was deleted
+            # a proof may begin on the next line
+            whole = together(same, range(first, min(last + 2, len(old))))
+            by = now[first] - first
+            moved = {name: {**at, "line": at["line"] + by} for name, at in mark["range"].items()}
+            out.append(
+                {**mark, "status": mark["status"] if whole else str(EditorStatus.PENDING), "range": moved}
+            )
+        return out

@@ -6,6 +6,7 @@ import asyncio
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
+from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -18,7 +19,7 @@ from tlaverify.frontends.lsp.fixes import apply_text_edits, edits_of_names
 from tlaverify.frontends.lsp.names import Word, occurrences, step_list, word_at, words
 from tlaverify.frontends.lsp.state import ModuleState
 from tlaverify.frontends.lsp.text import TextLines, text_of
-from tlaverify.language.semantics.scope import Declared, Defined, FactEntry
+from tlaverify.language.semantics.scope import Declared, Defined, FactEntry, place_of
 
 if TYPE_CHECKING:
     from tlaverify.frontends.lsp.lsp import Server
@@ -69,9 +70,7 @@ def _find_renamable_name(state: ModuleState, position: types.Position) -> Word:
         if word.is_step:
             return word
         entry = program.main.scope.lookup(word.text)
-        place = entry.place if isinstance(entry, Declared | FactEntry) else None
-        if isinstance(entry, Defined):
-            place = entry.definition.place
+        place = place_of(entry) if isinstance(entry, Declared | Defined | FactEntry) else None
         if place is not None and place.path == str(state.path):
             return word
     raise JsonRpcInvalidParams("only steps and names introduced in this module can be renamed")
@@ -125,19 +124,13 @@ def _collect_edits(
     return found
 
 
-def _extending(texts: Mapping[Path, str], module: str) -> set[str]:
+def _extending(texts: Mapping[Path, str], module: str) -> list[str]:
     """The module and all modules that import it, directly or not, by EXTENDS or an unnamed INSTANCE."""
-    found = {module}
-    for _ in texts:
-        more = {
-            path.stem
-            for path, said in texts.items()
-            if path.stem not in found
-            and any(set(re.findall(r"\w+", " ".join(m))) & found for m in _EXTENDS.findall(said))
-        }
-        if not more:
-            break
-        found |= more
+    clauses = {path: " ".join(chain(*_EXTENDS.findall(said))) for path, said in texts.items()}
+    imports = {path: re.findall(r"\w+", text) for path, text in clauses.items()}
+    found = [module]
+    for used in found:  # grows during the iteration
+        found += [path.stem for path, names in imports.items() if used in names and path.stem not in found]
     return found
 
 

@@ -60,29 +60,26 @@ def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
             printed.append(cell.name)
             console.lines([*cell_lines(cell, console.width or _WIDTH, flags.verbose), ""])
 
-    try:
-        with usage_problems():
-            result = inductive(
-                file,
-                flags.invariant or (),
-                flags.lemma or (),
-                specification=flags.spec or "",
-                assume=flags.assume or (),
-                configuration=flags.config,
-                overrides=flags.record(),
-                max_states=flags.max_states,
-                cache=(settings.cache_dir or user_cache_folder()) if settings.cache else None,
-                proof_file=target,
-                on_columns=set_columns,
-                on_cells=cells.update,
-                on_counterexample=print_counterexample,
-                fixed_constants=flags.fixed_constants,
-                only=flags.only or (),
-                fail_fast=bool(flags.fail_fast),
-                job=job,
-            )
-    finally:
-        console.status()
+    with console.during(""), usage_problems():
+        result = inductive(
+            file,
+            flags.invariant or (),
+            flags.lemma or (),
+            specification=flags.spec or "",
+            assume=flags.assume or (),
+            configuration=flags.config,
+            overrides=flags.record(),
+            max_states=flags.max_states,
+            cache=(settings.cache_dir or user_cache_folder()) if settings.cache else None,
+            proof_file=target,
+            on_columns=set_columns,
+            on_cells=cells.update,
+            on_counterexample=print_counterexample,
+            fixed_constants=flags.fixed_constants,
+            only=flags.only or (),
+            fail_fast=bool(flags.fail_fast),
+            job=job,
+        )
     with reporting():
         console.diagnostics(result.diagnostics)
         if console.machine:
@@ -100,8 +97,8 @@ def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
 def _describe(
     result: InductiveResult, file: Path, flags: InductiveFlags, written: str | None = None
 ) -> Document:
+    from tlaverify.api.configurations import configured_checks
     from tlaverify.api.documents.inductive import inductive_document
-    from tlaverify.api.documents.models import configured_checks
 
     asked = [*(flags.invariant or ()), *(flags.lemma or ())] or configured_checks(file, flags.config)
     return inductive_document(result, asked, written)
@@ -118,8 +115,6 @@ def _checked_files(
         raise UsageProblem(f"{file}: no such file")
     if flags.fixed_constants and target is not None:
         raise UsageProblem("--fixed-constants gives no proof to write", "leave it out, or leave out --write")
-    if flags.max_states is not None and flags.max_states < 1:
-        raise UsageProblem("--max-states must be at least 1")
     if settings.output_format not in ("text", "json"):
         raise UsageProblem(
             f"verify inductive has no output format {settings.output_format}", "use text or json"

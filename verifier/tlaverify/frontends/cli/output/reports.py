@@ -4,18 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from tlaverify.check.session.files import write_atomically
-from tlaverify.check.session.outcome.transcript import Sequents, Transcript
 from tlaverify.check.session.selection.project import Project, open_project
-from tlaverify.check.session.usage import UsageProblem
+from tlaverify.check.session.usage import UsageProblem, writing
 from tlaverify.frontends.cli.config import Settings
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.report.proof_graph import LemmaDiagram
-
-if TYPE_CHECKING:
-    from tlaverify.explain.render.picture import Picture
 
 ENDINGS = {
     ".html": "html",
@@ -50,23 +44,8 @@ def sequents_of(project: Project, settings: Settings) -> Mapping[str, Obligation
     return {o.id: o for o in (*project.obligations, *read)}
 
 
-def write_report(
-    name: str,
-    file: Path,
-    run: Transcript,
-    sequents: Sequents,
-    graph: LemmaDiagram | None = None,
-    picture: Picture | None = None,
-) -> None:
-    """Raises UsageProblem if the file cannot be written."""
-    from tlaverify.report.formats import document
-
-    write_text(file, document(name, run, sequents, graph, picture))
-
-
 def write_text(file: Path, text: str) -> None:
     """Write the text of a report.  Raises UsageProblem if the file cannot be written."""
-    try:
+    with writing(file):
+        file.parent.mkdir(parents=True, exist_ok=True)
         write_atomically(file, (text.removesuffix("\n") + "\n").encode("utf-8", "replace"))
-    except OSError as error:
-        raise UsageProblem(f"cannot write {file}: {error.strerror or error}") from None
