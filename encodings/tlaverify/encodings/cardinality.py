@@ -124,10 +124,8 @@ def _sizes_by_equations(
     for h in known:
         if is_builtin(h, "=") and h.args[0] in sets:
             equation = rules.symmetric(rules.assume(h))
-            yield from (rules.rewrite(fact, [equation]) for fact in _size(h.args[1], lemmas))
-            for part in _parts(h.args[1]):
-                if not set(sets).issuperset((part, *_parts(part))):  # as in a union of three sets
-                    yield from _size_from_operands(part, finite, lemmas)
+            facts = _size_from_operands(h.args[1], finite, lemmas)
+            yield from (rules.rewrite(fact, [equation]) for fact in facts)
 
 
 def _size_from_operands(s: Term, finite: Sequence[Term], lemmas: Lemmas) -> Iterator[Fact]:
