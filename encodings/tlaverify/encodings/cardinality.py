@@ -44,6 +44,8 @@ _MAX_SUPERSETS: Final = 2
 """At most this many further sets, such as ``1 .. N``, are tried as supersets of the compared sets."""
 _MAX_CHANGE_FACTS: Final = 6
 """The largest number of facts about sets that may differ by one element."""
+_MAX_NODES: Final = 60
+"""A larger new set gets no facts about its operands.  In a chain of EXCEPTs, each ``@`` doubles the size."""
 _EMPTY: Final = builtin("{}")
 _LEMMAS_BY_OPERATOR: Final = {
     ("..", 2): ("SizeOfInterval",),
@@ -71,7 +73,7 @@ def cardinality_facts(
     statements = (goal, *hypotheses)
     finite = [h.args[0] for h in known if isinstance(h, Apply) and h.op == _FINITE]
     if any(map(_measures_parts, statements)):
-        for s in islice(dict.fromkeys(_stored(known)), _MAX_SETS):
+        for s in islice(dict.fromkeys(filter(_is_small, _stored(known))), _MAX_SETS):
             yield from _size_from_operands(s, finite, lemmas)
     measured = dict.fromkeys(s for whole in statements for s in _measured(whole))
     if not measured:
@@ -124,7 +126,8 @@ def _sizes_by_equations(
     for h in known:
         if is_builtin(h, "=") and h.args[0] in sets:
             equation = rules.symmetric(rules.assume(h))
-            facts = _size_from_operands(h.args[1], finite, lemmas)
+            new = h.args[1]
+            facts = _size_from_operands(new, finite, lemmas) if _is_small(new) else _size(new, lemmas)
             yield from (rules.rewrite(fact, [equation]) for fact in facts)
 
 
@@ -132,9 +135,8 @@ def _size_from_operands(s: Term, finite: Sequence[Term], lemmas: Lemmas) -> Iter
     """Like ``derive_size``, for a set whose innermost operands may be parts of the ``finite`` sets."""
     yield lemmas.instance("SizeIsNatural", s)
     if not _is_constructed(s):
-        yield from (
-            lemmas.instance("SizeOfSubset", s, whole) for whole in finite[:_MAX_COMPARED] if whole != s
-        )
+        wholes = [whole for whole in finite[:_MAX_COMPARED] if whole != s]
+        yield from (lemmas.instance("SizeOfSubset", s, whole) for whole in wholes)
     for part in _parts(s):
         yield from _size_from_operands(part, finite, lemmas)
     yield from _size(s, lemmas)
@@ -153,6 +155,10 @@ def _stored(known: Sequence[Term]) -> Iterator[Term]:
     for t in (t for h in known if is_builtin(h, "=") for t in subterms(h.args[1])):
         if is_builtin_of(t, ("{}", "<<>>", "REC", "EXCEPT", "Append")):
             yield from (part for part in t.args if _is_constructed(part) and not part.free)
+
+
+def _is_small(s: Term) -> bool:
+    return len(list(islice(subterms(s), _MAX_NODES))) < _MAX_NODES
 
 
 def _is_constructed(s: Term) -> bool:

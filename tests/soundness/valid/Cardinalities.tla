@@ -53,4 +53,10 @@ THEOREM Crd16 == ASSUME NEW old \in SUBSET S, NEW new, NEW out \in SUBSET old, N
     Cardinality(in) <= Cardinality(out), new = ((old \ out) \cup {x \in in : x \notin T}) \ {a}
   PROVE Cardinality(new) <= Cardinality(old)
 BY SFinite
+\* each @ contains all earlier updates, so facts about these sets would fill the query
+THEOREM Crd17 == ASSUME NEW old, NEW new, NEW f, NEW P \in SUBSET S, \A i \in DOMAIN old : IsFiniteSet(old[i]),
+    new = [old EXCEPT ![0] = (@ \cup f[0]) \ P, ![1] = (@ \cup f[1]) \ P, ![2] = (@ \cup f[2]) \ P, ![3] = (@ \cup f[3]) \ P,
+                      ![4] = (@ \cup f[4]) \ P, ![5] = (@ \cup f[5]) \ P, ![6] = (@ \cup f[6]) \ P, ![7] = (@ \cup f[7]) \ P]
+  PROVE Cardinality(P) < Cardinality(S) + 1 \/ new[0] = P
+BY SFinite, TFinite
 ====

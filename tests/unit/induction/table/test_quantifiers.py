@@ -24,6 +24,29 @@ def test_a_set_or_function_that_no_term_names_is_built(ask: Ask, module: str) ->
     assert run(["check", found["written"], "--only", "proofs", "--jobs", "1", "--no-cache"]) == 0
 
 
+BATCHES = r"""---- MODULE Batches ----
+EXTENDS Integers, FiniteSets
+CONSTANTS Job, First
+ASSUME First \subseteq Job /\ IsFiniteSet(First)
+VARIABLES waiting, started
+Init == waiting = First /\ started = 0
+Start == \E batch \in SUBSET waiting : waiting' = waiting \ batch /\ started' = started + Cardinality(batch)
+Add == \E job \in Job : waiting' = waiting \cup {job} /\ UNCHANGED started
+Next == Start \/ Add
+Types == waiting \subseteq Job /\ started \in Int
+Finite == IsFiniteSet(waiting)
+Inv == Types /\ Finite
+===="""
+
+
+@pytest.mark.slow
+def test_a_cell_that_counts_assumes_the_finite_sets(ask: Ask) -> None:
+    """No core for fixed constants has them.  Only the last tactic would add all conjuncts."""
+    Path("Batches.tla").write_text(BATCHES, encoding="utf-8")
+    found = ask("Batches.tla -p Inv")
+    assert found["exit"] == 0 and found["asked"] < 30  # it would take 44
+
+
 @pytest.mark.slow
 def test_a_model_with_sorts_gives_the_size_of_a_counterexample(ask: Ask) -> None:
     """It needs five nodes, which no fixed scope has."""

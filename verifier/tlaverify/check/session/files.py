@@ -14,7 +14,7 @@ def write_atomically(file: Path, data: bytes) -> None:
     try:
         part.touch(exist_ok=False)
         with part.open("wb") as stream:
-            if file.exists():
+            if file.is_file() and not file.is_symlink():
                 part.chmod(file.stat().st_mode & 0o7777)
             stream.write(data)
             stream.flush()

@@ -160,7 +160,10 @@ class CellLoop:
         decide([key for key in keys if key not in fixed.answers])
         for key in filter(table.is_open, keys):
             known = fixed.answers[key] if fixed.is_unrefuted(key) else table.last.plans.get(key)
-            self._graph.plans[key] = table.make_plan(key, known.premises if known else ())
+            plan = table.make_plan(key, known.premises if known else ())
+            if table.finite and table.builder.sizes.are_counted_in(table.builder.list_terms(key, plan)):
+                plan = table.make_plan(key, [*plan.premises, *table.finite])
+            self._graph.plans[key] = plan
 
     def _refute(self, scopes: Scopes) -> None:
         """Refute open cells with other constants, or find the premises that exclude their counterexamples."""

@@ -14,6 +14,7 @@ from tlaverify.induction.graph.cells import INIT, CellKey, CellPlan
 from tlaverify.induction.graph.graph import ProofGraph
 from tlaverify.induction.graph.prover import CellProver
 from tlaverify.induction.problem.families import guess_family_facts, guess_family_operator_facts
+from tlaverify.induction.problem.finiteness import IS_FINITE
 from tlaverify.induction.table.fixed_cells import FixedCells
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.rounds import Round
@@ -72,6 +73,12 @@ class OpenTable(Struct, dict=True):
         r"""The conjuncts whose instances create no witness, as ``\A x : \E y : P`` would."""
         unfold = partial(unfold_head, definitions=self.graph.system.own)
         return [n for n, row in self.graph.rows.items() if not _needs_witness(row.formula, True, unfold)]
+
+    @cached_property
+    def finite(self) -> list[str]:
+        """The conjuncts about finite sets.  No core has them, because all sets in a circuit are finite."""
+        own = self.graph.system.own
+        return [n for n, row in self.graph.rows.items() if IS_FINITE in symbols_in(row.formula, own)]
 
     @cached_property
     def has_queues(self) -> bool:

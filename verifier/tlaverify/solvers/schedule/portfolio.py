@@ -15,7 +15,7 @@ A portfolio is a TOML file:
     seed = 1                      # added to the run's seed
     after_budget = true           # only if an earlier query has used up its budget, or all passes say this
     extra = true                  # it has a total of its own; a trial leaves it out
-    restarts = 2                  # repeat a query that runs out, with the next seed; the pass has no total
+    restarts = 2                  # repeat a query that runs out, with the next seed; each adds a total
 """
 
 from __future__ import annotations
@@ -51,7 +51,7 @@ class Pass(Struct, frozen=True, forbid_unknown_fields=True):
     seed: int = 0
     after_budget: bool = False
     extra: bool = False
-    restarts: int = 0
+    restarts: Annotated[int, Meta(ge=0)] = 0
 
     def __post_init__(self) -> None:
         if self.kind == "smt" and not (self.encoding and self.solver):

@@ -420,9 +420,8 @@ class PortfolioRun:
 
     def _seconds_for(self, step: Pass) -> float | None:
         """The nominal seconds for the next query of the pass; None if too few are left."""
-        if step.restarts:  # it ends at its first failure; a total would let one unlucky case starve the rest
-            return step.budget
-        left = self.tools.plan.portfolio.total - self.spent - self.written
+        total = self.tools.plan.portfolio.total * (1 + step.restarts)  # or an unlucky case starves the rest
+        left = total - self.spent - self.written
         least = min(step.budget, _MIN_BUDGET)  # a pass with a small budget of its own still runs
         if not self.spent:  # the first query is run, whatever its length
             left = max(left, least)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Sequence
 
 from tlaverify.api.check_request import CheckRequest
@@ -59,7 +60,7 @@ def run_checks(
         given=run_flags.record(),
     )
     files = (run_flags.itf, run_flags.graph, *(run_flags.reports or ()))
-    outputs = [file.resolve() for file in files if file]
+    outputs = [os.path.realpath(file) for file in files if file]
     if len(set(outputs)) < len(outputs):
         raise UsageProblem("two of --itf, --graph and --report name the same file")
     if (run_flags.itf or run_flags.graph) and (count := len(selection.models)) != 1:
