@@ -371,7 +371,8 @@ class DocumentChecker:
                 prover.pool.token = run.token
                 self._publish(run.path)
                 try:
-                    task(prover, run.token)
+                    with suppress(KeyboardInterrupt):  # a search raises it if the run is cancelled
+                        task(prover, run.token)
                 except Exception as problem:  # after a defect, the thread must go on proving
                     _LOG.error("%s", problem, exc_info=problem)
                 finally:
@@ -433,7 +434,8 @@ class DocumentChecker:
         absurd: Contradictions = {}
         if reading is not None and not token.cancelled:
             module = whole_module(reading.snapshot, roots)
-            absurd = find_contradictions(module, reading.cited, known, results, prover)
+            with suppress(KeyboardInterrupt):  # the proofs must be saved, even if the run is cancelled now
+                absurd = find_contradictions(module, reading.cited, known, results, prover)
             with self._changed:
                 self._known.absurd.update(absurd)
         if isinstance(prover.cache, SqliteCache):
