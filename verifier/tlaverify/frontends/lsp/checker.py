@@ -434,8 +434,10 @@ class DocumentChecker:
         absurd: Contradictions = {}
         if reading is not None and not token.cancelled:
             module = whole_module(reading.snapshot, roots)
-            with suppress(KeyboardInterrupt):  # the proofs must be saved, even if the run is cancelled now
+            try:
                 absurd = find_contradictions(module, reading.cited, known, results, prover)
+            except KeyboardInterrupt:  # the run is cancelled, so the module must not be saved as consistent
+                reading = None
             with self._changed:
                 self._known.absurd.update(absurd)
         if isinstance(prover.cache, SqliteCache):
