@@ -66,6 +66,7 @@ class SupportSearch(Generic[Oracle]):
         self._mined: dict[Term, None] = {}
         self._read: dict[Term, None] = {}
         self._counterexamples: dict[Term, list[Spliced]] = {}
+        self._needs_lemma: dict[Term, bool] = {}
         self._hopeless: dict[Supply, set[Term]] = {supply: set() for supply in Supply}
         self._supply = Supply.NOTHING
         self._reached: list[Spliced] = []
@@ -110,14 +111,13 @@ class SupportSearch(Generic[Oracle]):
             return self._minimise(known, target)
         may_improve = True
         while self._collect_premises(target, known):
-            states, satisfying = self._counterexamples.get(target, []), self.mine.splicer.select_satisfying
             new = [p for p in self.premises if self.is_allowed(p) and p not in known]
-            new.sort(key=lambda p: (p not in self.mine.written, _counts(p), len(satisfying([p], states))))
+            new.sort(key=lambda premise: self._rank(premise, target))
             chosen = self._minimise([*known, *new], target)
             own = [p for p in chosen if p not in known]
             if false := [p for p in own if not self._is_true(p)]:
                 self.banned.update(false)
-            elif may_improve and len(own) > 1 and not self.oracle.is_exact:
+            elif may_improve and len(own) > 1:
                 # Several weak candidates may cover the counterexamples by chance, so look for one.
                 self._add_premises(self.oracle.find_counterexamples(known, target), target)
                 may_improve = False
@@ -126,6 +126,14 @@ class SupportSearch(Generic[Oracle]):
             else:
                 may_improve = True
         return None
+
+    def _rank(self, premise: Term, target: Term) -> tuple[int, ...]:
+        """The user's formulas come first.  One that needs no lemma ends a chain, and seldom holds by chance."""
+        if self.oracle.is_exact and premise not in self._needs_lemma:
+            self._needs_lemma[premise] = self.find_core([], premise) is None
+        left = self.mine.splicer.select_satisfying([premise], self._counterexamples.get(target, []))
+        is_guessed = premise not in self.mine.written
+        return is_guessed, _counts(premise), self._needs_lemma.get(premise, True), len(left)
 
     def _collect_premises(self, target: Term, known: Sequence[Term]) -> bool:
         """Add premises until the row holds.  Returns False if a counterexample satisfies all candidates."""

@@ -97,9 +97,21 @@ def _propose_without_hard_types(run: InferenceRun, search: CircuitSupport, suppl
     goal = run.problem.searched
     if supply is Supply.NOTHING and _needs_no_lemma(run, search):
         yield from propose_own_types(run)
-    support = search.find_support([goal], run.shared.proved.statements, supply) or {}
-    if lemmas := search.list_rows([goal], support)[1:]:
-        yield from propose_own_types(run, lemmas)
+    # Without types, a failure of the prover costs more than the circuits of the other instances.
+    while support := search.find_support([goal], run.shared.proved.statements, supply):
+        if not (lemmas := search.list_rows([goal], support)[1:]):
+            return
+        if not _fails_in_further_instance(search, support):
+            yield from propose_own_types(run, lemmas)
+            return
+
+
+def _fails_in_further_instance(search: CircuitSupport, support: Support) -> bool:
+    """Add instances until one shows that the lemmas have sufficed by chance."""
+    while search.oracle.add_instance():  # the next one may still have the same switches
+        if any(search.find_core(own, row) is None for row, own in support.items()):
+            return True
+    return False
 
 
 def _has_hard_types(run: InferenceRun, search: CircuitSupport) -> bool:
@@ -218,10 +230,9 @@ def _propose(
     if rejected == goal and (finite := list_finite_sets(run.problem, search.mine)):
         yield Proposal(proposal.problem, [*dict.fromkeys([*formulas, *finite])], Depth.PATIENT, locate=True)
     earlier, run.holding = run.holding, run.holding or feedback.again
-    while search.oracle.add_instance():  # the next one may still have the same switches
-        if any(search.find_core(own, row) is None for row, own in support.items()):
-            run.holding = earlier
-            return None
+    if _fails_in_further_instance(search, support):
+        run.holding = earlier
+        return None
     return rejected
 
 
