@@ -38,7 +38,7 @@ def alone(module: str, name: str, folder: Path) -> Path:
             ("Premise", "IsCheap", r"<1>1. \A n \in Nat : Fee[n] = 2 * n"),
             ("Census", "Asked", r"<2> \A t, n : Living(t, n)' = Living(t, n)"),
             ("Words", "Spelled", "BY <1>1, FS_WFInduction"),
-            ("Scribe", "Written", "Spelled DEF"),
+            ("Scribe", "Written", r"\A u \in Words(Left) : u \in Seq(Letter)"),
             ("Seats", "Traded", r"<1>1. Trade(a, b) \in Moves"),
             ("Seats", "Twice", r"[x \in Seat |-> m[n[x]]]"),
             ("Seats", "Stay", "DEFINE s == <<a>>"),

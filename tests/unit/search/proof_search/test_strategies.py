@@ -22,6 +22,7 @@ from tlaverify.search.proof_search.find import find_proof
 from tlaverify.search.proof_search.problem import Strategy, Subgoal
 from tlaverify.search.proof_search.prover import BudgetedProver
 from tlaverify.search.proof_search.strategies.cases import split_into_disjuncts
+from tlaverify.search.proof_search.strategies.instances import add_instances
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.run import run_or_raise
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
@@ -332,6 +333,48 @@ def test_equal_by_their_elements(tmp_path: Path, name: str, true: bool, answers:
     path = tmp_path / "Equal.tla"
     path.write_text(EQUAL, encoding="utf-8")
     assert found(path, name, answers)[1] == true
+
+
+QUEUES = r"""---- MODULE Queues ----
+EXTENDS Integers, Sequences, TLAPS
+CONSTANTS P, D, Elems(_)
+VARIABLE inbox
+Sent(p, d) == [inbox EXCEPT ![p] = Append(@, d)]
+Send(p) == \E d \in D : inbox' = Sent(p, d)
+SendAll(d) == inbox' = [p \in P |-> Append(inbox[p], d)]
+Clear(p) == inbox' = [inbox EXCEPT ![p] = << >>]
+Stray(p) == \E n \in Int : inbox' = Sent(p, n)
+Next == \E p \in P : Send(p) \/ Clear(p) \/ \E d \in D : SendAll(d)
+TypeOK == inbox \in [P -> Seq(D)]
+Good == \A p \in P : 0 \notin Elems(inbox[p])
+LEMMA Longer == \A s \in Seq(D), d \in D : Elems(Append(s, d)) = Elems(s) \cup {d}  OMITTED
+THEOREM Kept == ASSUME 0 \notin D, TypeOK, Good, [Next]_inbox PROVE Good'
+====
+"""
+
+
+@pytest.mark.parametrize(
+    ("action", "expected"),
+    [
+        ("Send(p)", [r"\A d \in D : Elems(Append(inbox[p], d)) = Elems(inbox[p]) \cup {d}", "QED"]),
+        ("SendAll(e)", [r"\A p_1 \in P : Elems(Append(inbox[p_1], e)) = Elems(inbox[p_1]) \cup {e}", "QED"]),
+        ("Clear(p)", []),
+        ("Stray(p)", []),  # what is sent there need not be in D
+    ],
+)
+def test_lemmas_are_used_for_the_terms_of_an_action(tmp_path: Path, action: str, expected: list[str]) -> None:
+    """The values that an action makes, also those under its quantifiers."""
+    path = tmp_path / "Queues.tla"
+    path.write_text(QUEUES, encoding="utf-8")
+    theorem = next(t for t in proof_contexts(load_module(path).main) if t.id == "Queues!Kept")
+    case = DraftStep("1", f"ASSUME NEW p \\in P, NEW e \\in D, {action} PROVE Good'", OpenLeaf())
+    options = Options(jobs=1)
+    with WorkerPool(options) as pool:
+        made = obligations_of_draft(theorem, StepsProof((case, DraftStep("", "QED", OpenLeaf()))))
+        obligation = next(o for o in made if o.step == "Queues!Kept!<1>1")
+        facts = list_citable_facts(theorem.context)
+        problem = Subgoal(theorem, obligation, facts, BudgetedProver(options, pool, budget=20.0), level=2)
+        assert [s.statement for steps in add_instances(problem) for s in steps.steps] == expected
 
 
 SET = r"""---- MODULE Set ----

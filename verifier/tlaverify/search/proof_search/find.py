@@ -27,7 +27,7 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Obligation, Place
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Level, builtin
+from tlaverify.kernel.term import Level, builtin, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.printing import called
 from tlaverify.obligations.generate import ProofContext
@@ -51,6 +51,7 @@ from tlaverify.search.proof_search.strategies.finiteness import prove_finiteness
 from tlaverify.search.proof_search.strategies.frames import add_frames
 from tlaverify.search.proof_search.strategies.induction import induct_over_sequences, prove_by_induction
 from tlaverify.search.proof_search.strategies.inner_recursion import prove_by_inner_recursion
+from tlaverify.search.proof_search.strategies.instances import add_instances
 from tlaverify.search.proof_search.strategies.invariance import prove_invariance
 from tlaverify.search.proof_search.strategies.lemmas import apply_lemmas, prove_by_premises, use_in_next_state
 from tlaverify.search.proof_search.strategies.liveness import prove_liveness
@@ -77,6 +78,7 @@ STRATEGIES: Final[tuple[Strategy, ...]] = (
     split_into_disjuncts,
     split_primed_conjunction,
     use_in_next_state,
+    add_instances,
     prove_finiteness,
     try_witnesses,
     try_constructions,
@@ -124,7 +126,7 @@ _MINIMISATION_DIVISOR: Final = 3
 """Each leaf gets 1/3 of the remaining minimisation budget, because early results help with later leaves."""
 
 _MAX_LEADING_STEPS: Final = 6
-"""The largest number of unnamed steps (SUFFICES and PICK) before a goal.
+"""The largest number of unnamed steps (SUFFICES, PICK, instances of lemmas) before a goal.
 
 Each may enable another, without end.
 """
@@ -260,6 +262,10 @@ class _ProofSearch(Struct, dict=True):
         if proved is not None:
             return proved
         if level > self.depth:
+            # Instances of lemmas need no case split, so they may go one level beyond the limit.
+            is_deepest = level == level_below(obligation.step) and is_builtin(obligation.goal, "'")
+            if is_deepest and self._reduce(obligation.step, obligation, level, (), [add_instances]) == 0:
+                return True
             return self._mark_open(obligation, "no citations were found that prove it")
         if self._reduce(obligation.step, obligation, level) == 0:
             return True

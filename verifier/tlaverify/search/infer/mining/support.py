@@ -128,7 +128,7 @@ class SupportSearch(Generic[Oracle]):
         return None
 
     def _rank(self, premise: Term, target: Term) -> tuple[int, ...]:
-        """The user's formulas come first.  One that needs no lemma ends a chain, and seldom holds by chance."""
+        """The user's formulas come first.  Of the others, one that needs no lemma seldom holds by chance."""
         if self.oracle.is_exact and premise not in self._needs_lemma:
             self._needs_lemma[premise] = self.find_core([], premise) is None
         left = self.mine.splicer.select_satisfying([premise], self._counterexamples.get(target, []))
