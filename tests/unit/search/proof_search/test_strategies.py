@@ -485,10 +485,12 @@ THEOREM Endless == Fair(Up \/ Down) => <>(x = N)
 
 
 @pytest.mark.parametrize(("name", "true"), [("Ends", True), ("Endless", False)])
-def test_a_number_that_gets_smaller_ends(tmp_path: Path, name: str, true: bool) -> None:
+def test_a_number_that_gets_smaller_ends(tmp_path: Path, name: str, true: bool, answers: SqliteCache) -> None:
     path = tmp_path / "Count.tla"
     path.write_text(COUNT, encoding="utf-8")
-    assert is_proved_by_whole_search(path, name) == true
+    text, proved = found(path, name, answers)
+    assert proved == true
+    assert "NatInduction" in text or not true
 
 
 def test_facts_that_conclude_the_relation_of_the_goal_are_nearer(tmp_path: Path) -> None:

@@ -60,6 +60,7 @@ from tlaverify.search.proof_search.strategies.parts import (
     split_primed_conjunction,
     split_properties,
 )
+from tlaverify.search.proof_search.strategies.ranking_function import prove_by_ranking_function
 from tlaverify.search.proof_search.strategies.smallest import pick_smallest
 from tlaverify.search.proof_search.strategies.step_lemma import prove_by_step_lemma
 from tlaverify.search.proof_search.strategies.witnesses import try_witnesses
@@ -72,6 +73,7 @@ STRATEGIES: Final[tuple[Strategy, ...]] = (
     split_properties,
     propose_bridges,
     prove_liveness,
+    prove_by_ranking_function,
     prove_by_premises,
     split_into_actions,
     add_frames,

@@ -12,7 +12,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import suppress
-from itertools import chain
 from typing import Final
 
 from tlaverify.induction.assumptions.assumptions import require_instance
@@ -103,9 +102,8 @@ def _try_briefly(run: InferenceRun) -> Synthesised | None:
 
 def _run_stages(run: InferenceRun, quick: bool) -> Synthesised | None:
     model = run.shared.proved
-    for walks in [*chain(*run.shared.walks.values())]:  # other goals have paid for these
-        walks.check(run.problem.goal, briefly=True)
     for stage in _order_stages(run, quick):
+        run.check_walks()
         if found := decide_proposals(model, propose_proved_conjuncts(run)) or _run_stage(run, stage):
             return found
         run.ended[stage.name] = len(model.lemmas)
@@ -124,8 +122,8 @@ def _order_stages(run: InferenceRun, quick: bool) -> Iterator[Stage]:
 
 def _run_stage(run: InferenceRun, stage: Stage) -> Synthesised | None:
     if isinstance(stage, Refuter):
-        for walks in run.get_walks(stage.name, stage.walk):
-            walks.check(run.problem.goal, briefly=True)
+        run.add_walks(stage.name, stage.walk)
+        run.check_walks()
         return None
     if found := decide_proposals(run.shared.proved, stage.propose(run)):
         run.shared.wasted.pop(stage.name, None)

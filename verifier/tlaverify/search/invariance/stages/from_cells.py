@@ -54,6 +54,7 @@ def propose_from_cells(run: InferenceRun) -> Proposals[None]:
     share = len(variables_in(run.problem.searched, system.definitions)) / max(1, len(system.variables))
     for cost, supplies in _ROUNDS:
         pause(share + cost)
+        run.check_walks()
         yield from propose_proved_conjuncts(run)
         if shared.wasted.get(CELLS, 0.0) > _MAX_WASTE * run.budget:
             return

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Iterable
 from contextlib import suppress
 from functools import cached_property
+from itertools import chain
 from typing import Final, TypeAlias
 
 from msgspec import Struct, field
@@ -149,6 +150,7 @@ class InferenceRun(Struct, dict=True):
     refused    the error to raise if no search could start.
     partial    computes the result to report after Ctrl-C.
     completed  the proofs for whose open steps ``verify prove`` has already searched.
+    checked    the shared walks in whose states the goal is true.
     """
 
     problem: Problem
@@ -169,6 +171,7 @@ class InferenceRun(Struct, dict=True):
     refused: DiagnosticError | None = None
     partial: Callable[[], Synthesised | Inconclusive] = lambda: Inconclusive((), None)
     completed: set[str] = field(default_factory=set)
+    checked: set[Walks] = field(default_factory=set)
 
     @property
     def awaits_mining(self) -> bool:
@@ -241,12 +244,18 @@ class InferenceRun(Struct, dict=True):
                 return has_cti([oracle], (), target)
         return False
 
-    def get_walks(self, name: str, walk: Callable[[InferenceRun], Iterable[Walks]]) -> list[Walks]:
+    def add_walks(self, name: str, walk: Callable[[InferenceRun], Iterable[Walks]]) -> None:
         """The first goal that asks for these walks makes them.  If its time ends, the first ones stay."""
         if name not in self.shared.walks:
             self.shared.walks[name] = []
             self.shared.walks[name] += walk(self)
-        return self.shared.walks[name]
+
+    def check_walks(self) -> None:
+        """Raise Violated if the goal is false in a state that any goal's walks have reached since."""
+        for walks in [*chain(*self.shared.walks.values())]:
+            if walks not in self.checked:
+                self.checked.add(walks)
+                walks.check(self.problem.goal, briefly=True)
 
     def get_small_space(self) -> SynthesisSpace:
         """Instances of the current problem with a few states each."""

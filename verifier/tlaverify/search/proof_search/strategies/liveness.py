@@ -103,9 +103,9 @@ def _apply_rules(problem: Subgoal, claim: TemporalGoal) -> Iterator[StepsProof]:
         for_one = Sequent(tuple(New(b.symbol, b.domain) for b in new), build_implication(claim.assumed, body))
         yield add_qed(problem.write_step("", for_one, keyword="SUFFICES"))
         return
-    ends, stays = (leads_to_operands(claim.other[0], later) for later in ("<>", "[]"))
-    if ends is not None and are_states(problem, ends):
-        yield from _prove_by_fairness(problem, LeadsTo(claim, list_invariants(problem, claim), *ends))
+    stays = leads_to_operands(claim.other[0], "[]")
+    if goal := read_leads_to(problem, claim):
+        yield from _prove_by_fairness(problem, goal)
     elif stays is not None and are_states(problem, stays):
         before, after = stays
         known = list_invariants(problem, claim)
@@ -119,6 +119,14 @@ def read_liveness_claim(problem: Subgoal) -> TemporalGoal | None:
     """Decompose the goal if it claims a single property of a specification, other than an invariant."""
     claim = problem.read_claim()
     return claim if claim and not claim.always and len(claim.other) == 1 and claim.steps else None
+
+
+def read_leads_to(problem: Subgoal, claim: TemporalGoal) -> LeadsTo | None:
+    """The claim as ``P ~> Q``, if P and Q are state predicates."""
+    ends = leads_to_operands(claim.other[0], "<>")
+    if ends is None or not are_states(problem, ends):
+        return None
+    return LeadsTo(claim, list_invariants(problem, claim), *ends)
 
 
 def list_invariants(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
@@ -142,7 +150,7 @@ def _prove_by_fairness(problem: Subgoal, goal: LeadsTo) -> Iterator[StepsProof]:
     not_yet = goal.not_yet
     stays = goal.prove_effect(problem, (before, *claim.steps), builtin("\\/", builtin("'", before), now))
     if stays.is_proved:
-        for fair in _list_fairness(problem, claim):
+        for fair in list_fairness(problem, claim):
             step = state_fair_step(fair.formula)
             taken = goal.prove_effect(problem, (before, *claim.steps, step), now)
             if taken.is_proved:
@@ -172,7 +180,7 @@ def _list_recurrent(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
     return tuple(problem.select_states(e[1] for e in ends if e is not None and e[0] == negation(e[1])))
 
 
-def _list_fairness(problem: Subgoal, claim: TemporalGoal) -> Iterator[FairnessCondition]:
+def list_fairness(problem: Subgoal, claim: TemporalGoal) -> Iterator[FairnessCondition]:
     """Collect the fairness assumptions. Quantified assumptions are instantiated with each proof constant."""
     definitions = problem.definitions
     own = (s for s in problem.obligation.declared if "!" in s.scope and not s.arity)
