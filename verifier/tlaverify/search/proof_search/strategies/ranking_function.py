@@ -15,18 +15,7 @@ from tlaverify.kernel.binders import forall, fresh
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import New, Sequent
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import (
-    Apply,
-    Bound,
-    Num,
-    Term,
-    builtin,
-    conjunction,
-    disjunction,
-    is_builtin,
-    negation,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Bound, Num, Term, builtin, conjunction, is_builtin, negation, ref
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.proof_search.problem import Subgoal, add_qed, number_steps
 from tlaverify.search.proof_search.shapes import build_implication, state_fair_step
@@ -112,7 +101,7 @@ def _write_proof_by_rank(problem: Subgoal, goal: LeadsTo, ranking: RankingFuncti
     goal = replace(goal, known=tuple(t for t in goal.known if t not in wider))
     known = goal.known
     within = conjunction((negation(state_below(Num(0))), state_below(top)))
-    nearer = disjunction((conjunction((goal.before, state_below(n))), goal.after))
+    nearer = builtin("\\/", conjunction((goal.before, state_below(n))), goal.after)
     following = Sequent((New(number, builtin("Nat")),), builtin("=>", holds(n), holds(more)))
     at = f"<{problem.level}>"
     step = partial(problem.write_step, "")
