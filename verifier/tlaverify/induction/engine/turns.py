@@ -269,6 +269,12 @@ def note_progress() -> None:
         coroutine.scheduler.note_progress()
 
 
+def is_overdue() -> bool:
+    """Whether the running job has spent the seconds of a ``limit_seconds``, so that it should pause soon."""
+    coroutine = getcurrent()
+    return isinstance(coroutine, _Coroutine) and get_seconds_spent() * SECOND >= coroutine.deadline
+
+
 def get_share_left() -> float:
     """The share of the budget that remains; 1 outside a job."""
     coroutine = getcurrent()

@@ -15,7 +15,7 @@ from functools import lru_cache
 from itertools import islice
 from typing import Final, Generic, TypeVar
 
-from tlaverify.induction.engine.turns import get_seconds_spent
+from tlaverify.induction.engine.turns import get_seconds_spent, is_overdue
 from tlaverify.induction.evidence.splicing import Spliced
 from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.problem.counting import list_counted_sets
@@ -229,7 +229,7 @@ class SupportSearch(Generic[Oracle]):
         return list(islice(filter(self.admit, false), _NEW_PREMISES))
 
     def _check_deadline(self) -> None:
-        if get_seconds_spent() - self.preparation > self.deadline:
+        if get_seconds_spent() - self.preparation > self.deadline or is_overdue():
             raise OutOfTime
 
     def is_allowed(self, formula: Term) -> bool:

@@ -65,7 +65,8 @@ def list_written_terms(
         for path in numbers
         if units.infer_unit(path.term, path.scope) is units.infer_unit(margin, ())
     ]
-    lookups = [term for term in found if term not in known]
+    # Many tests of a named set only state a type, so they must not displace the other terms.
+    lookups = sorted((term for term in found if term not in known), key=lambda t: _tests_named_set(t, system))
     return [*lookups[:_MAX_TERMS], *shifted[:_MAX_TERMS]]
 
 
@@ -80,9 +81,18 @@ def _list_summands(term: Term) -> Iterator[Term]:
 def _is_small_value(term: Term, system: TransitionSystem) -> bool:
     is_test = is_builtin(term, "\\in") and _is_family(term.args[1], system)
     is_test |= is_builtin_of(term, ("<", "<=")) and any(list_counted_sets(term, {}))
+    is_test |= _tests_named_set(term, system)
     if not (is_test or is_builtin_of(term, ("APPLY", "Head"))) or len([*subterms(term)]) > _MAX_NODES:
         return False
     return bool(variables_in(term, system.definitions)) and level_of(term, system.definitions) <= Level.STATE
+
+
+def _tests_named_set(term: Term, system: TransitionSystem) -> bool:
+    r"""``plate[l] \in Exempt``: what a guard has tested stays true at the next labels."""
+    if not is_builtin(term, "\\in") or not isinstance(whole := term.args[1], Apply) or whole.args:
+        return False
+    is_defined = whole.op in system.own and whole.op.level is Level.CONSTANT
+    return whole.op in system.constants or (is_defined and not _is_family(whole, system))
 
 
 def _is_family(term: Term, system: TransitionSystem) -> bool:

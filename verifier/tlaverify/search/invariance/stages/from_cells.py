@@ -8,7 +8,7 @@ from itertools import chain
 from math import inf
 from typing import Final
 
-from tlaverify.induction.engine.turns import Cost, get_seconds_spent, pause, suspend_checkpoints
+from tlaverify.induction.engine.turns import Cost, get_seconds_spent, is_overdue, pause, suspend_checkpoints
 from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.graph.facts.operators import find_uses
@@ -75,7 +75,7 @@ def _take_turn(run: InferenceRun, search: CircuitSupport, supplies: Sequence[Sup
     limits = dict.fromkeys(supplies, _SECONDS)
     # There is always another predecessor, so all goals together may waste only one turn on them.
     limits[Supply.PREDECESSORS] = _SECONDS * max(1, run.budget) - wasted.get(_BACKWARDS, 0.0)
-    while active := [supply for supply in supplies if spent[supply] < limits[supply]]:
+    while not is_overdue() and (active := [one for one in supplies if spent[one] < limits[one]]):
         supply = min(active, key=lambda one: wasted.get(one.name, 0.0))
         began, left = get_seconds_spent() - search.preparation, limits[supply] - spent[supply]
         # The slices grow, because each begins with the rows of the one before.

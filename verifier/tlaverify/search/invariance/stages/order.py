@@ -54,7 +54,7 @@ def suits_mining(run: InferenceRun) -> bool:
 
 def suits_general_learner(run: InferenceRun) -> bool:
     """It is slow with quorums and sequences.  It also keeps all types, where mining chooses among them."""
-    return not run.has_open_types and not _has_quorums_and_sequences(run)
+    return not run.shared.open_types and not _has_quorums_and_sequences(run)
 
 
 def _has_quorums_and_sequences(run: InferenceRun) -> bool:
