@@ -12,6 +12,7 @@ from tlaverify.induction.engine.turns import (
     BudgetSpent,
     ScheduledJob,
     Scheduler,
+    is_overdue,
     limit_seconds,
     suspend_checkpoints,
 )
@@ -131,6 +132,20 @@ def test_a_part_of_a_job_can_have_a_limit_of_its_own() -> None:
 
     run_all(ScheduledJob(run, "lemmas"))
     assert spent == pytest.approx([5], abs=1.5)
+
+
+def test_a_job_without_checkpoints_can_tell_that_its_limit_has_passed() -> None:
+    seen: list[bool] = []
+
+    def run() -> None:
+        with limit_seconds(4), suspend_checkpoints():
+            for seconds in (3, 2):
+                work(seconds)
+                seen.append(is_overdue())
+        seen.append(is_overdue())
+
+    run_all(ScheduledJob(run, "lemmas"))
+    assert seen == [False, True, False]
 
 
 def test_an_interrupt_ends_all_jobs_and_leaves_no_alarm() -> None:

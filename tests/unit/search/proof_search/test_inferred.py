@@ -94,3 +94,29 @@ def test_a_proof_without_an_open_theorem_is_preferred(loaded: str, tmp_path: Pat
         text=True, check=False,
     ).stdout  # fmt: skip
     assert "Counter!Fine: proved\n" in said
+
+
+PORTER = r"""---- MODULE Porter ----
+EXTENDS TLAPS
+CONSTANTS Door, Guest, Barred
+VARIABLES pc, card, inside
+Init == pc = [d \in Door |-> "free"] /\ card \in [Door -> Guest] /\ inside = {}
+Go(d, from, to) == pc[d] = from /\ pc' = [pc EXCEPT ![d] = to]
+Show(d) == Go(d, "free", "look") /\ UNCHANGED inside /\ \E g \in Guest : card' = [card EXCEPT ![d] = g]
+Look(d) == Go(d, "look", IF card[d] \in Barred THEN "free" ELSE "unlock") /\ UNCHANGED <<card, inside>>
+Unlock(d) == Go(d, "unlock", "open") /\ UNCHANGED <<card, inside>>
+Enter(d) == Go(d, "open", "free") /\ inside' = inside \cup {card[d]} /\ UNCHANGED card
+Next == \E d \in Door : Show(d) \/ Look(d) \/ Unlock(d) \/ Enter(d)
+Spec == Init /\ [][Next]_<<pc, card, inside>>
+THEOREM Strict == Spec => [](\A g \in inside : g \notin Barred)
+====
+"""
+
+
+@pytest.mark.parametrize(("turned_away", "true"), [("free", True), ("open", False)])
+def test_a_lemma_recalls_the_test_of_a_constant_set(
+    tmp_path: Path, turned_away: str, true: bool, answers: SqliteCache
+) -> None:
+    path = tmp_path / "Porter.tla"
+    path.write_text(PORTER.replace('THEN "free"', f'THEN "{turned_away}"'), encoding="utf-8")
+    assert found(path, "Strict", answers)[1] == true

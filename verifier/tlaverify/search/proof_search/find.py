@@ -265,8 +265,9 @@ class _ProofSearch(Struct, dict=True):
             return proved
         if level > self.depth:
             # Instances of lemmas need no case split, so they may go one level beyond the limit.
-            is_deepest = level == level_below(obligation.step) and is_builtin(obligation.goal, "'")
-            if is_deepest and self._reduce(obligation.step, obligation, level, (), [add_instances]) == 0:
+            is_deepest = obligation.step != self.root and level == level_below(obligation.step)
+            is_due = is_deepest and is_builtin(obligation.goal, "'")
+            if is_due and self._reduce(obligation.step, obligation, level, (), [add_instances]) == 0:
                 return True
             return self._mark_open(obligation, "no citations were found that prove it")
         if self._reduce(obligation.step, obligation, level) == 0:

@@ -130,7 +130,10 @@ class SupportSearch(Generic[Oracle]):
     def _rank(self, premise: Term, target: Term) -> tuple[int, ...]:
         """The user's formulas come first.  Of the others, one that needs no lemma seldom holds by chance."""
         if self.oracle.is_exact and premise not in self._needs_lemma:
-            self._needs_lemma[premise] = self.find_core([], premise) is None
+            try:
+                self._needs_lemma[premise] = self.find_core([], premise) is None
+            except TOO_LARGE:  # it may never be chosen
+                self._needs_lemma[premise] = True
         left = self.mine.splicer.select_satisfying([premise], self._counterexamples.get(target, []))
         is_guessed = premise not in self.mine.written
         return is_guessed, _counts(premise), self._needs_lemma.get(premise, True), len(left)

@@ -102,9 +102,14 @@ def _propose_without_hard_types(run: InferenceRun, search: CircuitSupport, suppl
     while support := search.find_support([goal], run.shared.proved.statements, supply):
         if not (lemmas := search.list_rows([goal], support)[1:]):
             return
-        if not _fails_in_further_instance(search, support):
-            yield from propose_own_types(run, lemmas)
-            return
+        usable = len(search.oracle.circuits)
+        try:
+            if _fails_in_further_instance(search, support):
+                continue
+        except TOO_LARGE:  # the test is optional, and the other goals still need the first circuits
+            del search.oracle.circuits[usable:]
+        yield from propose_own_types(run, lemmas)
+        return
 
 
 def _fails_in_further_instance(search: CircuitSupport, support: Support) -> bool:
