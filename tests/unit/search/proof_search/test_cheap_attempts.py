@@ -84,7 +84,7 @@ CASES = {
     "a slice": (SAFETY, r"=> held[u] \in Doc", ('/\\ pc[u] = "send" /\\', "/\\")),
     "a domain": (LIVENESS, "DOMAIN pc = User", ("WF_vars(Send(u))", "WF_vars(Take(u))")),
     "a conserved value": (CONSERVED, r"left \cup right = A \cup B", (r"right \cup {e}", "{e}")),
-    "a set that is only tested": (SORTER, 'step[b] = "box"', ('THEN "load"', 'THEN "box"')),
+    "a set that is only tested": (SORTER, r"item[b] \in Broken =>", ('THEN "load"', 'THEN "box"')),
     "a part of a union": (MAILBOX, r"tray[c] \in Letter", (r"/\ c \in busy /\ busy'", r"/\ busy'")),
     "a wider type": (SIGNED, r"a \in Int", ("b - 1", "b - 2")),
     "fairness": (FAIRNESS, "ENABLED", ("SF_", "WF_")),
