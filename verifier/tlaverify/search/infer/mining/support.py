@@ -66,7 +66,6 @@ class SupportSearch(Generic[Oracle]):
         self._mined: dict[Term, None] = {}
         self._read: dict[Term, None] = {}
         self._counterexamples: dict[Term, list[Spliced]] = {}
-        self._needs_lemma: dict[Term, bool] = {}
         self._hopeless: dict[Supply, set[Term]] = {supply: set() for supply in Supply}
         self._supply = Supply.NOTHING
         self._reached: list[Spliced] = []
@@ -111,8 +110,9 @@ class SupportSearch(Generic[Oracle]):
             return self._minimise(known, target)
         may_improve = True
         while self._collect_premises(target, known):
+            states, satisfying = self._counterexamples.get(target, []), self.mine.splicer.select_satisfying
             new = [p for p in self.premises if self.is_allowed(p) and p not in known]
-            new.sort(key=lambda premise: self._rank(premise, target))
+            new.sort(key=lambda p: (p not in self.mine.written, _counts(p), len(satisfying([p], states))))
             chosen = self._minimise([*known, *new], target)
             own = [p for p in chosen if p not in known]
             if false := [p for p in own if not self._is_true(p)]:
@@ -126,17 +126,6 @@ class SupportSearch(Generic[Oracle]):
             else:
                 may_improve = True
         return None
-
-    def _rank(self, premise: Term, target: Term) -> tuple[int, ...]:
-        """The user's formulas come first.  Of the others, one that needs no lemma seldom holds by chance."""
-        if self.oracle.is_exact and premise not in self._needs_lemma:
-            try:
-                self._needs_lemma[premise] = self.find_core([], premise) is None
-            except TOO_LARGE:  # it may never be chosen
-                self._needs_lemma[premise] = True
-        left = self.mine.splicer.select_satisfying([premise], self._counterexamples.get(target, []))
-        is_guessed = premise not in self.mine.written
-        return is_guessed, _counts(premise), self._needs_lemma.get(premise, True), len(left)
 
     def _collect_premises(self, target: Term, known: Sequence[Term]) -> bool:
         """Add premises until the row holds.  Returns False if a counterexample satisfies all candidates."""
