@@ -98,9 +98,9 @@ def test_a_proof_without_an_open_theorem_is_preferred(loaded: str, tmp_path: Pat
 
 PORTER = r"""---- MODULE Porter ----
 EXTENDS TLAPS
-CONSTANTS Door, Guest, Barred
+CONSTANTS Door, Guest, Barred, Nobody
 VARIABLES pc, card, inside
-Init == pc = [d \in Door |-> "free"] /\ card \in [Door -> Guest] /\ inside = {}
+Init == pc = [d \in Door |-> "free"] /\ card = [d \in Door |-> Nobody] /\ inside = {}
 Go(d, from, to) == pc[d] = from /\ pc' = [pc EXCEPT ![d] = to]
 Show(d) == Go(d, "free", "look") /\ UNCHANGED inside /\ \E g \in Guest : card' = [card EXCEPT ![d] = g]
 Look(d) == Go(d, "look", IF card[d] \in Barred THEN "free" ELSE "unlock") /\ UNCHANGED <<card, inside>>
