@@ -150,7 +150,7 @@ class InferenceRun(Struct, dict=True):
     refused    the error to raise if no search could start.
     partial    computes the result to report after Ctrl-C.
     completed  the proofs for whose open steps ``verify prove`` has already searched.
-    checked    the shared walks in whose states the goal is true.
+    checked    the shared walks in which the goal has been tested.
     """
 
     problem: Problem

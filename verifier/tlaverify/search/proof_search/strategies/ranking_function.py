@@ -96,6 +96,7 @@ def _write_proof_by_rank(problem: Subgoal, goal: LeadsTo, ranking: RankingFuncti
     def holds(value: Term) -> Term:
         return Apply(claim, (value,))
 
+    # Each inferred type must be proved, so a variable keeps only its first and narrowest one.
     types = [t for t in goal.known if is_builtin(t, "\\in") and t in problem.inferred.types]
     wider = [t for n, t in enumerate(types) if any(u.args[0] == t.args[0] for u in types[:n])]
     goal = replace(goal, known=tuple(t for t in goal.known if t not in wider))
