@@ -9,6 +9,7 @@ Begin with ``check_candidate`` in ``table/run.py``.  Each subpackage imports onl
     graph        the conjuncts and cells of a model, their prover and their writer
     question     what the user asks about, and the check that a proof answers it
     finite       circuits for fixed constants, and the last check of their answers (ADR 090)
+    tactics      proofs of several steps for hard cells, for a table or a search (ADR 104)
     table        ``verify inductive``: a table of conjuncts and actions, and its loop (ADR 116)
     symbolic     ``verify check --symbolic``: bounded model checking
 """

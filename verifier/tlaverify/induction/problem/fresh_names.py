@@ -3,8 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Container
+from typing import Final
 
 from tlaverify.kernel.term import free_name
+from tlaverify.language.syntax.operators import RESERVED
+
+_BUILT_IN: Final = ("TRUE", "FALSE", "BOOLEAN", "STRING")
+
+
+def is_keyword(name: str) -> bool:
+    """Whether TLA+ does not allow the name as an identifier."""
+    return name in RESERVED or name in _BUILT_IN or name.startswith(("WF_", "SF_"))
 
 
 def pick_unused_name(name: str, taken: Container[str]) -> str:

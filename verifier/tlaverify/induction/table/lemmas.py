@@ -7,23 +7,17 @@ from collections.abc import Sequence
 from typing import Final
 
 from tlaverify.check.session.modules.workspace import Workspace
+from tlaverify.induction.problem.fresh_names import is_keyword
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.language.semantics.program import ModuleInfo
-from tlaverify.language.syntax.operators import RESERVED
 
 _NAMED: Final = re.compile(r"(\s*([A-Za-z]\w*)\s*==)(?!=)")
-_BUILT_IN: Final = ("TRUE", "FALSE", "BOOLEAN", "STRING")
 
 
 def split_lemma(text: str) -> tuple[str, str]:
     """The name, which may be empty, and the formula. The formula keeps its columns."""
     named = _NAMED.match(text)
     return (named[2], re.sub(r"\S", " ", named[1]) + text[named.end() :]) if named else ("", text)
-
-
-def is_keyword(name: str) -> bool:
-    """Whether TLA+ does not allow the name as an identifier."""
-    return name in RESERVED or name in _BUILT_IN or name.startswith(("WF_", "SF_"))
 
 
 def require_new_names(lemmas: Sequence[str], module: ModuleInfo, workspace: Workspace) -> None:

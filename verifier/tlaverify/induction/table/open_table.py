@@ -26,7 +26,7 @@ from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import unfold_head
 
 if TYPE_CHECKING:
-    from tlaverify.induction.table.structured.search import StructuredSearch
+    from tlaverify.induction.table.structured import StructuredSearch
 
 
 class OpenTable(Struct, dict=True):
@@ -99,9 +99,7 @@ class OpenTable(Struct, dict=True):
 
     @cached_property
     def structured(self) -> StructuredSearch:
-        from tlaverify.induction.table.structured.search import (
-            StructuredSearch,  # imported late: few tables need it
-        )
+        from tlaverify.induction.table.structured import StructuredSearch  # few tables need it
 
         return StructuredSearch(self.builder, self.prover.trials, self.fixed, self.typed)
 

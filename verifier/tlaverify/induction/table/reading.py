@@ -11,6 +11,7 @@ from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
 from tlaverify.induction.assumptions.free_choices import HOISTING_HINT, hoist_free_choices
 from tlaverify.induction.assumptions.shapes import list_typed
+from tlaverify.induction.problem.fresh_names import is_keyword
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.subject import (
     Question,
@@ -19,7 +20,7 @@ from tlaverify.induction.question.subject import (
     open_subject,
     refuse_free_choices,
 )
-from tlaverify.induction.table.lemmas import is_keyword, require_new_names, split_lemma
+from tlaverify.induction.table.lemmas import require_new_names, split_lemma
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.start import with_own_init
 from tlaverify.induction.table.written.proof_file import ProofFile, is_proof_file, read_proof_file

@@ -28,7 +28,7 @@ from tlaverify.search.shortening.names import name_lemma
 from tlaverify.search.shortening.simplify import simplify_lemma
 
 if TYPE_CHECKING:
-    from tlaverify.induction.table.structured.search import StructuredLemmas
+    from tlaverify.induction.tactics.search import StructuredLemmas
 
 
 class InvariantProof(CellBuilder):
@@ -185,9 +185,7 @@ class GraphView:
         return {name: row for name, row in self.whole.graph.rows.items() if self._sees(name)}
 
     def _write_structured_proof(self, builder: CellBuilder, key: CellKey, plan: CellPlan) -> CellPlan | None:
-        from tlaverify.induction.table.structured.search import (
-            StructuredLemmas,  # imported late: few models need it
-        )
+        from tlaverify.induction.tactics.search import StructuredLemmas  # imported late: few models need it
 
         self._structured = self._structured or StructuredLemmas(builder, self.prover.trials, self.whole.taken)
         return self._structured.prove(builder, key, plan)

@@ -16,9 +16,9 @@ from msgspec import Struct
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep
 from tlaverify.induction.graph.cells import INIT, deduplicate, join_steps
 from tlaverify.induction.graph.graph import Role
-from tlaverify.induction.table.structured.notation import Notation
-from tlaverify.induction.table.structured.sets import SetNames
-from tlaverify.induction.table.structured.variants import list_variant_symbols, read_generated
+from tlaverify.induction.tactics.notation import Notation
+from tlaverify.induction.tactics.sets import SetNames
+from tlaverify.induction.tactics.variants import list_variant_symbols, read_generated
 from tlaverify.kernel.binders import bind, exists, forall, lambda_, open_bind, placeholder
 from tlaverify.kernel.rewrite import map_children, substitute
 from tlaverify.kernel.term import (

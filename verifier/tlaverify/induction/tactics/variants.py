@@ -9,8 +9,8 @@ from typing import TypeGuard
 from msgspec import Struct
 
 from tlaverify.check.proofs.draft import ByProof
-from tlaverify.induction.table.structured.notation import Notation, find_module_name
-from tlaverify.induction.table.structured.sets import VARIANTS
+from tlaverify.induction.tactics.notation import Notation, find_module_name
+from tlaverify.induction.tactics.sets import VARIANTS
 from tlaverify.kernel.binders import bind, forall, fresh, open_bind
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import substitute

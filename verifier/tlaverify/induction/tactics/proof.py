@@ -20,12 +20,12 @@ from msgspec import Struct
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.induction.engine.effort import Effort
 from tlaverify.induction.graph.cells import CellPlan, deduplicate
-from tlaverify.induction.table.structured.claim import CellClaim, GoalCase, InstanceReach, StructuredClaim
-from tlaverify.induction.table.structured.forms import Form
-from tlaverify.induction.table.structured.laws import Breadth, LawChoice, Terms
-from tlaverify.induction.table.structured.sets import is_size
-from tlaverify.induction.table.structured.steps import LemmaSteps
-from tlaverify.induction.table.structured.theory import Theory
+from tlaverify.induction.tactics.claim import CellClaim, GoalCase, InstanceReach, StructuredClaim
+from tlaverify.induction.tactics.forms import Form
+from tlaverify.induction.tactics.laws import Breadth, LawChoice, Terms
+from tlaverify.induction.tactics.sets import is_size
+from tlaverify.induction.tactics.steps import LemmaSteps
+from tlaverify.induction.tactics.theory import Theory
 from tlaverify.kernel.binders import bind
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.structs import replace

@@ -17,7 +17,7 @@ from tlaverify.induction.graph.minimise import find_needed_assumptions
 from tlaverify.induction.graph.trials import CellTrials, is_cut_short
 from tlaverify.induction.graph.writer import write_fact
 from tlaverify.induction.problem.finiteness import find_cardinality
-from tlaverify.induction.table.lemmas import is_keyword
+from tlaverify.induction.problem.fresh_names import is_keyword
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import beta, canonical, expand_call, subterms

@@ -13,11 +13,11 @@ from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.facts.laws import read_laws
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.problem.finiteness import CARDINALITY, IS_FINITE
-from tlaverify.induction.table.structured.forms import Forms
-from tlaverify.induction.table.structured.notation import Notation
-from tlaverify.induction.table.structured.sets import SetNames
-from tlaverify.induction.table.structured.supersets import Supersets
-from tlaverify.induction.table.structured.variants import add_variant_lemmas, list_variant_symbols
+from tlaverify.induction.tactics.forms import Forms
+from tlaverify.induction.tactics.notation import Notation
+from tlaverify.induction.tactics.sets import SetNames
+from tlaverify.induction.tactics.supersets import Supersets
+from tlaverify.induction.tactics.variants import add_variant_lemmas, list_variant_symbols
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Level, Symbol, Term, is_builtin
 from tlaverify.models.evaluate.evaluate import evaluate

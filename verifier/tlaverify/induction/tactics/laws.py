@@ -21,9 +21,9 @@ from msgspec import Struct
 
 from tlaverify.induction.problem.finiteness import CARDINALITY
 from tlaverify.induction.problem.sites import Site, select_needed
-from tlaverify.induction.table.structured.sets import is_size
-from tlaverify.induction.table.structured.supersets import Domains, find_base
-from tlaverify.induction.table.structured.theory import Theory
+from tlaverify.induction.tactics.sets import is_size
+from tlaverify.induction.tactics.supersets import Domains, find_base
+from tlaverify.induction.tactics.theory import Theory
 from tlaverify.kernel.binders import forall, fresh, fresh_like, instantiate
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import children, map_children, substitute, subterms

@@ -11,11 +11,11 @@ from itertools import chain, product
 from typing import Final
 
 from tlaverify.induction.problem.sites import Site, select_needed
-from tlaverify.induction.table.structured.forms import Form
-from tlaverify.induction.table.structured.notation import Notation
-from tlaverify.induction.table.structured.sets import SetNames
-from tlaverify.induction.table.structured.supersets import find_base
-from tlaverify.induction.table.structured.variants import is_explicit_function
+from tlaverify.induction.tactics.forms import Form
+from tlaverify.induction.tactics.notation import Notation
+from tlaverify.induction.tactics.sets import SetNames
+from tlaverify.induction.tactics.supersets import find_base
+from tlaverify.induction.tactics.variants import is_explicit_function
 from tlaverify.kernel.binders import forall, fresh, instantiate
 from tlaverify.kernel.term import (
     Apply,

@@ -18,13 +18,9 @@ from tlaverify.induction.problem.finiteness import (
     list_finiteness_premises,
 )
 from tlaverify.induction.problem.type_structure import read_fields
-from tlaverify.induction.table.structured.notation import Notation
-from tlaverify.induction.table.structured.sets import SetNames, is_size
-from tlaverify.induction.table.structured.variants import (
-    is_explicit_function,
-    list_variant_symbols,
-    read_generated,
-)
+from tlaverify.induction.tactics.notation import Notation
+from tlaverify.induction.tactics.sets import SetNames, is_size
+from tlaverify.induction.tactics.variants import is_explicit_function, list_variant_symbols, read_generated
 from tlaverify.kernel.binders import bind, forall, instantiate, open_bind
 from tlaverify.kernel.rewrite import children, conjuncts, subterms
 from tlaverify.kernel.structs import replace

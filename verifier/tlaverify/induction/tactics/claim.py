@@ -12,10 +12,10 @@ from msgspec import Struct
 
 from tlaverify.induction.graph.cells import INIT, CellKey, CellPlan, CellProof
 from tlaverify.induction.graph.graph import Role
-from tlaverify.induction.table.structured.forms import Form
-from tlaverify.induction.table.structured.instances import Instantiator
-from tlaverify.induction.table.structured.supersets import find_base
-from tlaverify.induction.table.structured.theory import Theory
+from tlaverify.induction.tactics.forms import Form
+from tlaverify.induction.tactics.instances import Instantiator
+from tlaverify.induction.tactics.supersets import find_base
+from tlaverify.induction.tactics.theory import Theory
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import conjuncts, substitute
 from tlaverify.kernel.term import (

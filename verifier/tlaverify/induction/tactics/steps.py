@@ -14,7 +14,7 @@ from tlaverify.induction.engine.minimiser import ShrinkingLeaf
 from tlaverify.induction.graph.cells import deduplicate
 from tlaverify.induction.graph.minimise import drop_citations
 from tlaverify.induction.graph.trials import is_cut_short
-from tlaverify.induction.table.structured.notation import BRIEF_EFFORTS, Notation
+from tlaverify.induction.tactics.notation import BRIEF_EFFORTS, Notation
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace

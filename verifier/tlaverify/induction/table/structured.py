@@ -6,41 +6,29 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from tlaverify.check.proofs.draft import ByProof
-from tlaverify.induction.engine.effort import Effort
-from tlaverify.induction.engine.turns import suspend_checkpoints
 from tlaverify.induction.finite.cells import FiniteResult
-from tlaverify.induction.graph.attempts import LONGER, UNTYPED
+from tlaverify.induction.graph.attempts import LONGER
 from tlaverify.induction.graph.builder import CellBuilder
-from tlaverify.induction.graph.cells import INIT, NEXT, CellKey, CellPlan
-from tlaverify.induction.graph.graph import Role
+from tlaverify.induction.graph.cells import INIT, CellKey, CellPlan
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.table.fixed_cells import FixedCells
-from tlaverify.induction.table.structured.claim import CellClaim, InstanceReach
-from tlaverify.induction.table.structured.laws import Breadth
-from tlaverify.induction.table.structured.proof import StructuredProof, Tactic
-from tlaverify.induction.table.structured.recursion import prove_by_stability
-from tlaverify.induction.table.structured.theory import Theory
+from tlaverify.induction.tactics.claim import CellClaim
+from tlaverify.induction.tactics.proof import StructuredProof, Tactic
+from tlaverify.induction.tactics.recursion import prove_by_stability
+from tlaverify.induction.tactics.search import (
+    ALL_LAWS,
+    COUNTING,
+    FRAME,
+    GENERAL_LAWS,
+    INSTANCES,
+    MONOTONY,
+    SAME_QUORUM,
+    TWO_QUORUMS,
+)
+from tlaverify.induction.tactics.theory import Theory
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol
-
-_QUICK: Final = (Effort("first", 1.5, ("typed-def",)),)
-_PATIENT: Final = (*_QUICK, UNTYPED, LONGER)
-
-_FRAME: Final = Tactic(InstanceReach.OWN, Breadth.GROWTH, _QUICK, hides_numbering=True)
-_INSTANCES: Final = Tactic(InstanceReach.CONSTANTS, Breadth.GROWTH, _QUICK, hides_numbering=True)
-_COUNTING: Final = tuple(
-    Tactic(InstanceReach.CONSTANTS, b, _QUICK) for b in (Breadth.GROWTH, Breadth.CHANGES, Breadth.QUORUMS)
-)
-_MONOTONY: Final = Tactic(InstanceReach.OWN, Breadth.GROWTH, _QUICK, is_apart=True)
-_SAME_QUORUM: Final = Tactic(
-    InstanceReach.ALL, Breadth.GROWTH, _PATIENT, hides_numbering=True, hides_quorums=True
-)
-_TWO_QUORUMS: Final = Tactic(InstanceReach.ALL, Breadth.QUORUMS, _PATIENT, hides_numbering=True)
-_ALL_LAWS: Final = Tactic(InstanceReach.CONSTANTS, Breadth.COVERS, _PATIENT)
-_GENERAL_LAWS: Final = Tactic(InstanceReach.ALL, Breadth.CHANGES, _QUICK, is_general=True)
-_FOR_GUESSES: Final = (_COUNTING[1], _GENERAL_LAWS, _COUNTING[2], replace(_TWO_QUORUMS, efforts=_QUICK))
 
 _CHEAP_ROWS: Final = 12
 """With so many conjuncts, an attempt that assumes them all takes about a second."""
@@ -83,11 +71,11 @@ class StructuredSearch:
 
     def instantiate_at_constants(self, key: CellKey) -> Iterator[CellPlan]:
         claim = self._state_claim(key)
-        yield from self._prove(claim, (_INSTANCES, *_COUNTING, _MONOTONY))
+        yield from self._prove(claim, (INSTANCES, *COUNTING, MONOTONY))
         # An action changes little, so most cases need only the goal itself.
         if claim in self._proofs and self._proofs[claim].is_large:
-            longer = (replace(tactic, efforts=(LONGER,)) for tactic in _COUNTING)
-            yield from self._prove(claim, (_FRAME, _INSTANCES, *longer), by_cases=True)
+            longer = (replace(tactic, efforts=(LONGER,)) for tactic in COUNTING)
+            yield from self._prove(claim, (FRAME, INSTANCES, *longer), by_cases=True)
 
     def prove_by_stability(self, key: CellKey) -> Iterator[CellPlan]:
         return prove_by_stability(self._theory.notation, key, self._state_claim(key).premises)
@@ -99,9 +87,9 @@ class StructuredSearch:
             near = (
                 name for name in claim.premises if name in self._typed or self._list_variables(name) <= read
             )
-            tactics = _FRAME, replace(_TWO_QUORUMS, is_early=True)
+            tactics = FRAME, replace(TWO_QUORUMS, is_early=True)
             yield from self._prove(replace(claim, premises=tuple(near)), tactics, by_cases=True)
-        yield from self._prove(claim, (_SAME_QUORUM, _TWO_QUORUMS, _ALL_LAWS))
+        yield from self._prove(claim, (SAME_QUORUM, TWO_QUORUMS, ALL_LAWS))
         # Two thresholds may be equal for the fixed constants, so that the core lacks a conjunct.
         if (
             self._theory.notation.builder.sizes.matter
@@ -109,7 +97,7 @@ class StructuredSearch:
             and key.column != INIT
         ):
             yield from self._prove(
-                replace(claim, premises=tuple(self._graph.rows)), (_GENERAL_LAWS, _TWO_QUORUMS, _ALL_LAWS)
+                replace(claim, premises=tuple(self._graph.rows)), (GENERAL_LAWS, TWO_QUORUMS, ALL_LAWS)
             )
 
     def assume_next_state(self, key: CellKey) -> Iterator[CellPlan]:
@@ -117,7 +105,7 @@ class StructuredSearch:
         claim = self._state_claim(key)
         primed = tuple(name for name in self._graph.list_finished(key) if name in claim.premises)
         if not set(primed) <= set(self._typed):
-            yield from self._prove(replace(claim, primed=primed), (_SAME_QUORUM, _TWO_QUORUMS))
+            yield from self._prove(replace(claim, primed=primed), (SAME_QUORUM, TWO_QUORUMS))
 
     def _list_variables(self, name: str) -> set[Symbol]:
         return set(variables_in(self._graph.rows[name].formula, self._graph.system.definitions))
@@ -130,7 +118,7 @@ class StructuredSearch:
         if len(others) < _FEW_ROWS:
             premises = others
         claim = CellClaim(name, tuple(other for other in others if other in premises or other in self._typed))
-        return next(self._prove(claim, (_SAME_QUORUM, _COUNTING[-1])), None)
+        return next(self._prove(claim, (SAME_QUORUM, COUNTING[-1])), None)
 
     def _state_claim(self, key: CellKey) -> CellClaim:
         premises, answer = self._graph.plans[key].premises, self._fixed.answers.get(key)
@@ -150,36 +138,3 @@ class StructuredSearch:
             self._proofs[claim] = StructuredProof(self._theory, claim, self._typed)
         if self._proofs[claim].prove(tactics, by_cases):
             yield self._proofs[claim].make_plan()
-
-
-class StructuredLemmas:
-    """Writes structured proofs for the graphs that a search proposes.  They share one theory.
-
-    reserved  as in ``Notation``.
-    """
-
-    def __init__(self, builder: CellBuilder, trials: CellTrials, reserved: set[str]) -> None:
-        self._theory: Final = Theory(builder, trials, (), reserved)
-        self._plans: Final[dict[CellClaim, CellPlan | None]] = {}
-
-    def prove(self, builder: CellBuilder, key: CellKey, plan: CellPlan) -> CellPlan | None:
-        """A ``StructuredWriter``."""
-        if key.column != NEXT:
-            claim = CellClaim(key.conjunct, plan.premises, key.column)
-        elif plan.implied or builder.names_its_action(key):
-            claim = CellClaim(key.conjunct, plan.primed if plan.implied else plan.premises)
-        elif len(builder.graph.system.actions) == 1:
-            claim = CellClaim(key.conjunct, plan.premises, 1)
-        else:
-            return None
-        if claim not in self._plans:
-            with suspend_checkpoints():  # or another search may move the theory to its own graph
-                self._theory.notation.move_to(builder)
-                proof = StructuredProof(self._theory, claim, builder.graph.select(Role.TYPES))
-                self._plans[claim] = proof.make_plan() if proof.prove(_FOR_GUESSES) else None
-        if (found := self._plans[claim]) is None:
-            return None
-        if key.column == NEXT and claim.column is not None:
-            assert isinstance(found.draft, ByProof)
-            return replace(found, draft=ByProof(found.draft.facts, builder.outline.system.above_actions))
-        return replace(found, implied=plan.implied)

@@ -13,7 +13,7 @@ from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.induction.graph.cells import AND, INIT, CellKey, CellPlan, deduplicate
 from tlaverify.induction.problem.folds import unroll_function
 from tlaverify.induction.problem.sites import Site, find_sites
-from tlaverify.induction.table.structured.notation import Notation
+from tlaverify.induction.tactics.notation import Notation
 from tlaverify.kernel.binders import lambda_, open_lambda
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.structs import replace
