@@ -148,18 +148,11 @@ class _PassFailed(Exception):
     """A query is not unsatisfiable, so the pass does not need its other queries."""
 
 
-class _Encoded(Struct):
-    """The queries of a strategy, or the reason why there are none."""
-
-    queries: tuple[Query, ...] = ()
-    note: str = ""
-    cause: Cause = Cause.NONE
-
-
 @dataclass(slots=True)
 class PortfolioRun:
     """One obligation's run through the portfolio.
 
+    made     the queries of each encoding; none if it has failed, and ``attempts`` then has the reason.
     settled  the query texts with an answer sat or unsat, with outcome and budget; they are not asked again.
     asked    queries without an answer, with the largest budget tried; 0 if more budget would not help.
     spent    nominal seconds of solver work.
@@ -179,7 +172,7 @@ class PortfolioRun:
     prior: tuple[Attempt, ...]
     progress: Progress
     attempts: list[Attempt] = field(default_factory=list)
-    made: dict[str, _Encoded] = field(default_factory=dict)
+    made: dict[str, tuple[Query, ...]] = field(default_factory=dict)
     settled: dict[str, tuple[Outcome, int]] = field(default_factory=dict)
     asked: dict[_Asked, int] = field(default_factory=dict)
     spent: float = 0.0
@@ -205,7 +198,7 @@ class PortfolioRun:
         for attempt in self.attempts:
             self._count(attempt)
             if attempt.outcome is None and attempt.note:
-                self.made[attempt.encoding] = _Encoded(note=attempt.note, cause=attempt.cause)
+                self.made[attempt.encoding] = ()
                 if attempt.cause is Cause.MEMORY:
                     self.wasted[family_of(attempt.encoding)] += _OUT_OF_MEMORY_SECONDS
         verdict: Verdict | None = None
@@ -258,7 +251,7 @@ class PortfolioRun:
         if found is not None:
             self.spent = self.tools.plan.portfolio.total  # the cost of a proof without the hint is unknown
         elif self.hinting.may_share_context(step):
-            found = self.hinting.prove_in_shared_context(step, self._queries(step, announce=False).queries)
+            found = self.hinting.prove_in_shared_context(step, self._queries(step, announce=False))
         if found is None:
             return None
         self.attempts.extend(found.attempts)
@@ -356,7 +349,7 @@ class PortfolioRun:
         if self._seconds_for(step) is None:  # no query would be asked, so none is written
             return None
         is_searched = step.encoding == INSTANTIATED
-        return self._ask_all(step, self._instantiate(step) if is_searched else self._queries(step).queries)
+        return self._ask_all(step, self._instantiate(step) if is_searched else self._queries(step))
 
     def _instantiate(self, step: Pass) -> tuple[Query, ...]:
         """Search for the instances of a ground proof, unless ``instances`` has those of an earlier search."""
@@ -490,7 +483,7 @@ class PortfolioRun:
             plan.cache.put(key, outcome)
         return outcome, kept
 
-    def _queries(self, step: Pass, announce: bool = True) -> _Encoded:
+    def _queries(self, step: Pass, announce: bool = True) -> tuple[Query, ...]:
         """Encode the obligation for the pass.  If the worker dies unannounced, the next one encodes again."""
         made = self.made.get(step.encoding)
         if made is not None:
@@ -498,7 +491,7 @@ class PortfolioRun:
         # Each family has the whole budget to waste: a step with too many typed cases may be easy untyped.
         family = family_of(step.encoding)
         if self.wasted[family] > self.tools.plan.portfolio.total:
-            return _Encoded()
+            return ()
         attempt = Attempt(step.name, step.encoding)
         if announce:
             self.progress(Started(attempt), ENCODER_TIMEOUT_S)
@@ -507,27 +500,26 @@ class PortfolioRun:
             if self.written > self.tools.plan.portfolio.total / 2:
                 raise _TooLong("the queries of other encodings are too long to try another")
             queries = self._encode_and_ask(step) if self.tools.plan.options.trial else self._encode(step)
-            none = _Encoded((), f"{_INTERNAL}: no query was made", Cause.DEFECT)
-            made = _Encoded(queries) if queries else none
+            cause, note = (Cause.NONE, "") if queries else (Cause.DEFECT, f"{_INTERNAL}: no query was made")
         except _PassFailed:
-            return _Encoded()  # it is not kept, because another pass may get further
+            return ()  # it is not kept, because another pass may get further
         except Exception as problem:
             cause, note = _encoder_failure(problem)
-            made = _Encoded((), note, cause)
+            queries = ()
             if isinstance(problem, NotApplicable):
                 self.wasted[family] += problem.written / _CHARS_PER_SECOND
             elif cause is Cause.MEMORY:
                 self.wasted[family] += _OUT_OF_MEMORY_SECONDS
         finally:
             self.encode_seconds += time.process_time() - started
-        self.made[step.encoding] = made
-        if made.note:
-            self._finish(replace(attempt, note=made.note, cause=made.cause))
-        return made
+        self.made[step.encoding] = queries
+        if note:
+            self._finish(replace(attempt, note=note, cause=cause))
+        return queries
 
     def _encode(self, step: Pass) -> tuple[Query, ...]:
         queries = self.tools.encode(self.obligation, step.encoding)
-        known = {query.text for made in self.made.values() for query in made.queries}
+        known = {query.text for made in self.made.values() for query in made}
         self.written += sum(len(q.text) for q in queries if q.text not in known) / _CHARS_PER_SECOND
         return queries
 
