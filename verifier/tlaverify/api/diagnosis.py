@@ -424,12 +424,14 @@ class _Asker(Struct, frozen=True):
                 if step:
                     return NotPreserved(table, cell, is_step=True)
                 return _search_trace(self.system, claims, table, cell)
-            cells = (cell for cell in table.cells if not step or cell.conjunct == table.invariants[0])
+            cells = table.cells
+            if step:
+                cells = [cell for cell in cells if cell.conjunct == table.candidate.invariants[0]]
             if asked := [c for c in cells if c.is_open and (not self.only or c.column.name in self.only)]:
                 return Unexplained(place, min(asked, key=lambda cell: cell.was_skipped))
             if table.objection or table.false_names:
                 return Unexplained(place)
-            titles.append(table.title)
+            titles.append(table.candidate.title)
         return titles
 
     def ask_invariant(self, rows: Sequence[Term]) -> InductionTable | None:
@@ -456,7 +458,7 @@ VARIABLE {flag}
 ===="""
         path = Path(system.module.path).with_name(f"{module}.tla")
         table = self._fill(ModuleText(path, text), spec, step.before, row)
-        return table and replace(table, title=show_(step.goal))
+        return table and replace(table, candidate=replace(table.candidate, title=show_(step.goal)))
 
     def _fill(self, module: Module, spec: str, rows: Sequence[Term], goal: str) -> InductionTable | None:
         """``goal`` names a further row, which is then the only one to decide."""
@@ -553,8 +555,8 @@ def _report_counterexample(diagnosis: NotPreserved, causes: Causes, explored: in
     claim, lines = f"{verb} {cell.conjunct}", [cell_headline(cell), *filter(None, cell_details(cell, _WIDTH))]
     hints = [f"{command(table)} shows the whole table; if the change is right, add a lemma there"]
     if diagnosis.is_step:
-        claim, hints = f"satisfies {table.title}", []
-        lines[0] = lines[0].removesuffix(cell.conjunct) + table.title
+        claim, hints = f"satisfies {table.candidate.title}", []
+        lines[0] = lines[0].removesuffix(cell.conjunct) + table.candidate.title
     searches = [f"{plural(diagnosis.states, 'state')} on the way there"] if diagnosis.states else []
     searches += [f"up to {explored} states of each small instance"] if explored else []
     searched = f"no trace was found in {', nor in '.join(searches)}" if searches else "no trace was sought"

@@ -43,7 +43,7 @@ def _has_unnamed_theorem(table: InductionTable) -> bool:
 def _list_names(table: InductionTable) -> Sequence[str]:
     """The name of a theorem also selects the specification that it is about."""
     theorem = "" if _has_unnamed_theorem(table) else table.subject.theorem
-    return table.question.properties or ([theorem] if theorem else table.invariants)
+    return table.question.properties or ([theorem] if theorem else table.candidate.invariants)
 
 
 def add_entry(table: InductionTable, settings: Path) -> str:
@@ -88,8 +88,8 @@ def _list_lines(table: InductionTable, folder: Path) -> Iterator[str]:
         "init": overrides.init,
         "next": overrides.next,
         "cinit": overrides.cinit,
-        "assume": [*question.assumed, *(show(guess, ONE_LINE, names=names) for guess in table.guesses)],
-        "fixed-constants": table.only_model,
+        "assume": [*question.assumed, *(show(guess, ONE_LINE, names=names) for guess in table.scope.guesses)],
+        "fixed-constants": table.scope.only_model,
     }
     yield from (f"{key} = {quote(value)}" for key, value in values.items() if value)
     if overrides.constants:

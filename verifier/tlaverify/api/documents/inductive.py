@@ -31,7 +31,7 @@ def inductive_document(result: InductiveResult, asked: Sequence[str], written: s
     cells = (cell for cell in table.cells if cell.was_skipped or (cell.is_open and table.interrupted))
     left = tuple((cell.name, INTERRUPTED if table.interrupted else cell.reason) for cell in cells)
     left += ((MODEL.name, table.in_model.failure),) if table.in_model.failure else ()
-    left += table.left_out
+    left += table.scope.left_out
     return Document(
         schema="inductive",
         exit=code,

@@ -98,6 +98,6 @@ def check_inductive(selection: InductiveSelection, gate: Gate, observer: GateObs
 
 
 def _name_strength(table: InductionTable) -> str:
-    if not table.only_model:
+    if not table.scope.only_model:
         return "proved"
     return "bounded" if table.bounds else "holds"

@@ -47,12 +47,16 @@ from tlaverify.induction.table.reading import list_left_out, list_properties, re
 from tlaverify.induction.table.rounds import Round, load_round, save_round
 from tlaverify.induction.table.start import starts_from_candidate
 from tlaverify.induction.table.table import (
+    Answered,
+    AnswerScope,
     CellStatus,
+    CheckedCandidate,
     ConjunctRow,
     InductionTable,
     InvarianceClaim,
     LiveCells,
     ModelOutcome,
+    Unanswered,
 )
 from tlaverify.induction.table.view import CellView, select_cells
 from tlaverify.induction.table.written.proof_file import ProofFile
@@ -148,12 +152,12 @@ def _fill_table(run: _Run, find_types: Callable[[], None] | None = None) -> Indu
 
 def _is_spoiled_by_types(table: InductionTable) -> bool:
     """Whether only our own guess keeps the table from passing.  The user must not be blamed for that."""
-    if not table.added_types or table.interrupted:
+    if not table.candidate.added_types or table.interrupted:
         return False
     failed = [c for c in table.cells if c.refutation] or [
         c for c in table.cells if c.is_open and not c.was_skipped
     ]
-    return table.rows[0].is_false or {cell.conjunct for cell in failed} == {table.added_types}
+    return table.rows[0].is_false or {cell.conjunct for cell in failed} == {table.candidate.added_types}
 
 
 def _is_refuted(table: InductionTable) -> bool:
@@ -361,11 +365,8 @@ class _Run:
         warnings += self._context.constants.offer_withheld(refuting) if needs_advice else ()
         if options.cache is not None:
             save_round(options.cache.modules, self._problem, self._view.make_round(self._texts))
-        assumptions = list(self._problem.list_assumptions(self._list_unused_assumptions()))
-        unsaid = guess_assumptions(self._problem) if needs_advice and not interrupted else ()
-        scope, constants = self._builder.scope, self._fixed.decider.constants
-        definitions = {name: row.definition for name, row in self._graph.rows.items()}
-        rows = (
+        scope = self._describe_scope(with_unsaid=needs_advice and not interrupted)
+        rows = tuple(
             ConjunctRow(
                 c.name,
                 self._texts[c.name],
@@ -375,39 +376,53 @@ class _Run:
             )
             for c in self._candidate.conjuncts
         )
+        ending: Answered | Unanswered = Unanswered(self._objection, interrupted)
+        if is_answered:
+            proof = self._write_file() if is_proved and not in_model.violated else None
+            ending = Answered(proof, self._vacuous)
         return InductionTable(
             question,
             subject,
-            title=" /\\ ".join(name for name, _ in self._given),
-            invariants=tuple(name for name, _ in self._given[: len(self._given) - len(question.lemmas)]),
-            columns=self._view.columns,
-            rows=tuple(rows),
-            claim=InvarianceClaim(
-                scope.specification, scope.print_operand(self._candidate.formula), definitions
-            ),
-            assumptions=tuple((name, self._show(formula)) for name, formula in assumptions),
+            candidate=self._describe_candidate(),
+            scope=scope,
             record=self._record_question(),
-            untyped=tuple(v.name for v in self._system.variables if v not in self._typed),
-            properties=tuple(list_properties(self._context, self._given)),
-            added_types=self._candidate.added,
-            constants=FixedConstants() if is_proved and not constants.is_given else constants,
-            only_model=options.fixed_constants,
-            is_answered=is_answered,
+            columns=self._view.columns,
+            rows=rows,
+            ending=ending,
+            in_model=in_model,
             draft=self._write_file() if options.wants_proof and not is_proved else None,
             mended=self._view.list_mended(),
+            warnings=warnings,
+            asked=self._asked,
+        )
+
+    def _describe_candidate(self) -> CheckedCandidate:
+        names, scope = [name for name, _ in self._given], self._builder.scope
+        formula = self._candidate.formula
+        definitions = {name: row.definition for name, row in self._graph.rows.items()}
+        return CheckedCandidate(
+            title=" /\\ ".join(names),
+            invariants=tuple(names[: len(names) - len(self._context.question.lemmas)]),
+            properties=tuple(list_properties(self._context, self._given)),
+            claim=InvarianceClaim(scope.specification, scope.print_operand(formula), definitions),
+            added_types=self._candidate.added,
+            untyped=tuple(v.name for v in self._system.variables if v not in self._typed),
+            step_only=starts_from_candidate(self._system, [formula]),
+        )
+
+    def _describe_scope(self, with_unsaid: bool) -> AnswerScope:
+        subject, constants = self._context.subject, self._fixed.decider.constants
+        assumptions = list(self._problem.list_assumptions(self._list_unused_assumptions()))
+        unsaid = guess_assumptions(self._problem) if with_unsaid else ()
+        return AnswerScope(
+            assumptions=tuple((name, self._show(formula)) for name, formula in assumptions),
+            guesses=list_guesses(assumptions),
+            fixed_sizes=list_fixed_sizes(self._system, (formula for _, formula in assumptions)),
+            constants=constants if self._graph.list_open_cells() or constants.is_given else FixedConstants(),
+            only_model=self._options.fixed_constants,
             initialisers=() if subject.initialiser else list_initialisers(self._system),
             unsaid=tuple(map(self._show, unsaid)),
-            proof=self._write_file() if is_proved and is_answered and not in_model.violated else None,
-            objection=self._objection,
-            vacuous=self._vacuous,
-            warnings=warnings,
-            interrupted=interrupted,
-            asked=self._asked,
-            in_model=in_model,
-            fixed_sizes=list_fixed_sizes(self._system, (formula for _, formula in assumptions)),
-            guesses=list_guesses(assumptions),
-            step_only=starts_from_candidate(self._system, [self._candidate.formula]),
-            left_out=tuple(list_left_out(question, subject)),
+            left_out=tuple(list_left_out(self._context.question, subject)),
         )
 
     def _record_question(self) -> tuple[QuestionPart, ...]:

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from enum import Enum
 from typing import Final, TypeAlias
 
-from msgspec import Struct, field
+from msgspec import Struct
 
 from tlaverify.check.ledger.model import QuestionPart
 from tlaverify.explain.refute import Refutation
@@ -146,64 +146,102 @@ class Inductiveness(Enum):
     INTERRUPTED = "interrupted"
 
 
+class CheckedCandidate(Struct, frozen=True):
+    """The invariant that a table is about.
+
+    title        its parts by their names: ``Inv /\\ Lemma1``.
+    invariants   the names of the definitions in it.
+    properties   its parts that are no lemmas; empty if it has no lemmas.
+    added_types  the name of the row with the types that it lacks; empty if there is none.
+    untyped      the variables that have no type.
+    step_only    whether the initial predicate only restates it.
+    """
+
+    title: str
+    invariants: tuple[str, ...]
+    properties: tuple[str, ...]
+    claim: InvarianceClaim
+    added_types: str
+    untyped: tuple[str, ...]
+    step_only: bool
+
+
+class AnswerScope(Struct, frozen=True):
+    """What the answer of a table assumes, and what it does not cover.
+
+    assumptions  what the proofs assume: pairs of a name or an origin, and a formula.
+    guesses      the assumptions that the user has not stated.
+    fixed_sizes  the sizes to which the module or the user limits the answer, such as ``N = 2``.
+    constants    the values for which the cells were decided.
+    only_model   whether the question is only about these constants.
+    initialisers  the module's predicates such as ConstInit that the question does not assume.
+    unsaid       assumptions that such specifications often take for granted, and that this one lacks.
+    left_out     the properties and theorems that the question does not cover, each with the reason.
+    """
+
+    assumptions: tuple[tuple[str, str], ...]
+    guesses: tuple[Term, ...]
+    fixed_sizes: tuple[str, ...]
+    constants: FixedConstants
+    only_model: bool
+    initialisers: tuple[str, ...]
+    unsaid: tuple[str, ...]
+    left_out: tuple[tuple[str, str], ...]
+
+
+class Answered(Struct, frozen=True):
+    """No cell is open or false, and the certificate holds for those that are proved.
+
+    proof    the text of the proof module; None unless every cell is proved and the model has no violation.
+    vacuous  the evidence that the specification has no behaviour; empty if there is none.
+    """
+
+    proof: str | None
+    vacuous: str
+
+
+class Unanswered(Struct, frozen=True):
+    """A cell is open or false, Ctrl-C has ended the run, or there is an objection to the decided cells."""
+
+    objection: str
+    interrupted: bool
+
+
 class InductionTable(Struct, frozen=True):
     """The answers for a candidate invariant.
 
-    title        the candidate by the names of its parts: ``Inv /\\ Lemma1``.
-    invariants   the names of the definitions in the candidate.
-    assumptions  what the proofs assume: pairs of a name or an origin, and a formula.
-    record       all that decides what the answer means, for comparing it with another run.
-    untyped      the variables that have no type.
-    added_types  the name of the row with the types that the candidate lacks; empty if there is none.
-    properties   the parts of the candidate that are no lemmas; empty if it has no lemmas.
-    constants    the values for which the cells were decided.
-    only_model   whether the question is only about these constants.
-    is_answered  whether no cell is open or false, and the certificate holds for those that are proved.
-    draft        the text of the proof module with a LEMMA for each unproved cell, if a proof was wanted.
-    mended       the cells that have lost the last round's counterexample; None in a first round.
-    initialisers  the module's predicates such as ConstInit that the question does not assume.
-    unsaid       assumptions that such specifications often take for granted, and that this one lacks.
-    proof        the text of the proof module; None unless every cell is proved, the certificate holds,
-                 and the TLC model has no violation.
-    objection    why there is no proof although every cell is proved.
-    asked        the number of obligations that went to the solvers, and of searches for counterexamples.
-    in_model     the result of exploring the TLC model.
-    left_out     the properties and theorems that the question does not cover, each with the reason.
-    fixed_sizes  the sizes to which the module or the user limits the answer, such as ``N = 2``.
-    guesses      the assumptions that the user has not stated.
-    step_only    whether the initial predicate only restates the candidate.
+    record    all that decides what the answer means, for comparing it with another run.
+    in_model  the result of exploring the TLC model.
+    draft     the text of the proof module with a LEMMA for each unproved cell, if a proof was wanted.
+    mended    the cells that have lost the last round's counterexample; None in a first round.
+    asked     the number of obligations that went to the solvers, and of searches for counterexamples.
     """
 
     question: Question
     subject: Subject
-    title: str
-    invariants: tuple[str, ...]
+    candidate: CheckedCandidate
+    scope: AnswerScope
+    record: tuple[QuestionPart, ...]
     columns: tuple[Column, ...]
     rows: tuple[ConjunctRow, ...]
-    claim: InvarianceClaim
-    assumptions: tuple[tuple[str, str], ...] = ()
-    record: tuple[QuestionPart, ...] = ()
-    untyped: tuple[str, ...] = ()
-    added_types: str = ""
-    properties: tuple[str, ...] = ()
-    constants: FixedConstants = field(default_factory=FixedConstants)
-    only_model: bool = False
-    is_answered: bool = False
-    draft: str | None = None
-    mended: tuple[str, ...] | None = None
-    initialisers: tuple[str, ...] = ()
-    unsaid: tuple[str, ...] = ()
-    proof: str | None = None
-    objection: str = ""
-    vacuous: str = ""
-    warnings: tuple[Diagnostic, ...] = ()
-    interrupted: bool = False
-    asked: int = 0
-    in_model: ModelOutcome = ModelOutcome()
-    left_out: tuple[tuple[str, str], ...] = ()
-    fixed_sizes: tuple[str, ...] = ()
-    guesses: tuple[Term, ...] = ()
-    step_only: bool = False
+    ending: Answered | Unanswered
+    in_model: ModelOutcome
+    draft: str | None
+    mended: tuple[str, ...] | None
+    warnings: tuple[Diagnostic, ...]
+    asked: int
+
+    @property
+    def proof(self) -> str | None:
+        return self.ending.proof if isinstance(self.ending, Answered) else None
+
+    @property
+    def objection(self) -> str:
+        return self.ending.objection if isinstance(self.ending, Unanswered) else ""
+
+    @property
+    def interrupted(self) -> bool:
+        return isinstance(self.ending, Unanswered) and self.ending.interrupted
 
     @property
     def false_names(self) -> list[str]:
@@ -239,13 +277,13 @@ class InductionTable(Struct, frozen=True):
             return Inductiveness.INTERRUPTED
         if self.false_names or self.in_model.violated:
             return Inductiveness.FALSE
-        if self.is_answered and self.step_only:
+        if isinstance(self.ending, Unanswered):
+            refuted = any(self.select_cells(CellStatus.COUNTEREXAMPLE))
+            return Inductiveness.NOT_INDUCTIVE if refuted else Inductiveness.UNKNOWN
+        if self.candidate.step_only:
             return Inductiveness.STEP_ONLY
-        if self.is_answered and self.in_model.failure:
+        if self.in_model.failure:
             return Inductiveness.MODEL_NOT_CHECKED
-        if self.is_answered and self.vacuous:
+        if self.ending.vacuous:
             return Inductiveness.VACUOUS
-        if self.is_answered:
-            return Inductiveness.HOLDS if self.only_model else Inductiveness.INDUCTIVE
-        refuted = any(self.select_cells(CellStatus.COUNTEREXAMPLE))
-        return Inductiveness.NOT_INDUCTIVE if refuted else Inductiveness.UNKNOWN
+        return Inductiveness.HOLDS if self.scope.only_model else Inductiveness.INDUCTIVE

@@ -50,7 +50,9 @@ def table_page(table: InductionTable | None, diagnostics: Sequence[Diagnostic] =
         class_="top",
     )
     legend = (tag("li", _mark(_VERDICTS[status], text), text) for status, text in words.MEANINGS.items())
-    assumed = [tag("pre", f"{name}: {formula}" if name else formula) for name, formula in table.assumptions]
+    assumed = [
+        tag("pre", f"{name}: {formula}" if name else formula) for name, formula in table.scope.assumptions
+    ]
     conjuncts = (
         tag(
             "pre", f"{row.name} ==\n  " + row.formula.replace("\n", "\n  "), id=f"c{number}", class_="finding"
@@ -69,7 +71,7 @@ def table_page(table: InductionTable | None, diagnostics: Sequence[Diagnostic] =
         *assumed,
     )
     footer = tag("footer", tag("p", "This page shows the results of a run; it proves nothing."))
-    return whole_page(f"{table.title} – verify", header, main, footer)
+    return whole_page(f"{table.candidate.title} – verify", header, main, footer)
 
 
 def _sentence(text: str) -> str:

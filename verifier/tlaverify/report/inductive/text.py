@@ -70,7 +70,7 @@ def table_text(
         yield ""
     yield from (*textwrap.wrap(words.title(table), width), "")
     yield from grid_lines(table, rows, width) if rows else ()
-    for name, formula in table.assumptions:
+    for name, formula in table.scope.assumptions:
         label = f"assumed ({name})" if name else "assumed"
         yield from textwrap.wrap(f"{label}: {formula}", width, subsequent_indent="  ")
     yield from textwrap.wrap(words.summary(table), width)
@@ -81,8 +81,9 @@ def table_text(
 
 def written_lines(table: InductionTable, file: Path, width: int) -> Iterator[str]:
     yield f"written to {file}"
-    if table.properties and not set(table.invariants) <= set(table.properties):
-        note = f"note: the gate guards {enumerated(table.properties)}; the other conjuncts are lemmas"
+    candidate = table.candidate
+    if candidate.properties and not set(candidate.invariants) <= set(candidate.properties):
+        note = f"note: the gate guards {enumerated(candidate.properties)}; the other conjuncts are lemmas"
         yield from textwrap.wrap(f"{note}, unless --invariant names them, too", width, subsequent_indent="  ")
     if lemmas := [cell.lemma for cell in table.cells if cell.lemma]:
         listed = ", ".join(lemmas[:_MAX_LEMMAS]) + (", ..." if lemmas[_MAX_LEMMAS:] else "")
@@ -148,7 +149,7 @@ def _word(cell: Cell, table: InductionTable) -> str:
     """A question mark says that a proof has failed."""
     if cell.was_skipped:
         return _WORDS[cell.status] or _SKIPPED
-    has_failed = cell.status is CellStatus.UNKNOWN or (cell.is_open and not table.only_model)
+    has_failed = cell.status is CellStatus.UNKNOWN or (cell.is_open and not table.scope.only_model)
     return _WORDS[cell.status] + "?" * has_failed
 
 

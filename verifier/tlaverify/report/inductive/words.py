@@ -17,10 +17,12 @@ from tlaverify.induction.table.lemmas import split_lemma
 from tlaverify.induction.table.table import (
     NOT_REACHED,
     NOT_TRIED,
+    Answered,
     Cell,
     CellStatus,
     InductionTable,
     Inductiveness,
+    Unanswered,
 )
 from tlaverify.kernel.structs import replace
 from tlaverify.report.document import Suggestion
@@ -48,24 +50,27 @@ def title(table: InductionTable) -> str:
     subject = table.subject
     part = "" if subject.has_steps_of_model else "the constants of "
     model = f", with {part}{subject.model.name}" if subject.model else ""
-    return f"{table.title} for {subject.system.name} of {Path(subject.system.module.path).name}{model}"
+    file = Path(subject.system.module.path).name
+    return f"{table.candidate.title} for {subject.system.name} of {file}{model}"
 
 
 def summary(table: InductionTable) -> str:
     """The conclusion in one sentence, with the numbers of cells."""
-    sizes = describe_sizes(table.fixed_sizes, table.guesses) if table.proof else describe_constants(table)
+    scope = table.scope
+    sizes = describe_sizes(scope.fixed_sizes, scope.guesses) if table.proof else describe_constants(table)
+    vacuous = table.ending.vacuous if isinstance(table.ending, Answered) else ""
     conclusion = {
         Inductiveness.INDUCTIVE: f"the invariant is inductive {sizes}",
         Inductiveness.HOLDS: _describe_holding(table),
         Inductiveness.STEP_ONLY: "every step preserves the invariant, but no initial state was checked",
-        Inductiveness.VACUOUS: f"the invariant is inductive, but {table.vacuous}",
+        Inductiveness.VACUOUS: f"the invariant is inductive, but {vacuous}",
         Inductiveness.MODEL_NOT_CHECKED: "the invariant is inductive, but the model is not checked",
         Inductiveness.FALSE: _falsehood(table),
         Inductiveness.NOT_INDUCTIVE: "the invariant is not inductive",
         Inductiveness.UNKNOWN: _describe_doubt(table),
         Inductiveness.INTERRUPTED: "interrupted",
     }[table.conclusion]
-    if table.is_answered and table.in_model.leaves_assertions:
+    if isinstance(table.ending, Answered) and table.in_model.leaves_assertions:
         conclusion += "; the calls of Assert are not proved"
     doubt = MAY_BE_VACUOUS if table.passes and doubts_vacuity(table.warnings) else ""
     return f"{conclusion} ({_count_cells(table)}){doubt}"
@@ -74,7 +79,7 @@ def summary(table: InductionTable) -> str:
 def _count_cells(table: InductionTable) -> str:
     cells = table.cells
     counts = Counter(map(_describe_status, cells))
-    holds_only = table.only_model or (table.is_answered and not counts["proved"])
+    holds_only = table.scope.only_model or (isinstance(table.ending, Answered) and not counts["proved"])
     first = _COUNTED[CellStatus.HOLDS if holds_only else CellStatus.PROVED]
     others = (word for word in (*_COUNTED.values(), NOT_TRIED, NOT_REACHED) if word != first and counts[word])
     head = f"{counts[first]} of {len(cells)} cells {first}"
@@ -89,9 +94,9 @@ def _describe_status(cell: Cell) -> str:
 
 def describe_constants(table: InductionTable) -> str:
     """``for N = 3 (Lock.cfg)``."""
-    if values := table.constants.describe():
+    if values := table.scope.constants.describe():
         return f"for {values}"
-    return describe_sizes(table.fixed_sizes, table.guesses, "the module as it is")
+    return describe_sizes(table.scope.fixed_sizes, table.scope.guesses, "the module as it is")
 
 
 def _describe_holding(table: InductionTable) -> str:
@@ -158,51 +163,52 @@ def notes(table: InductionTable) -> Iterator[str]:
             yield f"the model in {name} cannot be checked: {outcome.failure}"
         if outcome.extent:
             yield f"the invariant is true in {outcome.extent} of the model in {name}"
-    for why in dict.fromkeys(why for _, why in table.left_out):
-        yield f"not checked: {enumerated([name for name, own in table.left_out if own == why])} ({why})"
+    for why in dict.fromkeys(why for _, why in table.scope.left_out):
+        yield f"not checked: {enumerated([name for name, own in table.scope.left_out if own == why])} ({why})"
     if note := types_note(table):
         yield note
     yield from _list_limits(table)
 
 
 def _list_limits(table: InductionTable) -> Iterator[str]:
-    constants = table.constants
+    constants = table.scope.constants
     decided = [cell for cell in table.cells if cell.status in (CellStatus.HOLDS, CellStatus.BOUNDED)]
-    if table.added_types:
-        yield f"the row {table.added_types} adds the missing types, and is checked like the others"
+    if table.candidate.added_types:
+        yield f"the row {table.candidate.added_types} adds the missing types, and is checked like the others"
     if decided and not table.passes:
         origin = "" if constants.is_given else ", which no model gives"
         yield f"the cells were decided {describe_constants(table)}{origin}"
         if table.bounds:
             yield f"the bounds are: {'; '.join(table.bounds)}"
-    if constants.replaced and (decided or table.only_model):
+    if constants.replaced and (decided or table.scope.only_model):
         yield f"the results for these constants use {constants.model}'s {enumerated(constants.replaced)}"
     if untried := sum(cell.reason == NOT_TRIED for cell in decided):
         yield f"costly proofs were {NOT_TRIED} for {untried} of the cells; --only ROW/ACTION tries one"
-    if table.initialisers and not table.passes and not constants.is_given:
-        yield f"{enumerated(table.initialisers)} would fix the constants; name one with --cinit"
+    if table.scope.initialisers and not table.passes and not constants.is_given:
+        yield f"{enumerated(table.scope.initialisers)} would fix the constants; name one with --cinit"
 
 
 def types_note(table: InductionTable) -> str:
     """A sentence about the variables without a type; empty if there are none, or if no cell is open."""
-    if not table.untyped or not any(cell.is_open or cell.refutation for cell in table.cells):
+    untyped = table.candidate.untyped
+    if not untyped or not any(cell.is_open or cell.refutation for cell in table.cells):
         return ""
     return (
-        f"the invariant gives no type to {enumerated(table.untyped)}: a step may start from any value, "
+        f"the invariant gives no type to {enumerated(untyped)}: a step may start from any value, "
         "even one that the specification never produces"
     )
 
 
 def next_step(table: InductionTable) -> Suggestion:
     """The most useful thing to do after this table."""
-    conclusion = table.conclusion
+    conclusion, scope = table.conclusion, table.scope
     if conclusion is Inductiveness.INDUCTIVE:
         return Suggestion("write the proof module", command(table, "--write"))
     if conclusion is Inductiveness.HOLDS:
-        return Suggestion("go on to a proof", command(replace(table, only_model=False)))
-    is_open = not table.is_answered and not table.interrupted
-    if is_open and table.initialisers and not table.constants.is_given:
-        return Suggestion("assume the module's constants", command(table, "--cinit", table.initialisers[0]))
+        return Suggestion("go on to a proof", _command_for_all_constants(table))
+    is_open = isinstance(table.ending, Unanswered) and not table.interrupted
+    if is_open and scope.initialisers and not scope.constants.is_given:
+        return Suggestion("assume the module's constants", command(table, "--cinit", scope.initialisers[0]))
     if conclusion is Inductiveness.STEP_ONLY:
         return Suggestion("define the real initial predicate as Init, or name it with --init")
     if conclusion is Inductiveness.VACUOUS:
@@ -242,23 +248,24 @@ def list_findings(table: InductionTable) -> list[Cell]:
     """The cells to explain: the counterexamples, the new ones first, and then the open cells."""
     refuted = sorted(table.select_cells(CellStatus.COUNTEREXAMPLE), key=lambda cell: not cell.is_new)
     open_ = (cell for cell in table.cells if cell.is_open and not cell.was_skipped)
-    return [*refuted, *(cell for cell in open_ if not table.only_model or cell.status is CellStatus.UNKNOWN)]
+    if table.scope.only_model:
+        open_ = (cell for cell in open_ if cell.status is CellStatus.UNKNOWN)
+    return [*refuted, *open_]
 
 
 def cell_next_step(table: InductionTable, cell: Cell) -> Suggestion:
     """What to do about an open cell."""
     if cell.reason == NOT_TRIED:
         return Suggestion("check all cells, once none has a counterexample", command(table))
-    if cell.is_open and table.only_model:
-        if not table.constants.is_given:
+    if cell.is_open and table.scope.only_model:
+        if not table.scope.constants.is_given:
             return Suggestion("give the constants values, in a TLC configuration or with --set NAME=VALUE")
-        general = replace(table, only_model=False)
-        return Suggestion("prove it for all constants, without bounds", command(general))
+        return Suggestion("prove it for all constants, without bounds", _command_for_all_constants(table))
     if cell.is_open:
         if cell.reason.startswith(UNREADABLE):
             return Suggestion("rename the definition or the lemma that conflicts with a name in the proof")
-        if table.unsaid:
-            flags = (word for formula in table.unsaid for word in ("--assume", formula))
+        if table.scope.unsaid:
+            flags = (word for formula in table.scope.unsaid for word in ("--assume", formula))
             advice = "the proof may need an assumption that the module lacks"
             return Suggestion(advice, command(table, *flags))
         advice = f"write the proof with this cell as LEMMA {cell.lemma}, and prove it there"
@@ -272,7 +279,7 @@ def cell_next_step(table: InductionTable, cell: Cell) -> Suggestion:
     if any(row.is_false for row in table.rows if row.name == cell.conjunct):
         return Suggestion(f"correct {cell.conjunct} or the specification")
     advice = "exclude the counterexample's first state with --lemma FORMULA"
-    if not table.invariants:
+    if not table.candidate.invariants:
         return Suggestion(advice)
     return Suggestion(f"{advice}, or search for lemmas", command(table, infer=True))
 
@@ -283,7 +290,7 @@ def command(table: InductionTable, *more: str, infer: bool = False) -> str:
     names, configuration = question.properties, question.configuration
     if not names and (infer or "--invariant" in more):
         # A named property is about the module's Spec, unless a theorem or --config says otherwise.
-        names = (subject.theorem,) if subject.theorem else table.invariants
+        names = (subject.theorem,) if subject.theorem else table.candidate.invariants
         if subject.model is not None and subject.differs_from_spec:
             configuration = configuration or Path(subject.model.place.path)
     assumed, overrides = [*question.assumed], question.overrides
@@ -298,9 +305,13 @@ def command(table: InductionTable, *more: str, infer: bool = False) -> str:
     given += [("assume", formula) for formula in assumed]
     flags = [word for flag, value in given if value for word in (f"--{flag}", value)]
     flags += overrides.flags()
-    if table.only_model and not infer:
+    if table.scope.only_model and not infer:
         flags.append("--fixed-constants")
     return shlex.join(["verify", "infer" if infer else "inductive", str(question.file), *flags, *more])
+
+
+def _command_for_all_constants(table: InductionTable) -> str:
+    return command(replace(table, scope=replace(table.scope, only_model=False)))
 
 
 def cell_headline(cell: Cell) -> str:

@@ -73,7 +73,7 @@ def take_proof(
     old_file, new_file = (read_proof_file(source_of(bench.path, one)) for one in (text, new))
     if new_file.tail != old_file.tail:  # the user has edited a generated part
         return None
-    version = bench.read(new, [f"the table has proved {table.title} again"])
+    version = bench.read(new, [f"the table has proved {table.candidate.title} again"])
     if Protection(baseline, protected).find_objection(version):
         return None
     return replace(version, changes=(*baseline.changes, *version.changes))

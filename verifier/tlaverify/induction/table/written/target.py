@@ -81,10 +81,10 @@ class ProofTarget(Struct, frozen=True):
         return notes
 
     def _find_loss(self, earlier: str, text: str, table: InductionTable | None) -> str:
-        lost = find_lost_property(earlier, text, table.claim if table else None)
+        lost = find_lost_property(earlier, text, table.candidate.claim if table else None)
         if lost or table is None:
             return lost
-        lost = find_lost_claim(earlier.partition("\n====")[0], table.claim)
+        lost = find_lost_claim(earlier.partition("\n====")[0], table.candidate.claim)
         return "" if lost and has_only_properties(earlier) and self._has_obsolete_lemmas(table) else lost
 
     def _has_obsolete_lemmas(self, table: InductionTable) -> bool:
