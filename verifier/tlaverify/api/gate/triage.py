@@ -1,10 +1,12 @@
 """Try the obligations that differ from the ledgers first, so that a broken theorem fails quickly.
 
 If the first passes fail, the table is asked before the other passes.  They are wasted on a false property.
+A new action breaks many steps at once, and each would use up all passes.  The first one decides the gate.
 """
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
@@ -15,18 +17,26 @@ from tlaverify.api.job import Job
 from tlaverify.check.ledger.compare import theorem_of
 from tlaverify.check.ledger.model import Ledger
 from tlaverify.check.ledger.record import find_proved_lines
-from tlaverify.check.ledger.triage import HOPELESS, changed_obligations, triage, try_first_passes
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.run import in_dependency_order
 from tlaverify.check.session.selection.cited import in_citation_order
 from tlaverify.check.session.selection.project import Project
 from tlaverify.check.session.usage import usage_problems
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
+from tlaverify.kernel.verdict import Unknown
+from tlaverify.language.semantics.meaning import obligation_digest
+from tlaverify.solvers.schedule.job import Goal
 from tlaverify.solvers.schedule.result import Result, result_for
 
 if TYPE_CHECKING:
     from tlaverify.api.diagnosis import Diagnosis
 
+_NOT_TRIED: Final = Unknown("the first passes fail, and so does an earlier step of the theorem")
+_HOPELESS: Final = Unknown("the first passes fail, and a theorem that rests on the step is false")
+_FEW: Final = 3
+"""Fewer changed obligations than this are not worth a round of their own."""
 _SECONDS: Final = 3.0
 """Nominal seconds for a table.  They are few, because a later pass may still prove the step."""
 
@@ -61,10 +71,10 @@ def triage_changes(
     if options.portfolio != "default" or "z3" not in options.solvers or options.encodings is not None:
         return Triage()  # the user may have excluded the first passes
     listed = {own for m in project.modules if m.info for own in find_proved_lines(m.info, ledgers)}
-    if not (changed := changed_obligations(project.obligations, ledgers, listed)):
+    if not (changed := _list_changed(project.obligations, ledgers, listed)):
         return Triage()
     with usage_problems(), Prover(options) as prover:
-        results = try_first_passes(changed, prover)
+        results = _try_first_passes(changed, prover)
         if not (suspects := [o for o in changed if o.id not in results]):
             return Triage(results)
         # The table is asked as if the suspects had failed.
@@ -73,10 +83,41 @@ def triage_changes(
         doubtful = {theorem for theorem, supports in below.items() if supports & broken}
         diagnoses, false = _diagnose(project, broken, doubtful, folder, job, on_false=on_false)
         hopeless = {support for theorem in false.values() for support in below[theorem]}
-        results |= {o.id: result_for(o, HOPELESS) for o in suspects if theorem_of(o.id) in hopeless}
-        results |= triage((o for o in suspects if o.id not in results), prover)
+        results |= {o.id: result_for(o, _HOPELESS) for o in suspects if theorem_of(o.id) in hopeless}
+        results |= _try_all_passes((o for o in suspects if o.id not in results), prover)
     # It has seen no new theorem, so such an open one needs another diagnosis.
     return Triage(results, diagnoses, frozenset(false), frozenset(doubtful & listed))
+
+
+def _list_changed(
+    obligations: Sequence[Obligation], ledgers: Iterable[Ledger], proved: Container[str]
+) -> list[Obligation]:
+    """The new and changed obligations of the theorems with the ids ``proved``; none if they are few."""
+    listed = {o.statement for ledger in ledgers for o in ledger.obligations}
+    own = (o for o in obligations if theorem_of(o.id) in proved and not (o.omitted or o.refused))
+    ids = Counter(o.id for o in obligations)  # results go by id, which two modules of one name may share
+    changed = [o for o in own if ids[o.id] == 1 and obligation_digest(o) not in listed]
+    return changed if len(changed) >= _FEW else []
+
+
+def _try_first_passes(changed: Sequence[Obligation], prover: Prover) -> dict[str, Result]:
+    """The results of the obligations that they prove, by id."""
+    quick = replace(prover.options, portfolio="first", refuter="", parts=False)
+    return {changed[n].id: r for n, r in prover.results(map(Goal, changed), quick) if r.proved}
+
+
+def _try_all_passes(suspects: Iterable[Obligation], prover: Prover) -> dict[str, Result]:
+    """Results by id.  After the first failure in a theorem, its other suspects get no further pass."""
+    results: dict[str, Result] = {}
+    broken: set[str] = set()
+    for obligation in suspects:
+        if theorem_of(obligation.id) in broken:
+            results[obligation.id] = result_for(obligation, _NOT_TRIED)
+            continue
+        ((_, results[obligation.id]),) = prover.results([Goal(obligation)])
+        if not results[obligation.id].proved:
+            broken.add(theorem_of(obligation.id))
+    return results
 
 
 def _list_supports(project: Project) -> dict[str, set[str]]:
