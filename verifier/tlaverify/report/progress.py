@@ -18,10 +18,10 @@ if TYPE_CHECKING:
     from rich.console import Console as RichConsole
     from rich.console import RenderableType
 
-Plan = Sequence[tuple[ModuleRun, Sequence[tuple[TheoremRun, Sequence[str]]]]]
-"""The modules to run, each with its theorems (still without results) and the ids of their obligations.
+Plan = Sequence[tuple[ModuleRun, TheoremRun, Sequence[str]]]
+"""The theorems to run, still without results.  Each has its module and the ids of its obligations.
 
-A module comes after everything that it can depend on.
+A theorem comes after everything that it can depend on.
 """
 
 AddDependencies = Callable[[ModuleRun, TheoremRun], TheoremRun | None]
@@ -62,9 +62,7 @@ class Progress:
     def __init__(self, plan: Plan, write: Callable[[str], None], view: View) -> None:
         self._write, self._view = write, view
         self._found: dict[str, Result] = {}
-        self._queue = [
-            (module, theorem, tuple(ids)) for module, theorems in plan for theorem, ids in theorems
-        ]
+        self._queue = plan
         self._next = 0
         self._done: list[TheoremRun] = []
         self._module: ModuleRun | None = None
@@ -136,14 +134,10 @@ class LiveProgress(Progress):
             width=view.width,
         )
         super().__init__(plan, self._print_above, view)
-        self._left = {theorem.outline.id: len(ids) for _, theorems in plan for theorem, ids in theorems}
+        self._left = {theorem.outline.id: len(ids) for _, theorem, ids in plan}
         self._sizes = dict(self._left)
-        self._names = {
-            theorem.outline.id: f"{theorem.outline.keyword} {theorem.outline.name}"
-            for _, theorems in plan
-            for theorem, _ in theorems
-        }
-        self._owner = {name: t.outline.id for _, theorems in plan for t, ids in theorems for name in ids}
+        self._names = {t.outline.id: f"{t.outline.keyword} {t.outline.name}" for _, t, _ in plan}
+        self._owner = {name: theorem.outline.id for _, theorem, ids in plan for name in ids}
         # create all keys now, because another thread reads the dictionary
         self._counts = dict.fromkeys(VERDICTS, 0)
         self._total = len(self._owner)

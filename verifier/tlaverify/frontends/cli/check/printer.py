@@ -45,8 +45,7 @@ class ConsoleObserver(session.Observer):
         settings, console = self._settings, self._console
         runs = {m.path: ModuleRun(m.name, str(m.path)) for m in batch}
         plan: Plan = [
-            (runs[m.path], [(TheoremRun(t.outline, (), t.left_out), t.ids)])
-            for m, t in in_citation_order(batch)
+            (runs[m.path], TheoremRun(t.outline, (), t.left_out), t.ids) for m, t in in_citation_order(batch)
         ]
         goal = goals(batch)
         meanings = {str(m.path): m.meanings for m in batch}
@@ -61,9 +60,8 @@ class ConsoleObserver(session.Observer):
 
         def details(theorem: TheoremRun) -> list[str]:
             result = checked_theorem(theorem, goal, console.width)
-            found = map(
-                failure, result.obligations
-            )  # dependent theorems are reported once, in the last lines
+            # Dependent theorems are reported once, in the last lines.
+            found = map(failure, result.obligations)
             shown = [d for d in found if d is not None and d.code != "omitted"]
             return ["", *console.rendered(shown, source=_sources(batch))] if shown else []
 
