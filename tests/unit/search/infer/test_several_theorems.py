@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from tlaverify.frontends.cli.start import run
-from tlaverify.search.answers.answer import ProofAttempt
+from tlaverify.search.answers.answer import ProvedAttempt
 
 pytestmark = pytest.mark.slow
 
@@ -59,7 +59,7 @@ def test_the_names_in_searched_steps_stay(
 ) -> None:
     """C needs an induction of its own, so two proofs mean different things by IndInv."""
 
-    def list_definitions(attempt: ProofAttempt) -> set[str]:
+    def list_definitions(attempt: ProvedAttempt) -> set[str]:
         return {unit.identifier for unit in attempt.checked.source.units if not unit.keyword}
 
     monkeypatch.setattr("tlaverify.search.answers.collect.find_fixed_names", list_definitions)

@@ -6,7 +6,7 @@ import textwrap
 from collections.abc import Iterator, MutableSet
 
 from tlaverify.kernel.term import Term
-from tlaverify.search.answers.answer import CheckAnswer
+from tlaverify.search.answers.answer import CheckAnswer, OpenAttempt, RefusedAttempt
 
 
 def attempt_lines(
@@ -33,7 +33,7 @@ def attempt_lines(
         said = f"{name} is {finding.phrase}; {finding.coverage.locate(attempt.violation)} it is not:"
         yield from textwrap.wrap(said, width)
         yield ""
-    if attempt.objection:
+    if isinstance(attempt, OpenAttempt) and attempt.objection:
         yield from textwrap.wrap(f"{name} is not proved: {attempt.objection}", width)
     elif attempt.temporal is not None:
         yield from property_lines(name, attempt, width, quiet, shown=shown)
@@ -48,7 +48,9 @@ def attempt_lines(
         return
     if finding.coverage.states:
         yield from textwrap.wrap(f"{name} is {finding.phrase}", width)
-    for refusal in attempt.refused:
+    if not isinstance(attempt, RefusedAttempt):
+        return
+    for refusal in attempt.reasons:
         place = refusal.annotations[0].place if refusal.annotations else None
         where = f" ({place.path}:{place.line})" if place else ""
         yield from textwrap.wrap(f"no proof: {refusal.message}{where}", width)

@@ -25,7 +25,13 @@ from tlaverify.report.answers.retries import missing_assumptions
 from tlaverify.report.answers.table import summary
 from tlaverify.report.answers.text import goal_name
 from tlaverify.report.serialise import ANSWERED, INLINE, OPTIONAL, JsonObject
-from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
+from tlaverify.search.answers.answer import (
+    CheckAnswer,
+    InferReport,
+    OpenAttempt,
+    ProofAttempt,
+    RefusedAttempt,
+)
 from tlaverify.search.invariance.open_step import OpenStep
 from tlaverify.search.invariance.outcome import (
     Falsified,
@@ -241,7 +247,7 @@ def _describe_check(answer: CheckAnswer) -> CheckJson:
         summary=summary(answer),
         reason=answer.finding.reason if answer.status in (Status.NOT_CHECKED, Status.VIOLATED) else "",
         model=_describe_model(answer.finding),
-        assumptions=_name_formulas(attempt.assumptions if attempt else ()),
+        assumptions=_name_formulas(answer.assumptions),
         trace=None if violation is None else _describe_violation(violation),
         temporal=_describe_temporal(attempt, attempt.temporal) if attempt and attempt.temporal else None,
     )
@@ -288,18 +294,24 @@ def _describe_model(finding: Finding) -> ModelJson | None:
 
 
 def _describe_invariant(answer: CheckAnswer, interrupted: bool) -> InvariantJson:
-    attempt, violation = answer.attempt or ProofAttempt(), answer.violation
+    attempt, violation = answer.attempt or OpenAttempt(), answer.violation
     assert answer.check.formula is not None
     invariant = InvariantJson(
         result=_result_word(answer, attempt, interrupted),
         property=NamedFormula(answer.check.name, flat_text(answer.check.formula)),
         trace=None if violation is None or answer.status is Status.PROVED else _describe_violation(violation),
         model=_describe_model(answer.finding),
-        refused=[*(d.message for d in attempt.refused), *filter(None, [attempt.objection])],
+        refused=_list_refusals(attempt),
     )
     if attempt.problem is None or attempt.outcome is None:
         return invariant
     return _add_search(invariant, attempt.problem, attempt.outcome)
+
+
+def _list_refusals(attempt: ProofAttempt) -> list[str]:
+    if isinstance(attempt, RefusedAttempt):
+        return [reason.message for reason in attempt.reasons]
+    return [attempt.objection] if isinstance(attempt, OpenAttempt) and attempt.objection else []
 
 
 def _result_word(answer: CheckAnswer, attempt: ProofAttempt, interrupted: bool) -> str:
@@ -313,7 +325,7 @@ def _result_word(answer: CheckAnswer, attempt: ProofAttempt, interrupted: bool) 
         return "not known"
     if attempt.problem is not None and attempt.outcome is not None:
         return _outcome_word(attempt.outcome)
-    return "interrupted" if interrupted and not attempt.refused else "not searched"
+    return "interrupted" if interrupted and not isinstance(attempt, RefusedAttempt) else "not searched"
 
 
 def _add_search(invariant: InvariantJson, problem: Problem, outcome: Inference) -> InvariantJson:

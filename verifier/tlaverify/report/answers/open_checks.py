@@ -11,7 +11,15 @@ from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.evaluate.values import Value, to_text
 from tlaverify.report.answers.handover import suggest_handover
 from tlaverify.report.answers.retries import NAME_PREDICATE, suggest_retries
-from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
+from tlaverify.search.answers.answer import (
+    CheckAnswer,
+    FailedAttempt,
+    InferReport,
+    OpenAttempt,
+    ProofAttempt,
+    RefusedAttempt,
+    UnstartedAttempt,
+)
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
 
 _MAX_WIDTH: Final = 200
@@ -22,7 +30,7 @@ _MAX_OPEN: Final = 8
 
 def open_lines(report: InferReport, command: Callable[[str], str]) -> Iterator[str]:
     """A few lines for each open check.  ``command`` gives the command line that repeats its search."""
-    unsettled = [(a, a.attempt) for a in report.answers if a.attempt is not None and is_open(a)]
+    unsettled = [(a, a.attempt) for a in report.answers if a.attempt and not a.attempt.proved and is_open(a)]
     for answer, attempt in unsettled[:_MAX_OPEN]:
         name = answer.check.name
         yield f"{name} is not proved: {explain_failure(name, attempt)}"
@@ -68,12 +76,12 @@ def is_open(answer: CheckAnswer) -> bool:
 def explain_failure(name: str, attempt: ProofAttempt) -> str:
     """Why the attempt is no proof, as a clause."""
     temporal, outcome = attempt.temporal, attempt.outcome
-    if not attempt.has_begun:
+    if isinstance(attempt, UnstartedAttempt):
         return "its search did not begin, because the model's types and other checks took all the time"
-    if attempt.objection:
+    if isinstance(attempt, OpenAttempt) and attempt.objection:
         return attempt.objection
-    if attempt.refused:
-        refusal = attempt.refused[0]
+    if isinstance(attempt, RefusedAttempt):
+        refusal = attempt.reasons[0]
         places = (f" ({a.place.path}:{a.place.line})" for a in refusal.annotations)
         return refusal.message + next(places, "")
     if temporal is not None and temporal.missing:
@@ -96,13 +104,14 @@ def explain_failure(name: str, attempt: ProofAttempt) -> str:
     return "no proof was found"
 
 
-def _suggest_next_step(answer: CheckAnswer, attempt: ProofAttempt, command: str) -> str:
-    if not attempt.has_begun:
+def _suggest_next_step(answer: CheckAnswer, attempt: FailedAttempt, command: str) -> str:
+    if isinstance(attempt, UnstartedAttempt):
         return f"give it a run of its own: {command}"
     if attempt.temporal is not None and attempt.temporal.fairness:
         conditions = " and ".join(show(fair.source, ONE_LINE) for fair in attempt.temporal.fairness)
         return f"add {conditions} to the specification, which fixes this in small models"
-    if hints := [hint for refusal in attempt.refused for hint in refusal.hints]:
+    refusals = attempt.reasons if isinstance(attempt, RefusedAttempt) else ()
+    if hints := [hint for refusal in refusals for hint in refusal.hints]:
         return hints[0]
     retry = next(iter(suggest_retries(answer)), None)
     if isinstance(attempt.outcome, Inconclusive) and not attempt.proved_for:

@@ -14,7 +14,7 @@ from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.report.answers.text import lemma_lines, outcome_lines, proved_sentence
 from tlaverify.report.sizes import describe_sizes
-from tlaverify.search.answers.answer import ProofAttempt
+from tlaverify.search.answers.answer import OpenAttempt, ProofAttempt, ProvedAttempt
 from tlaverify.search.invariance.checked import Checked
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.properties.outcome import PropertyOutcome
@@ -161,7 +161,7 @@ def _role(component: Component) -> str:
             return f"decreases: the position in {flat_text(component.queue)} of {which}"
 
 
-def proved_line(name: str, attempt: ProofAttempt) -> str:
+def proved_line(name: str, attempt: ProvedAttempt) -> str:
     """The verdict for a proved invariant or temporal property."""
     outcome, checked = attempt.outcome, attempt.temporal.checked if attempt.temporal else None
     scope = describe_sizes(attempt.fixed_sizes, attempt.guesses)
@@ -174,7 +174,7 @@ def proved_line(name: str, attempt: ProofAttempt) -> str:
 
 
 def _verdict(name: str, attempt: ProofAttempt, checked: Checked, width: int) -> Iterator[str]:
-    if attempt.assumptions:
+    if isinstance(attempt, ProvedAttempt | OpenAttempt) and attempt.assumptions:
         yield from ("", "assumed:")
         yield from (
             f"  {origin + ': ' if origin else ''}{show(f, width, 4)}" for origin, f in attempt.assumptions

@@ -16,7 +16,7 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Cause, Refuted, Unknown
 from tlaverify.language.semantics.printing import ONE_LINE, show
-from tlaverify.search.answers.answer import CheckAnswer, ProofAttempt
+from tlaverify.search.answers.answer import CheckAnswer, OpenAttempt, ProofAttempt
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
 
 
@@ -58,9 +58,9 @@ def suggest_retries(answer: CheckAnswer) -> list[Retry]:
         return []
     if answer.finding.violation is not None and not attempt.proved:
         return _assume_finite_sets(answer.check.name, attempt)
-    if attempt.objection:
+    if isinstance(attempt, OpenAttempt) and attempt.objection:
         return []
-    if attempt.proved_for:
+    if not attempt.proved and attempt.proved_for:
         options = _assume_options(show(formula, ONE_LINE) for formula in attempt.proved_for)
         return [Retry("if a proof for such constants is enough, assume them", options)]
     if attempt.temporal is not None and attempt.temporal.spent:

@@ -13,7 +13,13 @@ from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.modelcheck.results import CheckKind, Status
 from tlaverify.report.answers.rows import explored_summary, model_rows, with_scope
 from tlaverify.report.sizes import describe_sizes
-from tlaverify.search.answers.answer import CheckAnswer, InferReport
+from tlaverify.search.answers.answer import (
+    CheckAnswer,
+    FailedAttempt,
+    InferReport,
+    OpenAttempt,
+    ProvedAttempt,
+)
 
 _MAX_SCOPE: Final = 80
 """A row leaves a longer description of the guesses to its list of assumptions."""
@@ -44,8 +50,9 @@ def success_line(report: InferReport) -> str:
     """The table in one line, for a report whose selected checks all hold."""
     selected = [a for a in report.answers if a.selected]
     proved = sum(a.status is Status.PROVED for a in selected)
-    fixed = dict.fromkeys(size for a in selected if a.attempt for size in a.attempt.fixed_sizes)
-    guesses = dict.fromkeys(guess for a in selected if a.attempt for guess in a.attempt.guesses)
+    proofs = [a.attempt for a in selected if isinstance(a.attempt, ProvedAttempt)]
+    fixed = dict.fromkeys(size for proof in proofs for size in proof.fixed_sizes)
+    guesses = dict.fromkeys(guess for proof in proofs for guess in proof.guesses)
     sizes = describe_sizes([*fixed], [*guesses], "every size")
     text = f"{title(report)}: {plural(len(selected), 'check')} passed, {proved} proved {sizes}"
     if explored := sum(a.is_settled_by_exploration for a in selected):
@@ -63,8 +70,8 @@ def _mention_vacuity(report: InferReport) -> str:
 
 def _assumptions(report: InferReport) -> dict[Term, str]:
     """What the proofs assume, each with its name or with where it comes from."""
-    attempts = (a.attempt for a in report.answers if a.attempt and a.status is Status.PROVED)
-    return {formula: origin for attempt in attempts for origin, formula in attempt.assumptions}
+    proved = (answer for answer in report.answers if answer.status is Status.PROVED)
+    return {formula: origin for answer in proved for origin, formula in answer.assumptions}
 
 
 def summary(answer: CheckAnswer, numbers: Mapping[Term, int] | None = None) -> str:
@@ -78,7 +85,7 @@ def summary(answer: CheckAnswer, numbers: Mapping[Term, int] | None = None) -> s
 
 
 def _summarise_proof(answer: CheckAnswer, numbers: Mapping[Term, int] | None) -> str:
-    assert answer.attempt is not None
+    assert isinstance(answer.attempt, ProvedAttempt)
     formulas = [formula for _, formula in answer.attempt.assumptions]
     names = [show(f, ONE_LINE) for f in formulas]
     if numbers is not None:
@@ -116,9 +123,9 @@ def _no_proof(answer: CheckAnswer) -> str:
         return "; settled by exploration, as the specification has no constants"
     if answer.proof is not None:
         return _proved_as_written(answer)
-    if answer.attempt is not None and answer.attempt.objection:
+    if isinstance(answer.attempt, OpenAttempt) and answer.attempt.objection:
         return f"; not proved: {answer.attempt.objection}"
-    if answer.attempt is not None and answer.attempt.proved_for:
+    if isinstance(answer.attempt, FailedAttempt) and answer.attempt.proved_for:
         return f"; proved only for {', '.join(show(f, ONE_LINE) for f in answer.attempt.proved_for)}"
     needs_proof = answer.check.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY)
     tried = needs_proof and (answer.attempt or answer.finding.coverage.states)
@@ -133,7 +140,7 @@ def _missing(answer: CheckAnswer, separator: str) -> str:
 
 def _remark_on_violation(answer: CheckAnswer) -> str:
     text = ""
-    if answer.attempt is not None and answer.attempt.proved_for:
+    if isinstance(answer.attempt, FailedAttempt) and answer.attempt.proved_for:
         condition = " /\\ ".join(show(formula, ONE_LINE) for formula in answer.attempt.proved_for)
         text += f"; if those constants are not intended, it is proved with ASSUME {condition}"
     return text + _proved_as_written(answer) + _missing(answer, ";")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from enum import Enum
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, ClassVar, Literal, TypeAlias
 
 from msgspec import Struct
 
@@ -21,53 +21,89 @@ if TYPE_CHECKING:  # the search is slow to import, and a violation does not need
     from tlaverify.search.properties.outcome import PropertyOutcome
 
 
-class ProofAttempt(Struct, frozen=True):
-    """The result of the search for a proof of one invariant or temporal property.
+class _Attempt(Struct, frozen=True, kw_only=True):
+    """How far the search for a proof of one invariant or temporal property has come.
 
-    problem      the problem that was searched; None if the search could not begin.
-    outcome      the result of the search; None without a problem.
-    proof        the text of the module with the proof; None unless the proof is complete and its theorem
-                 answers the question (``session.certificate``).
-    objection    why a complete proof does not answer the question.
-    has_begun    false if the budget was spent before the search had a goal to work on.
-    assumptions  what the proof assumes, each with its name, or with ``--assume`` or the configuration's name.
-    violation    a behaviour of a small instance that violates the invariant.
-    refused      why the search could not begin.
-    partial      an unfinished proof, whose open steps are OMITTED; only if the options ask for it.
-    temporal     for a temporal property, its reduction. The first two fields are then about its premises.
-    proved_for   without a proof for every size: orders or values of constants, that give a proof.
-    fixed_sizes  the sizes to which the module or the user limits the proof, such as ``N = 2``.
-    guesses      the assumptions that the user has not stated.
+    problem   the problem that was searched; None if the search ended before it had one.
+    outcome   the result of the search for an inductive invariant; None if there was no such search.
+    temporal  for a temporal property, its reduction. The other two fields are then about its premises.
     """
 
     problem: Problem | None = None
     outcome: Inference | None = None
-    proof: str | None = None
-    objection: str = ""
-    has_begun: bool = True
-    assumptions: tuple[tuple[str, Term], ...] = ()
-    violation: Violation | None = None
-    refused: tuple[Diagnostic, ...] = ()
-    interrupted: bool = False
-    partial: str | None = None
     temporal: PropertyOutcome | None = None
-    proved_for: tuple[Term, ...] = ()
+    interrupted: bool = False
+
+
+class ProvedAttempt(_Attempt, frozen=True, kw_only=True):
+    """A complete proof, whose theorem answers the question (``session.certificate``).
+
+    checked      the proof with the results of its steps.
+    assumptions  what it assumes, each with its name, or with ``--assume`` or the configuration's name.
+    fixed_sizes  the sizes to which the module or the user limits it, such as ``N = 2``.
+    guesses      the assumptions that the user has not stated.
+    """
+
+    checked: Checked
+    assumptions: tuple[tuple[str, Term], ...]
     fixed_sizes: tuple[str, ...] = ()
     guesses: tuple[Term, ...] = ()
 
-    @property
-    def proved(self) -> bool:
-        return self.proof is not None
+    proved: ClassVar[Literal[True]] = True
+    violation: ClassVar[None] = None
 
     @property
-    def checked(self) -> Checked:
-        """The proof with the results of its steps.  Only a ``proved`` attempt is sure to have one."""
-        from tlaverify.search.invariance.outcome import Synthesised
+    def proof(self) -> str:
+        """The text of the module with the proof."""
+        return self.checked.text
 
-        if self.temporal is not None and self.temporal.checked is not None:
-            return self.temporal.checked
-        assert isinstance(self.outcome, Synthesised)
-        return self.outcome.checked
+
+class _Failure(_Attempt, frozen=True, kw_only=True):
+    """There is no proof for every size.  ``proved_for`` has orders or values of constants that give one."""
+
+    proved_for: tuple[Term, ...] = ()
+
+    proved: ClassVar[Literal[False]] = False
+    proof: ClassVar[None] = None
+
+
+class RefutedAttempt(_Failure, frozen=True, kw_only=True):
+    """A behaviour of a small instance violates the invariant or the property."""
+
+    violation: Violation
+
+
+class OpenAttempt(_Failure, frozen=True, kw_only=True):
+    """The search has ended with neither a proof nor a violation.
+
+    assumptions  those of a proof that has open steps, or an objection.
+    objection    why a complete proof does not answer the question.
+    partial      an unfinished proof, whose open steps are OMITTED; only if the options ask for it.
+    """
+
+    assumptions: tuple[tuple[str, Term], ...] = ()
+    objection: str = ""
+    partial: str | None = None
+
+    violation: ClassVar[None] = None
+
+
+class RefusedAttempt(_Failure, frozen=True, kw_only=True):
+    """The search cannot treat the input, for these reasons."""
+
+    reasons: tuple[Diagnostic, ...]
+
+    violation: ClassVar[None] = None
+
+
+class UnstartedAttempt(_Failure, frozen=True, kw_only=True):
+    """The budget was spent before the search had a goal to work on."""
+
+    violation: ClassVar[None] = None
+
+
+FailedAttempt: TypeAlias = RefutedAttempt | OpenAttempt | RefusedAttempt | UnstartedAttempt
+ProofAttempt: TypeAlias = ProvedAttempt | FailedAttempt
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,6 +124,11 @@ class CheckAnswer(ModelAnswer):
         """The behaviour that violates the check, if possible a certain one of the TLC model."""
         both = (self.finding.violation, self.attempt.violation if self.attempt else None)
         return max((v for v in both if v is not None), key=lambda v: v.certain, default=None)
+
+    @property
+    def assumptions(self) -> tuple[tuple[str, Term], ...]:
+        """What the proof assumes, even if it is unfinished."""
+        return self.attempt.assumptions if isinstance(self.attempt, ProvedAttempt | OpenAttempt) else ()
 
     @property
     def is_settled_by_exploration(self) -> bool:
@@ -128,7 +169,7 @@ class InferReport(Struct, frozen=True):
     unfinished: tuple[tuple[str, str], ...] = ()
 
     @property
-    def proofs(self) -> dict[str, ProofAttempt]:
+    def proofs(self) -> dict[str, ProvedAttempt]:
         """The attempts that have a proof, by the names of their checks."""
         return {a.check.name: a.attempt for a in self.answers if a.attempt and a.attempt.proved}
 

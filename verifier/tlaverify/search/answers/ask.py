@@ -27,7 +27,15 @@ from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.search.answers.answer import ProofAttempt
+from tlaverify.search.answers.answer import (
+    OpenAttempt,
+    ProofAttempt,
+    ProvedAttempt,
+    RefusedAttempt,
+    RefutedAttempt,
+    UnstartedAttempt,
+)
+from tlaverify.search.invariance.checked import Checked
 from tlaverify.search.invariance.model_graph import ModelGraph
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
 from tlaverify.search.invariance.partial_proof import write_partial_proof
@@ -79,7 +87,7 @@ class InvariantSearch(Struct, dict=True):
 
         def conclude(problem: Problem, outcome: Inference) -> ProofAttempt:
             attempt = self._certify(formula, replace(problem, title=name), outcome)
-            if self.partial and is_open(outcome):
+            if self.partial and isinstance(attempt, OpenAttempt) and is_open(outcome):
                 return replace(attempt, partial=write_partial_proof(outcome))
             return attempt
 
@@ -88,11 +96,11 @@ class InvariantSearch(Struct, dict=True):
             problem, outcome = self.search(goal, budget, true_in_model, progress, assumed)
             return finish(lambda: conclude(problem, outcome))
         except (NotExplored, NotSearched, *TOO_LARGE) as error:
-            return ProofAttempt(refused=explain_refusal(error))
+            return RefusedAttempt(reasons=explain_refusal(error))
         except KeyboardInterrupt:
-            return ProofAttempt(interrupted=True)
+            return OpenAttempt(interrupted=True)
         except BudgetSpent:
-            return ProofAttempt(has_begun=False)
+            return UnstartedAttempt()
 
     def describe_progress(self, formula: Term) -> str:
         """Where the search for an invariant stands, as a clause; empty if it has not begun."""
@@ -108,23 +116,34 @@ class InvariantSearch(Struct, dict=True):
         """Turn the outcome into a ProofAttempt."""
         if isinstance(outcome, Falsified):
             violation = Violation(outcome.trace, certain=not outcome.trace.given)
-            return ProofAttempt(problem, outcome, violation=violation)
+            return RefutedAttempt(problem=problem, outcome=outcome, violation=violation)
         if isinstance(outcome, Inconclusive):
-            return ProofAttempt(problem, outcome, interrupted=outcome.interrupted)
+            return OpenAttempt(problem=problem, outcome=outcome, interrupted=outcome.interrupted)
         checked = outcome.checked
-        attempt = ProofAttempt(
-            problem,
-            outcome,
+        attempt = OpenAttempt(
+            problem=problem,
+            outcome=outcome,
             assumptions=tuple(problem.list_assumptions(outcome.unused_assumptions)),
             interrupted=outcome.interrupted or checked.interrupted,
         )
-        return attempt if checked.unproved else self.compare_with_question(attempt, builtin("[]", formula))
+        if checked.unproved:
+            return attempt
+        return self.compare_with_question(attempt, checked, builtin("[]", formula))
 
-    def compare_with_question(self, attempt: ProofAttempt, claim: Term) -> ProofAttempt:
+    def compare_with_question(self, attempt: OpenAttempt, checked: Checked, claim: Term) -> ProofAttempt:
         """The attempt with its complete proof, if that shows ``Spec => claim``; else with the objection."""
-        checked, assumed = attempt.checked, [assumption for _, assumption in attempt.assumptions]
+        assumed = [assumption for _, assumption in attempt.assumptions]
         objection = self.context.find_objection(claim, assumed, checked.module, checked.results)
-        return replace(attempt, objection=objection) if objection else replace(attempt, proof=checked.text)
+        if objection:
+            return replace(attempt, objection=objection)
+        return ProvedAttempt(
+            problem=attempt.problem,
+            outcome=attempt.outcome,
+            temporal=attempt.temporal,
+            interrupted=attempt.interrupted,
+            checked=checked,
+            assumptions=attempt.assumptions,
+        )
 
     def search(
         self,

@@ -27,7 +27,7 @@ from tlaverify.kernel.rewrite import canonical, subterms
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.language.semantics.printing import ONE_LINE
-from tlaverify.search.answers.answer import ProofAttempt
+from tlaverify.search.answers.answer import ProvedAttempt
 from tlaverify.search.answers.joined_names import JoinedNames, NameClash, find_fixed_names
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.invariance.proof import InvariantProof
@@ -37,7 +37,7 @@ from tlaverify.search.shortening.steps import check_edits
 
 
 def collect_proofs(
-    proofs: Iterable[tuple[str, ProofAttempt]], simpler: Mapping[Term, Term], abbreviate: bool
+    proofs: Iterable[tuple[str, ProvedAttempt]], simpler: Mapping[Term, Term], abbreviate: bool
 ) -> tuple[WrittenGraph, Outline]:
     """Build the graph and the outline.  ``outline.theorems`` has the order of the proofs.  Raises NameClash.
 
@@ -63,7 +63,7 @@ def collect_proofs(
     return graph, outline
 
 
-def _write_source(attempt: ProofAttempt, abbreviate: bool, names: Mapping[str, str]) -> ProofModule:
+def _write_source(attempt: ProvedAttempt, abbreviate: bool, names: Mapping[str, str]) -> ProofModule:
     """The attempt's module with these names.  The graph replaces its lemmas of cells."""
     source, plan = attempt.checked.source, attempt.temporal.plan if attempt.temporal else None
     if plan is None:
@@ -92,7 +92,7 @@ class _Entry:
         self,
         graph: WrittenGraph,
         outline: Outline,
-        attempt: ProofAttempt,
+        attempt: ProvedAttempt,
         simpler: Mapping[Term, Term],
         joined: JoinedNames,
     ) -> None:
@@ -276,7 +276,7 @@ class _Entry:
                 yield names[reason.lemma], proof.target.name, reason.action
 
 
-def simplify_lemmas(attempts: Iterable[ProofAttempt], trials: CellTrials) -> dict[Term, Term]:
+def simplify_lemmas(attempts: Iterable[ProvedAttempt], trials: CellTrials) -> dict[Term, Term]:
     """The simplified form of each lemma, unless the types are too weak to make it equivalent."""
     found: dict[Term, Term] = {}
     for attempt in attempts:

@@ -31,7 +31,7 @@ from tlaverify.models.modelcheck.results import Check, CheckKind, Status, Violat
 from tlaverify.models.modelcheck.warnings import subscript_problem
 from tlaverify.models.states.constants.sizes import list_fixed_sizes
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.answers.answer import ProofAttempt
+from tlaverify.search.answers.answer import OpenAttempt, ProofAttempt, RefusedAttempt, UnstartedAttempt
 from tlaverify.search.answers.findings import RunFindings
 
 if TYPE_CHECKING:
@@ -164,7 +164,7 @@ class ProofJobs:
         scheduler.run()
         for check in checks:
             if self._known.is_true_in_model(check) and check.formula is not None:
-                self._known.attempts.setdefault(check, ProofAttempt(has_begun=False))
+                self._known.attempts.setdefault(check, UnstartedAttempt())
 
     def release_traces(self) -> None:
         """The model has had its first seconds, so a trace with other constants waits no longer."""
@@ -181,6 +181,8 @@ class ProofJobs:
             from tlaverify.search.answers.narrowing import narrow_check
 
             finding, failed = self._known.get_finding(check), self._known.attempts[check]
+            if failed.proved:
+                return
             with suppress(DiagnosticError):  # a refusal must not replace the reason that is known
                 if attempt := narrow_check(self.search, check, finding, failed, budget):
                     self._record(check, attempt)
@@ -281,7 +283,9 @@ class ProofJobs:
 
         finding, budget = self._known.get_finding(check), self._options.budget
         if self._known.is_unconstrained(check):
-            return ProofAttempt(refused=(Diagnostic("weak-check", subscript_problem(self._subject.system)),))
+            return RefusedAttempt(
+                reasons=(Diagnostic("weak-check", subscript_problem(self._subject.system)),)
+            )
         if check.kind is CheckKind.PROPERTY:
             from tlaverify.search.answers.properties import PropertySearch
 
@@ -289,12 +293,12 @@ class ProofJobs:
         if check.formula is None or finding.status is Status.VIOLATED:
             formula = check.formula or builtin("ENABLED", self._subject.system.next)
             seconds = _BRIEF_SECONDS if check.formula is None else _EXPLANATION_SECONDS
-            attempt = ProofAttempt()
+            attempt: ProofAttempt = OpenAttempt()
             # An error, such as an ASSUME that no small constants satisfy, must not hide a violation.
             ignored = [DiagnosticError] if finding.status is Status.VIOLATED else []
             with limit_seconds(budget * seconds), suppress(*ignored):
                 attempt = self.search.attempt(check.name, formula, budget)
-            return attempt if attempt.proved else ProofAttempt(interrupted=attempt.interrupted)
+            return attempt if attempt.proved else OpenAttempt(interrupted=attempt.interrupted)
         if finding.coverage.states:
             self._listener.progress(f"{check.name} is {finding.phrase}; looking for a proof")
         is_true = partial(self._known.is_true_in_model, check)
@@ -303,7 +307,7 @@ class ProofJobs:
     def _record(self, check: Check, attempt: ProofAttempt) -> None:
         """Keep the result of a search."""
         if attempt.violation is not None and self._known.is_about_other_behaviours(check):
-            attempt = ProofAttempt(interrupted=attempt.interrupted)
+            attempt = OpenAttempt(interrupted=attempt.interrupted)
         if attempt.proved:
             note_progress()
             assumed = [formula for _, formula in attempt.assumptions]

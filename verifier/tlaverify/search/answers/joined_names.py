@@ -12,7 +12,7 @@ from typing import Final
 from tlaverify.check.proofs.draft import ByProof, Draft, StepsProof
 from tlaverify.check.proofs.rename import words_in
 from tlaverify.induction.graph.outline import Outline
-from tlaverify.search.answers.answer import ProofAttempt
+from tlaverify.search.answers.answer import ProvedAttempt
 
 
 class NameClash(Exception):
@@ -38,13 +38,13 @@ class JoinedNames:
         return self._by_content[key], True
 
 
-def find_fixed_names(attempt: ProofAttempt) -> set[str]:
+def find_fixed_names(attempt: ProvedAttempt) -> set[str]:
     """The names of the proof's units that its fixed statements mention."""
     words = {word for text in _list_fixed_statements(attempt) for word in words_in(text)}
     return words.intersection(unit.identifier for unit in attempt.checked.source.units)
 
 
-def _list_fixed_statements(attempt: ProofAttempt) -> Iterator[str]:
+def _list_fixed_statements(attempt: ProvedAttempt) -> Iterator[str]:
     proof, temporal = attempt.checked.proof, attempt.temporal
     for unit in attempt.checked.source.units:
         if proof.outline.is_auxiliary(unit.identifier):

@@ -17,7 +17,7 @@ from tlaverify.models.modelcheck.results import Check, CheckKind, Finding
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.search.answers.answer import ProofAttempt
+from tlaverify.search.answers.answer import FailedAttempt, ProofAttempt, RefutedAttempt
 from tlaverify.search.answers.ask import InvariantSearch
 from tlaverify.search.properties.outcome import PropertyOutcome
 
@@ -30,7 +30,7 @@ _STATES: Final = 2_000
 
 
 def narrow_check(
-    search: InvariantSearch, check: Check, finding: Finding, failed: ProofAttempt, budget: float
+    search: InvariantSearch, check: Check, finding: Finding, failed: FailedAttempt, budget: float
 ) -> ProofAttempt | None:
     """The attempt that replaces the failed one; None if there is nothing to try.  Raises DiagnosticError."""
 
@@ -56,7 +56,7 @@ def narrow_check(
 
 def _narrow_attempt(
     search: InvariantSearch,
-    failed: ProofAttempt,
+    failed: FailedAttempt,
     attempt_with: Callable[[tuple[Term, ...]], ProofAttempt],
     budget: float,
     with_values: bool,
@@ -71,7 +71,8 @@ def _narrow_attempt(
     """
     harmless = search.context.constants.propose(Strength.CHOICE)
     strongest = Strength.VALUE if with_values else Strength.ORDER
-    best, tried = failed, []
+    best: ProofAttempt = failed
+    tried = []
     for strength in (strongest, Strength.ORDER, Strength.CHOICE):
         proposed = search.context.constants.propose(strength)
         assumed = tuple(f for f in proposed if f not in search.context.assumptions)
@@ -80,8 +81,8 @@ def _narrow_attempt(
         tried.append(assumed)
         with limit_seconds(budget * _SECONDS):
             attempt = attempt_with(assumed)
-        used = tuple(formula for _, formula in attempt.assumptions if formula in assumed)
         if attempt.proved:
+            used = tuple(formula for _, formula in attempt.assumptions if formula in assumed)
             best = attempt if set(used) <= set(harmless) else replace(failed, proved_for=used)
         if attempt.interrupted or not attempt.proved:
             return replace(best, interrupted=attempt.interrupted)
@@ -90,12 +91,13 @@ def _narrow_attempt(
 
 def _offer_order(
     search: InvariantSearch,
-    refuted: ProofAttempt,
+    refuted: FailedAttempt,
     attempt_with: Callable[[tuple[Term, ...]], ProofAttempt],
     budget: float,
 ) -> ProofAttempt:
     """Add to a violation with other constants the order under which the property is proved, if it is."""
-    constants, attempt = search.context.constants, refuted
+    constants = search.context.constants
+    attempt: ProofAttempt = refuted
     assumed: tuple[Term, ...] = ()
     with limit_seconds(budget * _SECONDS):
         while attempt.violation is not None:
@@ -104,13 +106,13 @@ def _offer_order(
                 break
             assumed = tuple(dict.fromkeys((*assumed, *more, *constants.propose(Strength.CHOICE))))
             attempt = attempt_with(assumed)
-    used = tuple(formula for _, formula in attempt.assumptions if formula in assumed)
-    return replace(refuted, proved_for=used if attempt.proved else (), interrupted=attempt.interrupted)
+    used = tuple(f for _, f in attempt.assumptions if f in assumed) if attempt.proved else ()
+    return replace(refuted, proved_for=used, interrupted=attempt.interrupted)
 
 
 def _refute_in_other_order(
-    search: InvariantSearch, check: Check, failed: ProofAttempt, budget: float
-) -> ProofAttempt:
+    search: InvariantSearch, check: Check, failed: FailedAttempt, budget: float
+) -> FailedAttempt:
     """Check a temporal property for each way to reverse the order of two of the model's numbers."""
     system = search.context.assume_model()[0]
     examples = system.examples if isinstance(system, SystemWithExamples) else {}
@@ -125,5 +127,5 @@ def _refute_in_other_order(
                 (finding,) = check_small_instances(system, [check], _STATES, instances, only_given=True)
                 violation = finding.violation
                 if violation and violation.certain:
-                    return ProofAttempt(violation=violation, temporal=PropertyOutcome())
+                    return RefutedAttempt(violation=violation, temporal=PropertyOutcome())
     return failed

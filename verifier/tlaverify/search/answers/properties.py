@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import Final
 
-from msgspec import Struct, field
+from msgspec import Struct
 
 from tlaverify.induction.assumptions.consistency import require_consistent
 from tlaverify.induction.assumptions.constants import Strength
@@ -25,7 +25,13 @@ from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.results import Check, Finding, Status, Violation
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.search.answers.answer import ProofAttempt
+from tlaverify.search.answers.answer import (
+    OpenAttempt,
+    ProofAttempt,
+    RefusedAttempt,
+    RefutedAttempt,
+    UnstartedAttempt,
+)
 from tlaverify.search.answers.ask import InvariantSearch, explain_refusal, finish
 from tlaverify.search.invariance.outcome import Falsified, Synthesised, is_open
 from tlaverify.search.invariance.partial_proof import list_open_premises
@@ -56,7 +62,7 @@ class PropertySearch(Struct):
     finding: Finding
     budget: float
     progress: Callable[[str], None]
-    _so_far: ProofAttempt = field(default_factory=lambda: ProofAttempt(has_begun=False))
+    _so_far: ProofAttempt = UnstartedAttempt()
     """What to report if the budget ends now."""
 
     def attempt(self) -> ProofAttempt:
@@ -85,9 +91,9 @@ class PropertySearch(Struct):
                 return self._explain_violation()
             return self._search_proof(assumed)
         except (NotExplored, NotSearched, *TOO_LARGE) as error:
-            return ProofAttempt(refused=explain_refusal(error))
+            return RefusedAttempt(reasons=explain_refusal(error))
         except KeyboardInterrupt:
-            return ProofAttempt(interrupted=True)
+            return OpenAttempt(interrupted=True)
         except BudgetSpent:
             return self._so_far
 
@@ -114,8 +120,10 @@ class PropertySearch(Struct):
             if (found := prove_as_theorem(problem, self._formula, self._context.trials)) is not None:
                 checked, unused = found
                 stated = tuple(problem.list_assumptions(unused))
-                attempt = ProofAttempt(problem, assumptions=stated, temporal=PropertyOutcome(checked=checked))
-                return self.invariants.compare_with_question(attempt, self._formula)
+                attempt = OpenAttempt(
+                    problem=problem, assumptions=stated, temporal=PropertyOutcome(checked=checked)
+                )
+                return self.invariants.compare_with_question(attempt, checked, self._formula)
         return None
 
     @property
@@ -150,15 +158,16 @@ class PropertySearch(Struct):
     def _explain_violation(self) -> ProofAttempt:
         violation = self.finding.violation
         if violation is None or violation.trace.loop is None:
-            return ProofAttempt()
+            return OpenAttempt()
         reducer = self._make_reducer(())
         live = (p for p in reducer.parts if isinstance(p.claim, Liveness) and reducer.reduce(p) is None)
         fairness = dict.fromkeys(f for part in live for f in reducer.find_missing_fairness(part))
-        return ProofAttempt(temporal=PropertyOutcome(fairness=tuple(fairness)))
+        return OpenAttempt(temporal=PropertyOutcome(fairness=tuple(fairness)))
 
     def _search_proof(self, assumed: tuple[Term, ...]) -> ProofAttempt:
-        reducer, mapped, attempt = self._make_reducer(assumed), True, ProofAttempt()
-        self._so_far = ProofAttempt(temporal=PropertyOutcome(spent=self.budget))
+        reducer, mapped = self._make_reducer(assumed), True
+        attempt: ProofAttempt = OpenAttempt()
+        self._so_far = OpenAttempt(temporal=PropertyOutcome(spent=self.budget))
         for _ in range(_MAX_ROUNDS):
             self._context.status("reducing the property to premises")
             reduced = {part: reducer.reduce(part, mapped) for part in reducer.parts}
@@ -175,7 +184,9 @@ class PropertySearch(Struct):
                 repeating = reducer.list_unranked_actions(unranked) if unranked else ()
                 fairness = reducer.find_missing_fairness(unranked) if unranked and violation else ()
                 temporal = PropertyOutcome(parts, unranked, tuple(fairness), repeating=repeating)
-                return ProofAttempt(violation=violation, temporal=temporal)
+                if violation is None:
+                    return OpenAttempt(temporal=temporal)
+                return RefutedAttempt(violation=violation, temporal=temporal)
             attempt = self._prove_from_premises(parts, reducer, assumed)
             if attempt.outcome is None:  # the reducer has a new instance
                 continue
@@ -215,12 +226,15 @@ class PropertySearch(Struct):
         if isinstance(outcome, Falsified):
             seeds = [tuple(state[v] for v in problem.system.variables) for state in outcome.trace.states]
             reducer.graphs.append(StateGraph(outcome.trace.instance, seeds))
-            return ProofAttempt(temporal=PropertyOutcome(parts))
+            return OpenAttempt(temporal=PropertyOutcome(parts))
         if isinstance(outcome, Synthesised) and not outcome.checked.unproved:
             attempt = self._derive_property(problem, outcome, parts, reducer)
             return replace(attempt, interrupted=outcome.interrupted)
-        return ProofAttempt(
-            problem, outcome, interrupted=not is_open(outcome), temporal=PropertyOutcome(parts)
+        return OpenAttempt(
+            problem=problem,
+            outcome=outcome,
+            interrupted=not is_open(outcome),
+            temporal=PropertyOutcome(parts),
         )
 
     def _find_violation(self, reducer: Reducer) -> Violation | None:
@@ -259,7 +273,7 @@ class PropertySearch(Struct):
         places = locate_instantiated_assumptions(system.module)
         stated += [(places.get(f, plan.origin), f) for f in plan.assumed if all(f != g for _, g in stated)]
         temporal = PropertyOutcome(parts, plan=plan, checked=checked)
-        attempt = ProofAttempt(problem, outcome, assumptions=tuple(stated), temporal=temporal)
+        attempt = OpenAttempt(problem=problem, outcome=outcome, assumptions=tuple(stated), temporal=temporal)
         if checked.unproved:
             goals = (
                 o.goal for o, r in zip(checked.obligations, checked.results, strict=True) if not r.proved
@@ -267,7 +281,7 @@ class PropertySearch(Struct):
             open_ = any(isinstance(c, Apply) and c.op == IS_FINITE for goal in goals for c in conjuncts(goal))
             unsaid = tuple(f.args[0] for f in finite if open_ and f not in (*given, *system.assumed))
             return replace(attempt, temporal=replace(temporal, finite=unsaid))
-        return finish(lambda: self.invariants.compare_with_question(attempt, self._formula))
+        return finish(lambda: self.invariants.compare_with_question(attempt, checked, self._formula))
 
 
 def _list_finite_constants(parts: Sequence[Reduced], reducer: Reducer) -> list[Apply]:

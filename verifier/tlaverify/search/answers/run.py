@@ -30,7 +30,7 @@ from tlaverify.models.modelcheck.results import (
     Finding,
     Status,
 )
-from tlaverify.search.answers.answer import CheckAnswer, InferReport
+from tlaverify.search.answers.answer import CheckAnswer, InferReport, RefusedAttempt, RefutedAttempt
 from tlaverify.search.answers.findings import RunFindings
 from tlaverify.search.answers.jobs import EAGER_SECONDS, SECONDS_BEFORE_PASSING, ProofJobs
 from tlaverify.search.answers.options import InferOptions, Listener
@@ -169,7 +169,8 @@ class _Session:
             return False
         from tlaverify.search.answers.errors import excludes_errors
 
-        graphs = (known.attempts[check].checked.proof.graph for check in checks)
+        attempts = (known.attempts[check] for check in checks)
+        graphs = (attempt.checked.proof.graph for attempt in attempts if attempt.proved)
         proved = dict.fromkeys(row.formula for graph in graphs for row in graph.rows.values())
         formulas = [check.formula for check in checks if check.formula]
         return excludes_errors(known.exploration, proved, formulas, self._prover.pool)
@@ -184,7 +185,7 @@ class _Session:
                 if not paced.advance(limit, seconds):
                     break
             limit = paced.limit
-        if any(attempt.violation is not None or attempt.refused for attempt in self._known.attempts.values()):
+        if any(isinstance(a, RefutedAttempt | RefusedAttempt) for a in self._known.attempts.values()):
             exploration.explore_unreduced(min(_UNREDUCED_STATES, limit))
         exploration.finish(limit, self._known.proofs)
         self._known.warn(paced.list_notes() if limit < self._known.max_states else ())

@@ -29,7 +29,7 @@ from tlaverify.models.modelcheck.results import CheckKind, Finding, Status
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.obligations.generate import ProofContext
-from tlaverify.search.answers.answer import ProofAttempt
+from tlaverify.search.answers.answer import OpenAttempt, ProofAttempt
 from tlaverify.search.answers.ask import InvariantSearch
 from tlaverify.search.answers.properties import PropertySearch
 from tlaverify.search.properties.proof.module import build_property_proof
@@ -155,7 +155,7 @@ def _run_within_budget(search: Callable[[], ProofAttempt], budget: float) -> Pro
     scheduler = Scheduler(_BUDGET_SHARE * budget)
     scheduler.add(ScheduledJob(lambda: attempts.append(search()), shares="lemmas"))
     scheduler.run()
-    return next(iter(attempts), ProofAttempt())
+    return next(iter(attempts), OpenAttempt())
 
 
 def _adds_names(library: str, theorem: ProofContext) -> bool:

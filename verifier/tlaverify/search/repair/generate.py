@@ -26,7 +26,7 @@ from tlaverify.kernel.term import Term, builtin
 from tlaverify.language.syntax import ast
 from tlaverify.models.modelcheck.results import CheckKind
 from tlaverify.models.states.tlc.find import toolbox_specification
-from tlaverify.search.answers.answer import InferReport, ProofAttempt
+from tlaverify.search.answers.answer import InferReport, ProvedAttempt
 from tlaverify.search.answers.collect import collect_proofs, simplify_lemmas
 from tlaverify.search.answers.joined_names import NameClash
 from tlaverify.search.invariance.checked import check_module
@@ -105,7 +105,7 @@ def _add_header(bench: Workbench, version: Version, recipe: Recipe) -> Version:
 
 
 def write_single_proof(
-    report: InferReport, name: str, attempt: ProofAttempt, workspace: Workspace, prover: Prover
+    report: InferReport, name: str, attempt: ProvedAttempt, workspace: Workspace, prover: Prover
 ) -> str:
     """A module with just this proof of the named check, from which a repair can take lemmas and steps."""
     module = attempt.checked.module
@@ -115,8 +115,8 @@ def write_single_proof(
 
 
 def prove_without(
-    attempt: ProofAttempt, assumptions: Sequence[Term], workspace: Workspace, prover: Prover
-) -> ProofAttempt | None:
+    attempt: ProvedAttempt, assumptions: Sequence[Term], workspace: Workspace, prover: Prover
+) -> ProvedAttempt | None:
     """The same proof of an invariant without these assumptions; None if a step needs them.
 
     A search has little time to test which assumptions it has used.  Raises KeyboardInterrupt.
@@ -136,11 +136,11 @@ def prove_without(
         return None
     kept = tuple((origin, f) for origin, f in attempt.assumptions if f not in checked.unused_assumptions)
     outcome = replace(attempt.outcome, checked=checked)
-    return replace(attempt, outcome=outcome, proof=checked.text, assumptions=kept)
+    return replace(attempt, outcome=outcome, checked=checked, assumptions=kept)
 
 
 def _write_from_graph(
-    bench: Workbench, report: InferReport, proofs: Mapping[str, ProofAttempt], recipe: Recipe | None
+    bench: Workbench, report: InferReport, proofs: Mapping[str, ProvedAttempt], recipe: Recipe | None
 ) -> GeneratedModule | None:
     """The most readable module that is fully proved and has the theorem of each proof; None if there is none.
 
@@ -191,7 +191,7 @@ def _shorten(
     outline.lists_actions_once = is_final
 
 
-def _append_proofs(bench: Workbench, proofs: Mapping[str, ProofAttempt]) -> Version:
+def _append_proofs(bench: Workbench, proofs: Mapping[str, ProvedAttempt]) -> Version:
     """Keep the steps exactly as the searches have proved them."""
     first, *others = proofs
     version = bench.read(proofs[first].checked.text)
@@ -202,7 +202,7 @@ def _append_proofs(bench: Workbench, proofs: Mapping[str, ProofAttempt]) -> Vers
 
 
 def _proves_all(
-    bench: Workbench, version: Version, report: InferReport, proofs: Mapping[str, ProofAttempt]
+    bench: Workbench, version: Version, report: InferReport, proofs: Mapping[str, ProvedAttempt]
 ) -> bool:
     """Whether each step is proved, and the certificate finds each proof's theorem and no new ASSUME."""
     if not version.readable or version.errors:

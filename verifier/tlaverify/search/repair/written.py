@@ -13,7 +13,7 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.language.syntax import ast
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.answers.answer import InferReport, ProofAttempt
+from tlaverify.search.answers.answer import InferReport, ProvedAttempt
 from tlaverify.search.invariance.outcome import ProofSummary, Synthesised, UsedLemma
 from tlaverify.search.repair.generate import GeneratedModule, find_theorem
 from tlaverify.search.repair.protected import digest
@@ -30,7 +30,7 @@ def describe_written(
         return report
     results = tuple(map(bench.get_result, version.obligations))
 
-    def describe(name: str, attempt: ProofAttempt) -> ProofAttempt:
+    def describe(name: str, attempt: ProvedAttempt) -> ProvedAttempt:
         theorem = find_theorem(version, report, name)
         assert theorem is not None  # the certificate has found it
         support = _find_support(version, theorem)
@@ -47,7 +47,7 @@ def describe_written(
             )
             outcome = replace(outcome, checked=checked, written=summary)
         temporal = temporal and replace(temporal, checked=checked)
-        return replace(attempt, outcome=outcome, temporal=temporal, proof=text, assumptions=assumptions)
+        return replace(attempt, outcome=outcome, temporal=temporal, checked=checked, assumptions=assumptions)
 
     answers = (
         replace(a, attempt=describe(a.check.name, a.attempt)) if a.attempt and a.attempt.proved else a
@@ -63,7 +63,7 @@ def _find_support(version: Version, theorem: ast.Theorem) -> set[str]:
 
 
 def _list_assumptions(
-    report: InferReport, attempt: ProofAttempt, version: Version, support: Set[str]
+    report: InferReport, attempt: ProvedAttempt, version: Version, support: Set[str]
 ) -> tuple[tuple[str, Term], ...]:
     """The assumptions that the user has stated, and the added ones on which the theorem rests."""
     module = version.module

@@ -27,7 +27,7 @@ from tlaverify.language.syntax.source import source_of
 from tlaverify.models.modelcheck.results import CheckKind, Status
 from tlaverify.models.states.tlc.find import configurations_of, toolbox_specification
 from tlaverify.models.systems.read import implication, read_claim, read_system
-from tlaverify.search.answers.answer import InferReport
+from tlaverify.search.answers.answer import InferReport, OpenAttempt
 
 if TYPE_CHECKING:
     from tlaverify.check.ledger.model import QuestionPart
@@ -204,9 +204,10 @@ def write_proofs(
 def write_partial_proofs(report: InferReport, file: Path, console: Console) -> None:
     """Write each unfinished proof to a module of its own, so that no finished proof is replaced."""
     for answer in report.answers:
-        if answer.attempt is not None and answer.attempt.partial and answer.status is not Status.VIOLATED:
+        attempt = answer.attempt
+        if isinstance(attempt, OpenAttempt) and attempt.partial and answer.status is not Status.VIOLATED:
             name = re.sub(r"\W", "_", f"{file.stem}_{answer.check.name}")
-            head, _, rest = answer.attempt.partial.partition("\n")
+            head, _, rest = attempt.partial.partition("\n")
             own = file.with_name(f"{name}.tla")
             try:
                 write_generated(own, f"{head.replace(f'MODULE {file.stem}', f'MODULE {name}')}\n{rest}")
