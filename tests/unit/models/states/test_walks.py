@@ -1,4 +1,4 @@
-"""Random walks end, however fast the number of successors grows."""
+"""Random walks reach rare actions, and end however fast the number of successors grows."""
 
 from __future__ import annotations
 
@@ -17,6 +17,16 @@ Next == sent' = sent + 1 /\ sent < 16 /\ known' \in SUBSET (1..sent)
 Spec == Init /\ [][Next]_<<sent, known>>
 ====
 """
+DICE = r"""---- MODULE Dice ----
+EXTENDS Naturals
+VARIABLES face, laps
+Init == face = 1 /\ laps = 0
+Roll == face' \in 1..1000 /\ UNCHANGED laps
+Lap == laps' = laps + 1 /\ UNCHANGED face
+Never == face = 0 /\ laps' = 0 /\ UNCHANGED face
+Next == Never \/ Roll \/ Lap
+====
+"""
 
 
 def test_a_walk_ends_where_the_successors_keep_doubling(tmp_path: Path) -> None:
@@ -25,3 +35,11 @@ def test_a_walk_ends_where_the_successors_keep_doubling(tmp_path: Path) -> None:
     instance = Instance(read_system(load_module(tmp_path / "Gossip.tla").main), {})
     states = spread(instance, 24, lambda _: True)
     assert max(sent for sent, _ in states) == 13  # this state has 8,192 successors
+
+
+def test_a_walk_takes_a_rare_action_and_passes_over_disabled_ones(tmp_path: Path) -> None:
+    (tmp_path / "Dice.tla").write_text(DICE, encoding="utf-8")
+    instance = Instance(read_system(load_module(tmp_path / "Dice.tla").main), {})
+    states = spread(instance, 40, lambda _: True)
+    assert len(states) >= 40
+    assert max(laps for _, laps in states) >= 5  # only one of 1,000 successors begins a new lap
