@@ -33,9 +33,11 @@ def check_property(plan: PropertyPlan, checker: CellTrials) -> tuple[PropertyPla
     Raises NotSearched if the text of the proof is invalid, and KeyboardInterrupt.
     """
     # With a small share of each pass, a step fails in several before one proves it.
-    hard = {result.step for result in _check(plan, checker, FIRST_PASSES).unproved}
-    first = _check(plan, checker, _FIRST_EFFORT)
-    plan = _drop_failed(plan, (r for r in first.unproved if not is_cut_short(r)))
+    failed = _check(plan, checker, FIRST_PASSES).unproved
+    hard = {result.step for result in failed}
+    if not all(map(is_cut_short, failed)):  # a step that has run out of resources would do so again
+        first = _check(plan, checker, _FIRST_EFFORT)
+        plan = _drop_failed(plan, (r for r in first.unproved if not is_cut_short(r)))
     checked = _check(plan, checker)
     if (shorter := _drop_failed(plan, checked.unproved)).exact != plan.exact:
         plan, checked = shorter, _check(shorter, checker)
@@ -53,8 +55,11 @@ def _drop_assumptions(
 ) -> tuple[PropertyPlan, Checked]:
     """Drop the assumptions that a complete proof does not need.  If the budget ends, the others stay.
 
-    hard  the steps that the first passes did not prove.  Further trials would mostly fail at them.
+    hard  the steps that the first passes did not prove.  If one cites an assumption, each trial would fail.
     """
+    cited = (h.statement for o in checked.obligations if o.step in hard for h in o.hypotheses)
+    if not plan.assumed or any(statement in plan.assumed for statement in cited):
+        return plan, checked
     note_progress()  # the proof is complete, so this search gets a new patience
 
     def keep_only(assumed: list[Term]) -> bool:
@@ -65,7 +70,7 @@ def _drop_assumptions(
         return not again.unproved
 
     with suppress(BudgetSpent):
-        if plan.assumed and not keep_only([]) and hard.isdisjoint(r.step for r in checked.results):
+        if not keep_only([]):
             shrink(plan.assumed, keep_only)
     return plan, checked
 
