@@ -49,6 +49,8 @@ _MAX_TURNS: Final = 5
 
 Most protocols need fewer rounds than the first turn has.
 """
+_LEAST_SECONDS: Final = 2.0
+"""The nominal seconds that a late learner still gets.  Its samples often cost more than its rounds."""
 _LARGE_CIRCUIT: Final = 20_000
 """With more gates than this, one round takes seconds, so the other goals' proofs go first."""
 
@@ -149,9 +151,14 @@ def _search_variant(
         run.syntheses[key] = _start(run, strategy, run.variants[variant])
         if run.syntheses[key] and strategy.reported:
             _require_assumptions(run.problem)
-    if (synthesis := run.syntheses.get(key)) is None or is_late():
+    if (synthesis := run.syntheses.get(key)) is None:
         return
-    if (failure := (yield from propose_learned(run, synthesis, rounds, is_late))) is None:
+    earliest = get_seconds_spent() + _LEAST_SECONDS
+
+    def must_pause() -> bool:
+        return is_late() and get_seconds_spent() > earliest
+
+    if (failure := (yield from propose_learned(run, synthesis, rounds, must_pause))) is None:
         return  # a later turn resumes it
 
     run.syntheses[key] = None
