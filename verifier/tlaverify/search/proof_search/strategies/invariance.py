@@ -27,11 +27,9 @@ from tlaverify.search.proof_search.strategies.generalise import (
     guess_shrinking,
 )
 from tlaverify.search.proof_search.strategies.strengthen import (
+    InvarianceGoal,
     add_primed,
-    close_under_steps,
-    find_support,
     list_predicates_in_scope,
-    select_inductive_predicates,
 )
 
 _FAILED_LEAF: Final = OpenLeaf(tried=True)
@@ -60,6 +58,7 @@ def prove_invariance(problem: Subgoal) -> Iterator[StepsProof]:
     if (claim := problem.read_claim()) is None:
         return
     known, states = list_known_invariants(problem, claim), problem.select_states(claim.always)
+    goal = InvarianceGoal(problem, claim, known, states)
     if not claim.always and not problem.select_states(claim.other):
         return
     if len(states) < len(claim.always) and not claim.steps:
@@ -67,26 +66,23 @@ def prove_invariance(problem: Subgoal) -> Iterator[StepsProof]:
     if states and known:
         implied = problem.prove_implication((), known, conjunction(states))
         if implied.is_proved:
-            yield number_steps([implied, *_write_other_conclusions(problem, claim, known)])
+            yield number_steps([implied, *_write_other_conclusions(goal, known)])
             return
     if not claim.steps:
         return
-    others = [*_write_other_conclusions(problem, claim, known)]
-    own_steps = [*_write_induction(problem, claim, known, states, quickly=True)]
+    others = [*_write_other_conclusions(goal, known)]
+    own_steps = [*_write_induction(goal, states, quickly=True)]
     best = plain = [*own_steps, *others]
-    extras = _list_extra_predicates(problem, claim, states) if _count_failed(best) else ()
+    extras = _list_extra_predicates(goal) if _count_failed(best) else ()
     for number, (share, more) in enumerate(extras):
         stronger: list[DraftStep] = []
         if number == 1 and len(states) == len(claim.always):
-            yield from _prove_from_guesses(problem, claim, known, states)
-        if number == 1 and (written := _prove_from_tested_predicates(problem, claim, known, states)):
+            yield from _prove_from_guesses(goal)
+        if number == 1 and (written := _prove_from_tested_predicates(goal)):
             yield number_steps(written)
         with problem.prover.limit_share(share), suppress(OutOfBudget):
-            own = select_inductive_predicates(problem, claim, known, states, more, quickly=number == 0)
-            if own:
-                stronger = _prove_from_module_predicates(
-                    problem, claim, known, states, own, most=_count_failed(best)
-                )
+            if own := goal.select_inductive_predicates(more, quickly=number == 0):
+                stronger = _prove_from_module_predicates(goal, own, most=_count_failed(best))
         if stronger and _count_failed(stronger) < _count_failed(best):
             best = stronger
         if not _count_failed(best):
@@ -94,49 +90,42 @@ def prove_invariance(problem: Subgoal) -> Iterator[StepsProof]:
     found = best if best is not plain else None
     if _count_failed(best) and _count_failed(own_steps) and not _has_lemmas(problem):  # now with long queries
         with suppress(OutOfBudget):
-            plain = [*_write_induction(problem, claim, known, states), *others]
+            plain = [*_write_induction(goal, states), *others]
     if found is not None and (not _count_failed(found) or _count_failed(plain)):
         yield number_steps(found)
     yield number_steps(plain)
 
 
-def _prove_from_guesses(
-    problem: Subgoal, claim: TemporalGoal, known: Sequence[Term], states: Sequence[Term]
-) -> Iterator[StepsProof]:
+def _prove_from_guesses(goal: InvarianceGoal) -> Iterator[StepsProof]:
     """Try cheap guesses with short queries, before any guess gets a long one."""
     whole: Sequence[Term] = ()
-    with problem.prover.limit_share(_GUESSES_SHARE), suppress(OutOfBudget):
-        groups = (g for g in _list_guesses(problem, claim, states) if g.types.facts or g.lemmas)
-        whole = next(filter(None, (find_support(problem, claim, known, states, g) for g in groups)), ())
+    with goal.problem.prover.limit_share(_GUESSES_SHARE), suppress(OutOfBudget):
+        guesses = (g for g in _list_guesses(goal) if g.types.facts or g.lemmas)
+        whole = next(filter(None, map(goal.find_support, guesses)), ())
     if whole:
-        steps = [*_write_induction(problem, claim, known, whole)]
-        steps += _write_other_conclusions(problem, claim, (*known, conjunction(whole)))
+        steps = [*_write_induction(goal, whole)]
+        steps += _write_other_conclusions(goal, (*goal.known, conjunction(whole)))
         if not _count_failed(steps):
-            steps = _add_invariance_step(problem, claim, steps, whole)
-            yield number_steps(name_invariant(problem, steps, whole))
+            steps = _add_invariance_step(goal, steps, whole)
+            yield number_steps(name_invariant(goal.problem, steps, whole))
 
 
-def _list_guesses(
-    problem: Subgoal, claim: TemporalGoal, states: Sequence[Term]
-) -> Iterator[GuessedInvariant]:
-    inferred, definitions = problem.inferred, problem.definitions
-    yield GuessedInvariant(inferred.choose_domains(states))
-    initially = claim.list_initial_premises(definitions)
-    for conserved in guess_conserved(states, initially, definitions):
-        types = inferred.choose_types([*states, conserved])
+def _list_guesses(goal: InvarianceGoal) -> Iterator[GuessedInvariant]:
+    inferred, definitions, initially = goal.problem.inferred, goal.problem.definitions, goal.initially
+    yield GuessedInvariant(inferred.choose_domains(goal.states))
+    for conserved in guess_conserved(goal.states, initially, definitions):
+        types = inferred.choose_types([*goal.states, conserved])
         yield GuessedInvariant(types, [*guess_shrinking(types.formulas, initially, definitions), conserved])
-    yield from inferred.guess_in_slices(claim.always)
+    yield from inferred.guess_in_slices(goal.claim.always)
 
 
-def _prove_from_tested_predicates(
-    problem: Subgoal, claim: TemporalGoal, known: Sequence[Term], states: Sequence[Term]
-) -> list[DraftStep]:
+def _prove_from_tested_predicates(goal: InvarianceGoal) -> list[DraftStep]:
     """Build a proof from module predicates that are inductive in small instances; empty if there are none.
 
     The steps are likely to hold, so they may stay open for other strategies.
     """
-    definitions = problem.definitions
-    if not (written := problem.inferred.select_written(claim.always)):
+    problem, known, states, definitions = goal.problem, goal.known, goal.states, goal.problem.definitions
+    if not (written := problem.inferred.select_written(goal.claim.always)):
         return []
     own = [p for p in written[1:] if p not in known and p in list_predicates_in_scope(problem)]
     typed = (t for p in (*known, *own, *states) for t in all_conjuncts(p, definitions))
@@ -145,22 +134,20 @@ def _prove_from_tested_predicates(
         own.insert(0, written[0])
     implied = bool(own and states) and all(problem.hold((*known, *own), [conjunction(states)]))
     whole = own if implied else [*own, *states]
-    steps = [*_write_induction(problem, claim, known, whole)]
+    steps = [*_write_induction(goal, whole)]
     steps += [problem.prove_implication(whole, known, conjunction(states))] if implied else []
-    steps += _write_other_conclusions(problem, claim, (*known, conjunction(whole)))
+    steps += _write_other_conclusions(goal, (*known, conjunction(whole)))
     return name_invariant(problem, steps, whole)
 
 
-def _list_extra_predicates(
-    problem: Subgoal, claim: TemporalGoal, states: Sequence[Term]
-) -> Iterator[tuple[float, tuple[Term, ...]]]:
+def _list_extra_predicates(goal: InvarianceGoal) -> Iterator[tuple[float, tuple[Term, ...]]]:
     """Yield groups of extra predicates to try, each with a cumulative share of the budget."""
     yield _STRENGTHENING_SHARES[0], ()  # with short queries
     yield _STRENGTHENING_SHARES[0], ()
-    if claim.always and problem.inferred.types:
-        yield _STRENGTHENING_SHARES[1], problem.inferred.types
-        for results in generalise_goals(states, claim.steps, problem.definitions):
-            yield _STRENGTHENING_SHARES[1], (*problem.inferred.types, *results)
+    if goal.claim.always and (types := goal.problem.inferred.types):
+        yield _STRENGTHENING_SHARES[1], types
+        for results in generalise_goals(goal.states, goal.claim.steps, goal.problem.definitions):
+            yield _STRENGTHENING_SHARES[1], (*types, *results)
 
 
 def _count_failed(steps: Sequence[DraftStep]) -> int:
@@ -169,11 +156,7 @@ def _count_failed(steps: Sequence[DraftStep]) -> int:
 
 
 def _write_induction(
-    problem: Subgoal,
-    claim: TemporalGoal,
-    known: Sequence[Term],
-    predicates: Sequence[Term],
-    quickly: bool = False,
+    goal: InvarianceGoal, predicates: Sequence[Term], quickly: bool = False
 ) -> Iterator[DraftStep]:
     """Two steps: the conjunction of the predicates holds initially, and every step preserves it.
 
@@ -181,9 +164,9 @@ def _write_induction(
     """
     if not predicates:
         return
-    whole, always = conjunction(predicates), add_primed(known)
-    yield problem.prove_implication(claim.list_initial_premises(problem.definitions), known, whole)
-    given, after = (*predicates, *claim.steps), builtin("'", whole)
+    problem, whole, always = goal.problem, conjunction(predicates), add_primed(goal.known)
+    yield problem.prove_implication(goal.initially, goal.known, whole)
+    given, after = (*predicates, *goal.claim.steps), builtin("'", whole)
     if not quickly or _has_lemmas(problem) or all(problem.hold((*given, *always), [after], quickly=True)):
         yield problem.prove_implication(given, always, after)
     else:
@@ -196,15 +179,13 @@ def _has_lemmas(problem: Subgoal) -> bool:
     return any(f.level is Level.ACTION and not f.assumed for f in problem.facts)
 
 
-def _write_other_conclusions(
-    problem: Subgoal, claim: TemporalGoal, known: Sequence[Term]
-) -> Iterator[DraftStep]:
+def _write_other_conclusions(goal: InvarianceGoal, known: Sequence[Term]) -> Iterator[DraftStep]:
     """Steps for the other conclusions: about the initial state, about all steps, and about liveness."""
-    definitions = problem.definitions
+    problem, claim = goal.problem, goal.claim
     now = problem.select_states(claim.other)
-    actions = [p for p in claim.always if level_of(p, definitions) > Level.STATE]
+    actions = [p for p in claim.always if level_of(p, problem.definitions) > Level.STATE]
     if now:
-        yield problem.prove_implication(claim.list_initial_premises(definitions), known, conjunction(now))
+        yield problem.prove_implication(goal.initially, known, conjunction(now))
     if actions:
         step = problem.prove_implication(claim.steps, add_primed(known), conjunction(actions))
         if not step.is_proved:  # leave out the primed invariants: they often follow, and make queries longer
@@ -216,20 +197,13 @@ def _write_other_conclusions(
             yield problem.write_step("", build_implication(claim.assumed, later))
 
 
-def _prove_from_module_predicates(
-    problem: Subgoal,
-    claim: TemporalGoal,
-    known: Sequence[Term],
-    states: Sequence[Term],
-    own: Sequence[Term],
-    most: int,
-) -> list[DraftStep]:
+def _prove_from_module_predicates(goal: InvarianceGoal, own: Sequence[Term], most: int) -> list[DraftStep]:
     """Build a proof from inductive predicates of the module, proving the predicates that it uses.
 
     most  return no steps unless the proof has fewer open steps than this.
     """
-    every = (*known, *own)
-    steps = list(_write_other_conclusions(problem, claim, every))
+    problem, states, every = goal.problem, goal.states, (*goal.known, *own)
+    steps = list(_write_other_conclusions(goal, every))
     wanted: list[Term] = []
     if states:  # simplest if the other predicates imply the goal
         others, inductive = tuple(p for p in every if p not in states), any(p in own for p in states)
@@ -247,17 +221,17 @@ def _prove_from_module_predicates(
     wanted += [p for p in own if p not in wanted and (p in used or builtin("'", p) in used)]
     if not wanted:
         return steps
-    closed_ = close_under_steps(problem, claim, known, own, wanted)
-    return name_invariant(problem, [*_write_induction(problem, claim, known, closed_), *steps], closed_)
+    closed_ = goal.close_under_steps(own, wanted)
+    return name_invariant(problem, [*_write_induction(goal, closed_), *steps], closed_)
 
 
 def _add_invariance_step(
-    problem: Subgoal, claim: TemporalGoal, steps: list[DraftStep], whole: Sequence[Term]
+    goal: InvarianceGoal, steps: list[DraftStep], whole: Sequence[Term]
 ) -> list[DraftStep]:
     """Insert ``Spec => []Inv`` before the liveness steps, whose proofs may need it."""
     later = [s for s in steps if not s.is_proved]
-    always = build_implication(claim.assumed, builtin("[]", conjunction(whole)))
-    first = [replace(problem.write_step("", always), formula=always)] if later else []
+    always = build_implication(goal.claim.assumed, builtin("[]", conjunction(whole)))
+    first = [replace(goal.problem.write_step("", always), formula=always)] if later else []
     return [*(s for s in steps if s.is_proved), *first, *later]
 
 

@@ -10,6 +10,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
+from msgspec import Struct
+
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.term import Level, Term, builtin, conjunction, ref
 from tlaverify.language.semantics.scope import Defined
@@ -36,63 +38,72 @@ def add_primed(predicates: Sequence[Term]) -> tuple[Term, ...]:
     return (*predicates, *(builtin("'", p) for p in predicates))
 
 
-def select_inductive_predicates(
-    problem: Subgoal,
-    claim: TemporalGoal,
-    known: Sequence[Term],
-    goals: Sequence[Term],
-    more: Sequence[Term] = (),
-    quickly: bool = False,
-) -> list[Term]:
-    """The largest inductive subset of ``goals``, ``more`` and the module's predicates.
+class InvarianceGoal(Struct, frozen=True):
+    """The ``claim`` of a ``problem``, which is to be proved by induction.
 
-    known    predicates that always hold.
-    quickly  give each predicate one short query.
+    known   the state predicates that theorems show to hold always.
+    states  the state predicates that are claimed to hold always.
     """
-    definitions = problem.definitions
-    initially = claim.list_initial_premises(definitions)
-    covered = {part for p in (*known, *initially, *goals) for part in all_conjuncts(p, definitions)}
-    new = (p for p in list_predicates_in_scope(problem) if p not in covered)
-    own = [p for p in new if not covered.issuperset(all_conjuncts(p, definitions))]
-    further = [*own[-_MAX_PREDICATES:], *(predicate for predicate in more if predicate not in own)]
-    left = [*goals, *further] if further else []
 
-    def find_failing(kept: list[Term]) -> set[Term]:
-        after = {p: builtin("'", p) for p in kept}
-        return set(kept).difference(
-            _select_preserved(problem, (*kept, *claim.steps, *add_primed(known)), after, quickly)
-        )
+    problem: Subgoal
+    claim: TemporalGoal
+    known: tuple[Term, ...]
+    states: list[Term]
 
-    return houdini(
-        _select_preserved(problem, (*initially, *known), {p: p for p in left}, quickly), find_failing
-    )
+    @property
+    def initially(self) -> tuple[Term, ...]:
+        return self.claim.list_initial_premises(self.problem.definitions)
 
+    def select_inductive_predicates(self, more: Sequence[Term], quickly: bool) -> list[Term]:
+        """The largest inductive subset of ``states``, ``more`` and the module's predicates.
 
-def find_support(
-    problem: Subgoal,
-    claim: TemporalGoal,
-    known: Sequence[Term],
-    goals: Sequence[Term],
-    guess: GuessedInvariant,
-) -> list[Term]:
-    """The goals with the parts of the guess that make them inductive, by short queries; empty if none do."""
-    initially = (*claim.list_initial_premises(problem.definitions), *known)
-    types, lemmas = guess.types, [lemma for lemma in guess.lemmas if lemma not in goals]
+        quickly  give each predicate one short query.
+        """
+        problem, definitions = self.problem, self.problem.definitions
+        initially = (*self.initially, *self.known)
+        covered = {part for p in (*initially, *self.states) for part in all_conjuncts(p, definitions)}
+        new = (p for p in list_predicates_in_scope(problem) if p not in covered)
+        own = [p for p in new if not covered.issuperset(all_conjuncts(p, definitions))]
+        further = [*own[-_MAX_PREDICATES:], *(predicate for predicate in more if predicate not in own)]
+        left = [*self.states, *further] if further else []
 
-    def is_kept(wanted: Sequence[Term], given: Sequence[Term]) -> bool:
-        after = builtin("'", conjunction(wanted))
-        return all(problem.hold((*given, *goals, *claim.steps, *add_primed(known)), [after], quickly=True))
+        def find_failing(kept: list[Term]) -> set[Term]:
+            given = (*kept, *self.claim.steps, *add_primed(self.known))
+            after = {p: builtin("'", p) for p in kept}
+            return set(kept).difference(_select_preserved(problem, given, after, quickly))
 
-    while is_kept(goals, kept := [*types.formulas, *lemmas]):
-        initial = _select_preserved(problem, initially, {p: p for p in kept}, quickly=True)
-        if failing := set(kept).difference(initial):
-            types.replace_false(failing)
-        elif failing := {p for p in kept if not is_kept([p], kept)}:
-            types.replace_unproved(failing)
-        else:
-            return [*shrink(kept, lambda fewer: is_kept([*fewer, *goals], fewer)), *goals]
-        lemmas = [lemma for lemma in lemmas if lemma not in failing]
-    return []
+        return houdini(_select_preserved(problem, initially, {p: p for p in left}, quickly), find_failing)
+
+    def find_support(self, guess: GuessedInvariant) -> list[Term]:
+        """The states with the parts of the guess that make them inductive, by short queries; or nothing."""
+        problem, goals, initially = self.problem, self.states, (*self.initially, *self.known)
+        types, lemmas = guess.types, [lemma for lemma in guess.lemmas if lemma not in goals]
+
+        def is_kept(wanted: Sequence[Term], given: Sequence[Term]) -> bool:
+            before = (*given, *goals, *self.claim.steps, *add_primed(self.known))
+            return all(problem.hold(before, [builtin("'", conjunction(wanted))], quickly=True))
+
+        while is_kept(goals, kept := [*types.formulas, *lemmas]):
+            initial = _select_preserved(problem, initially, {p: p for p in kept}, quickly=True)
+            if failing := set(kept).difference(initial):
+                types.replace_false(failing)
+            elif failing := {p for p in kept if not is_kept([p], kept)}:
+                types.replace_unproved(failing)
+            else:
+                return [*shrink(kept, lambda fewer: is_kept([*fewer, *goals], fewer)), *goals]
+            lemmas = [lemma for lemma in lemmas if lemma not in failing]
+        return []
+
+    def close_under_steps(self, inductive: Sequence[Term], wanted: Sequence[Term]) -> tuple[Term, ...]:
+        """Return ``wanted`` together with the ``inductive`` predicates that are needed to preserve it."""
+        problem, out = self.problem, [*wanted]
+        for predicate in out:  # the loop appends to the list
+            offered = (*(p for p in inductive if p != predicate), *add_primed(self.known))
+            needed = problem.find_needed((predicate, *self.claim.steps), offered, builtin("'", predicate))
+            if needed is None:
+                return tuple(inductive)
+            out.extend(p for p in needed[0] if p in inductive and p not in out)
+        return tuple(out)
 
 
 def _select_preserved(
@@ -111,24 +122,6 @@ def _has_theorems(problem: Subgoal, predicate: Term) -> bool:
     """Whether the module has action-level theorems that mention all symbols of the predicate."""
     own = collect_symbols((predicate,))
     return any(f.level is Level.ACTION and not f.assumed and own <= f.symbols for f in problem.facts)
-
-
-def close_under_steps(
-    problem: Subgoal,
-    claim: TemporalGoal,
-    known: Sequence[Term],
-    inductive: Sequence[Term],
-    wanted: Sequence[Term],
-) -> tuple[Term, ...]:
-    """Return ``wanted`` together with the ``inductive`` predicates that are needed to preserve it."""
-    out = [*wanted]
-    for predicate in out:  # the loop appends to the list
-        offered = (*(p for p in inductive if p != predicate), *add_primed(known))
-        needed = problem.find_needed((predicate, *claim.steps), offered, builtin("'", predicate))
-        if needed is None:
-            return tuple(inductive)
-        out.extend(p for p in needed[0] if p in inductive and p not in out)
-    return tuple(out)
 
 
 def list_predicates_in_scope(problem: Subgoal) -> Iterator[Term]:
