@@ -100,9 +100,8 @@ class Subgoal(Struct, frozen=True):
         found = cite(obligation, self.facts, self.prover, offered, share)
         if not isinstance(found, SufficientPremises):
             return None
-        return (
-            found.whole if share < LEAF_SHARE and not offered else CitationHistory(self.prover).shorten(found)
-        )
+        is_brief = share < LEAF_SHARE and not offered
+        return found.whole if is_brief else CitationHistory(self.prover).shorten(found)
 
     def find_needed(
         self, given: Sequence[Term], offered: Sequence[Term], goal: Term
@@ -156,7 +155,7 @@ class Subgoal(Struct, frozen=True):
         known = (*select_helpful_steps(self.obligation), *self._assumed, *self.obligation.hypotheses)
         visible = frozenset(worth_expanding(self.definitions))
         query = replace(strip_context(self.obligation), hypotheses=known, visible=visible)
-        return (self.prover([replace(query, goal=goal)], effort)[0] for goal in goals)
+        return (self.prover.check([replace(query, goal=goal)], effort)[0].proved for goal in goals)
 
     def hold(self, given: Sequence[Term], goals: Sequence[Term], quickly: bool = False) -> list[bool]:
         """For each goal, whether it follows from ``given`` and the module's assumptions.
@@ -173,7 +172,7 @@ class Subgoal(Struct, frozen=True):
             )
             for o in (self._build_query(given, goal) for goal in goals)
         ]
-        proved = self.prover(queries)
+        proved = [result.proved for result in self.prover.check(queries, QUICK)]
         if quickly:
             return proved
         pairs = zip(queries, proved, strict=True)  # one at a time, because the budget may end

@@ -86,12 +86,8 @@ class BudgetedProver:
         finally:
             self.kept = kept
 
-    def __call__(self, obligations: Sequence[Obligation], effort: Effort = QUICK) -> list[bool]:
-        """For each obligation, whether it is proved.  Raises OutOfBudget if the budget is already used up."""
-        return [r.proved for r in self._compute_results(obligations, effort)]
-
     def check(self, obligations: Sequence[Obligation], effort: Effort) -> list[Result]:
-        """Like a call, but returns the results.  Their work includes the fixed cost of a query."""
+        """The results, whose work includes the fixed cost of a query.  Raises OutOfBudget if none is left."""
         results = self._compute_results(obligations, effort)
         return [replace(result, work=result.work + _QUERY_OVERHEAD_SECONDS) for result in results]
 

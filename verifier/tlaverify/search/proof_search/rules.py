@@ -8,15 +8,14 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, Draft, leaves
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.kernel.mentions import reached
-from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Apply, Kind, Level, Term
+from tlaverify.kernel.mentions import reached, symbols_in
+from tlaverify.kernel.term import Kind, Level, Term
 from tlaverify.language.semantics.files import Files
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import load_module
@@ -39,11 +38,10 @@ def list_missing_rules(theorem: ProofContext) -> tuple[str, ...]:
     assert isinstance(theorem.unit, TheoremUnit)
     statement = theorem.unit.statement
     terms, definitions = list(terms_of((statement,))), theorem.context.definitions
-    mentioned = {n for t in terms for n in _list_operators(t)}
+    mentioned = _name_operators(terms)
     if any(level_of(t, definitions) is not Level.CONSTANT for t in terms):
-        inside = {n for t in reached(terms, definitions) for n in _list_operators(t)}
         state = all(level_of(t, definitions) <= Level.STATE for t in terms)
-        if not state or "Nat" not in inside:
+        if not state or "Nat" not in _name_operators(reached(terms, definitions)):
             return ()
         mentioned = {"Nat"}  # for induction over ballots
     return tuple(
@@ -53,11 +51,9 @@ def list_missing_rules(theorem: ProofContext) -> tuple[str, ...]:
     )
 
 
-def _list_operators(term: Term) -> Iterator[str]:
-    """The built-in and defined operators in a term."""
-    for t in subterms(term):
-        if isinstance(t, Apply) and t.op.kind in (Kind.BUILTIN, Kind.DEFINED):
-            yield t.op.name
+def _name_operators(terms: Iterable[Term]) -> set[str]:
+    """The built-in and defined operators in the terms."""
+    return {s.name for term in terms for s in symbols_in(term) if s.kind in (Kind.BUILTIN, Kind.DEFINED)}
 
 
 def extend_theorem(
