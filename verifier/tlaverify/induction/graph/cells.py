@@ -5,7 +5,7 @@ Until the text is numbered, the label of a cell's step is the name of its conjun
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping, Set
+from collections.abc import Callable, Collection, Iterable, Mapping, Set
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple, TypeAlias
 
@@ -145,15 +145,17 @@ class CellProof(Struct, frozen=True):
         labels = tuple(f"<2>{case.column}" for case in cases)
         return replace(self, cases=cases, proof=ByProof(labels, definitions))
 
-    def rename(self, names: Mapping[str, str]) -> CellProof:
-        """Replace names.  A premise or citation whose new name is empty is dropped."""
+    def rename(
+        self, names: Mapping[str, str], in_proof: Callable[[Draft, Mapping[str, str]], Draft] = renamed_proof
+    ) -> CellProof:
+        """Replace names, in the proof with ``in_proof``.  An empty name drops its premise or citation."""
         return replace(
             self,
             conjunct=names.get(self.conjunct, self.conjunct),
             premises=deduplicate(names.get(name, name) for name in self.premises),
             primed=deduplicate(names.get(name, name) for name in self.primed),
-            proof=renamed_proof(self.proof, names),
-            cases=tuple(case.rename(names) for case in self.cases),
+            proof=in_proof(self.proof, names),
+            cases=tuple(case.rename(names, in_proof) for case in self.cases),
         )
 
     def expand(self, definitions: Collection[str]) -> CellProof:

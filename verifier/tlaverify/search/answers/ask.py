@@ -85,16 +85,10 @@ class InvariantSearch(Struct, dict=True):
         Raises DiagnosticError if an input cannot be read, or if the assumptions are contradictory.
         """
 
-        def conclude(problem: Problem, outcome: Inference) -> ProofAttempt:
-            attempt = self._certify(formula, replace(problem, title=name), outcome)
-            if self.partial and isinstance(attempt, OpenAttempt) and is_open(outcome):
-                return replace(attempt, partial=write_partial_proof(outcome))
-            return attempt
-
         try:
             goal = make_goal(self.context.subject.program.main, formula)
             problem, outcome = self.search(goal, budget, true_in_model, progress, assumed)
-            return finish(lambda: conclude(problem, outcome))
+            return finish(lambda: self._certify(formula, replace(problem, title=name), outcome))
         except (NotExplored, NotSearched, *TOO_LARGE) as error:
             return RefusedAttempt(reasons=explain_refusal(error))
         except KeyboardInterrupt:
@@ -117,15 +111,12 @@ class InvariantSearch(Struct, dict=True):
         if isinstance(outcome, Falsified):
             violation = Violation(outcome.trace, certain=not outcome.trace.given)
             return RefutedAttempt(problem=problem, outcome=outcome, violation=violation)
+        partial = write_partial_proof(outcome) if self.partial and is_open(outcome) else None
+        attempt = OpenAttempt(problem=problem, outcome=outcome, partial=partial)
         if isinstance(outcome, Inconclusive):
-            return OpenAttempt(problem=problem, outcome=outcome, interrupted=outcome.interrupted)
-        checked = outcome.checked
-        attempt = OpenAttempt(
-            problem=problem,
-            outcome=outcome,
-            assumptions=tuple(problem.list_assumptions(outcome.unused_assumptions)),
-            interrupted=outcome.interrupted or checked.interrupted,
-        )
+            return replace(attempt, interrupted=outcome.interrupted)
+        checked, interrupted = outcome.checked, outcome.interrupted or outcome.checked.interrupted
+        attempt = replace(attempt, assumptions=outcome.list_assumptions(problem), interrupted=interrupted)
         if checked.unproved:
             return attempt
         return self.compare_with_question(attempt, checked, builtin("[]", formula))
@@ -157,9 +148,8 @@ class InvariantSearch(Struct, dict=True):
 
         def search(problem: Problem) -> Inference:
             if problem.system not in self._shared:
-                self._shared[problem.system] = SharedState(
-                    GraphView(problem, self.context.trials, self._graph)
-                )
+                view = GraphView(problem, self.context.trials, self._graph)
+                self._shared[problem.system] = SharedState(view)
             return infer(
                 problem,
                 self.context.trials,

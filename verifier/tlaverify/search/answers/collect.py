@@ -151,16 +151,6 @@ class _Entry:
             deduplicate(map(self._rename, proof.facts)), deduplicate(map(self._rename, proof.definitions))
         )
 
-    def _rename_cell(self, cell: CellProof) -> CellProof:
-        return replace(
-            cell,
-            conjunct=self._rename(cell.conjunct),
-            premises=deduplicate(map(self._rename, cell.premises)),
-            primed=deduplicate(map(self._rename, cell.primed)),
-            proof=cite_as(cell.proof, self._names),
-            cases=tuple(map(self._rename_cell, cell.cases)),
-        )
-
     def _add_unit(self, unit: ModuleUnit, place: dict[str, ModuleUnit]) -> None:
         """Add the unit unless there is an equal one."""
         own, keyword = unit.identifier, unit.keyword.replace("THEOREM", "LEMMA")
@@ -233,8 +223,8 @@ class _Entry:
             formula=self._simpler.get(row.formula, row.formula),
             role=self._find_role(name) if initiation else Role.STEP_GOAL,
             definition=unit.statement,
-            initiation=initiation and self._rename_cell(initiation),
-            consecution=self._rename_cell(consecution),
+            initiation=initiation and initiation.rename(self._names, cite_as),
+            consecution=consecution.rename(self._names, cite_as),
             restrictions=restrictions,
             comment=unit.comment,
         )

@@ -178,13 +178,13 @@ class ProofJobs:
         budget = self._options.budget
 
         def run(check: Check) -> None:
-            from tlaverify.search.answers.narrowing import narrow_check
+            from tlaverify.search.answers.narrowing import Narrowing
 
             finding, failed = self._known.get_finding(check), self._known.attempts[check]
             if failed.proved:
                 return
             with suppress(DiagnosticError):  # a refusal must not replace the reason that is known
-                if attempt := narrow_check(self.search, check, finding, failed, budget):
+                if attempt := Narrowing(self.search, check, finding, budget).run(failed):
                     self._record(check, attempt)
 
         scheduler = Scheduler(_NARROWING_SHARE * budget)
@@ -283,9 +283,8 @@ class ProofJobs:
 
         finding, budget = self._known.get_finding(check), self._options.budget
         if self._known.is_unconstrained(check):
-            return RefusedAttempt(
-                reasons=(Diagnostic("weak-check", subscript_problem(self._subject.system)),)
-            )
+            reason = Diagnostic("weak-check", subscript_problem(self._subject.system))
+            return RefusedAttempt(reasons=(reason,))
         if check.kind is CheckKind.PROPERTY:
             from tlaverify.search.answers.properties import PropertySearch
 

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from contextlib import suppress
 from itertools import permutations
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.induction.assumptions.constants import Strength
 from tlaverify.induction.engine.turns import limit_seconds
@@ -29,103 +30,87 @@ _STATES: Final = 2_000
 """A limit of 1 is exceeded within a few steps."""
 
 
-def narrow_check(
-    search: InvariantSearch, check: Check, finding: Finding, failed: FailedAttempt, budget: float
-) -> ProofAttempt | None:
-    """The attempt that replaces the failed one; None if there is nothing to try.  Raises DiagnosticError."""
+class Narrowing(Struct, frozen=True):
+    """The further searches for a check whose proof has failed.  ``finding`` is that of the TLC model."""
 
-    def attempt_with(assumed: tuple[Term, ...]) -> ProofAttempt:
+    search: InvariantSearch
+    check: Check
+    finding: Finding
+    budget: float
+
+    def run(self, failed: FailedAttempt) -> ProofAttempt | None:
+        """What replaces the failed attempt; None if there is nothing to try.  Raises DiagnosticError."""
+        if failed.violation is None and failed.temporal:
+            failed = self._refute_in_other_order() or failed
+        if self.search.context.assumes_switches:  # in a large system, each attempt takes seconds
+            return failed
+        if failed.violation is not None:
+            return self._offer_order(failed)
+        return self._assume_more(failed) if self.check.kind is CheckKind.INVARIANT else None
+
+    def _attempt_with(self, assumed: tuple[Term, ...]) -> ProofAttempt:
         from tlaverify.search.answers.properties import PropertySearch
 
+        search, check = self.search, self.check
         assert check.formula is not None
         if check.kind is CheckKind.PROPERTY:
-            return PropertySearch(search, check, finding, budget, lambda _: None).prove_by_reduction(assumed)
-        return search.attempt(check.name, check.formula, budget, assumed=assumed)
+            return PropertySearch(search, check, self.finding, self.budget).prove_by_reduction(assumed)
+        return search.attempt(check.name, check.formula, self.budget, assumed=assumed)
 
-    if failed.violation is None and failed.temporal:
-        failed = _refute_in_other_order(search, check, failed, budget)
-    if search.context.assumes_switches:  # in a large system, each attempt takes seconds
-        return failed
-    if failed.violation is not None:
-        return _offer_order(search, failed, attempt_with, budget)
-    if check.kind is not CheckKind.INVARIANT:
-        return None
-    with_values = bool(finding.coverage.constraints) or not finding.coverage.complete
-    return _narrow_attempt(search, failed, attempt_with, budget, with_values)
+    def _assume_more(self, failed: FailedAttempt) -> ProofAttempt:
+        """The proof with the weakest of these assumptions, or else the failed attempt.  It runs in a job.
 
-
-def _narrow_attempt(
-    search: InvariantSearch,
-    failed: FailedAttempt,
-    attempt_with: Callable[[tuple[Term, ...]], ProofAttempt],
-    budget: float,
-    with_values: bool,
-) -> ProofAttempt:
-    """The proof with the weakest of these assumptions, or else the failed attempt.  It runs in a job.
-
-    attempt_with  searches with further assumptions.
-    with_values   whether a proof for the model's numbers would say more than its exploration.
-
-    The strongest assumptions are tried first, because most open invariants stay open even with those.
-    A proof that needs an order or fixed values is only noted in the failed attempt: it may hide a bug.
-    """
-    harmless = search.context.constants.propose(Strength.CHOICE)
-    strongest = Strength.VALUE if with_values else Strength.ORDER
-    best: ProofAttempt = failed
-    tried = []
-    for strength in (strongest, Strength.ORDER, Strength.CHOICE):
-        proposed = search.context.constants.propose(strength)
-        assumed = tuple(f for f in proposed if f not in search.context.assumptions)
-        if not assumed or assumed in tried:
-            continue
-        tried.append(assumed)
-        with limit_seconds(budget * _SECONDS):
-            attempt = attempt_with(assumed)
-        if attempt.proved:
-            used = tuple(formula for _, formula in attempt.assumptions if formula in assumed)
-            best = attempt if set(used) <= set(harmless) else replace(failed, proved_for=used)
-        if attempt.interrupted or not attempt.proved:
-            return replace(best, interrupted=attempt.interrupted)
-    return best
-
-
-def _offer_order(
-    search: InvariantSearch,
-    refuted: FailedAttempt,
-    attempt_with: Callable[[tuple[Term, ...]], ProofAttempt],
-    budget: float,
-) -> ProofAttempt:
-    """Add to a violation with other constants the order under which the property is proved, if it is."""
-    constants = search.context.constants
-    attempt: ProofAttempt = refuted
-    assumed: tuple[Term, ...] = ()
-    with limit_seconds(budget * _SECONDS):
-        while attempt.violation is not None:
-            more = constants.exclude(attempt.violation.trace.instance.constants, Strength.ORDER)
-            if set(more) <= set(assumed):
-                break
-            assumed = tuple(dict.fromkeys((*assumed, *more, *constants.propose(Strength.CHOICE))))
-            attempt = attempt_with(assumed)
-    used = tuple(f for _, f in attempt.assumptions if f in assumed) if attempt.proved else ()
-    return replace(refuted, proved_for=used, interrupted=attempt.interrupted)
-
-
-def _refute_in_other_order(
-    search: InvariantSearch, check: Check, failed: FailedAttempt, budget: float
-) -> FailedAttempt:
-    """Check a temporal property for each way to reverse the order of two of the model's numbers."""
-    system = search.context.assume_model()[0]
-    examples = system.examples if isinstance(system, SystemWithExamples) else {}
-    numbers = {constant: value for constant, value in examples.items() if isinstance(value, int)}
-    switches = {constant: value for constant, value in examples.items() if isinstance(value, Boolean | str)}
-    with limit_seconds(budget * _REFUTING_SECONDS):
-        for lower, upper in permutations(numbers, 2):
-            if numbers[lower] > numbers[upper]:
+        The strongest assumptions are tried first, because most open invariants stay open even with those.
+        A proof that needs an order or fixed values is only noted in the failed attempt: it may hide a bug.
+        """
+        context, coverage = self.search.context, self.finding.coverage
+        harmless = context.constants.propose(Strength.CHOICE)
+        # A proof for the model's numbers is of use only if it says more than the exploration.
+        strongest = Strength.VALUE if coverage.constraints or not coverage.complete else Strength.ORDER
+        best: ProofAttempt = failed
+        tried = []
+        for strength in (strongest, Strength.ORDER, Strength.CHOICE):
+            assumed = tuple(f for f in context.constants.propose(strength) if f not in context.assumptions)
+            if not assumed or assumed in tried:
                 continue
-            with suppress(NotExplored):
-                instances = small_instances(system, 2, switches, sizes={lower: 3, upper: 1})
-                (finding,) = check_small_instances(system, [check], _STATES, instances, only_given=True)
-                violation = finding.violation
-                if violation and violation.certain:
-                    return RefutedAttempt(violation=violation, temporal=PropertyOutcome())
-    return failed
+            tried.append(assumed)
+            with limit_seconds(self.budget * _SECONDS):
+                attempt = self._attempt_with(assumed)
+            if attempt.proved:
+                used = tuple(formula for _, formula in attempt.assumptions if formula in assumed)
+                best = attempt if set(used) <= set(harmless) else replace(failed, proved_for=used)
+            if attempt.interrupted or not attempt.proved:
+                return replace(best, interrupted=attempt.interrupted)
+        return best
+
+    def _offer_order(self, refuted: FailedAttempt) -> ProofAttempt:
+        """Add to a violation with other constants the order under which the property is proved, if it is."""
+        constants = self.search.context.constants
+        attempt: ProofAttempt = refuted
+        assumed: tuple[Term, ...] = ()
+        with limit_seconds(self.budget * _SECONDS):
+            while attempt.violation is not None:
+                more = constants.exclude(attempt.violation.trace.instance.constants, Strength.ORDER)
+                if set(more) <= set(assumed):
+                    break
+                assumed = tuple(dict.fromkeys((*assumed, *more, *constants.propose(Strength.CHOICE))))
+                attempt = self._attempt_with(assumed)
+        used = tuple(f for _, f in attempt.assumptions if f in assumed) if attempt.proved else ()
+        return replace(refuted, proved_for=used, interrupted=attempt.interrupted)
+
+    def _refute_in_other_order(self) -> RefutedAttempt | None:
+        """Check a temporal property for each way to reverse the order of two of the model's numbers."""
+        system, check = self.search.context.assume_model()[0], self.check
+        examples = system.examples if isinstance(system, SystemWithExamples) else {}
+        numbers = {c: value for c, value in examples.items() if isinstance(value, int)}
+        switches = {c: value for c, value in examples.items() if isinstance(value, Boolean | str)}
+        with limit_seconds(self.budget * _REFUTING_SECONDS):
+            for lower, upper in permutations(numbers, 2):
+                if numbers[lower] > numbers[upper]:
+                    continue
+                with suppress(NotExplored):
+                    instances = small_instances(system, 2, switches, sizes={lower: 3, upper: 1})
+                    (finding,) = check_small_instances(system, [check], _STATES, instances, only_given=True)
+                    if finding.violation and finding.violation.certain:
+                        return RefutedAttempt(violation=finding.violation, temporal=PropertyOutcome())
+        return None

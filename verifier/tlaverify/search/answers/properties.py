@@ -61,7 +61,7 @@ class PropertySearch(Struct):
     check: Check
     finding: Finding
     budget: float
-    progress: Callable[[str], None]
+    progress: Callable[[str], None] = lambda _: None
     _so_far: ProofAttempt = UnstartedAttempt()
     """What to report if the budget ends now."""
 
