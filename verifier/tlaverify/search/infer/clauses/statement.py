@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import Final
 
 from tlaverify.kernel.binders import bind, forall, fresh, fresh_like, instantiate
@@ -64,6 +64,13 @@ def build_implication(given: list[Term], shown: list[Term]) -> Term:
     if given and shown:
         return builtin("=>", conjunction(given), disjunction(shown))
     return disjunction(shown) if shown else builtin("~", conjunction(given))
+
+
+def state_one_of(term: Term, values: Sequence[Term]) -> Apply:
+    r"""``term \in {a, b}``, or ``term = a`` for a single value."""
+    if len(values) == 1:
+        return builtin("=", term, values[0])
+    return builtin("\\in", term, builtin("{}", *values))
 
 
 def _name_variables(lemma: Lemma, taken: set[str]) -> tuple[Symbol, ...]:

@@ -26,16 +26,50 @@ class _StepEvaluator:
 
     def __init__(self, instance: Instance, before: State, after: State) -> None:
         self._instance, self._states = instance, (before, after)
-        self.definitions: Final = instance.system.definitions
+        self._definitions: Final = instance.system.definitions
 
-    def holds(self, term: Term, values: Values) -> bool:
+    def list_parts(self, formula: Term, values: Values) -> Iterator[tuple[Term, Values]]:
+        term: Term = unfold_head(formula, self._definitions)
+        if is_builtin(term, "/\\"):
+            for conjunct in term.args:
+                yield from self.list_parts(conjunct, values)
+        elif is_builtin(term, "\\/"):
+            part = next((p for p in term.args if self._holds(p, values)), None)
+            if part is None:
+                raise Unclear
+            yield from self.list_parts(part, values)
+        elif is_builtin(term, "IF"):
+            condition, yes, no = term.args
+            if not self._holds(condition, values):
+                condition, yes = builtin("~", condition), no
+            yield condition, values
+            yield from self.list_parts(yes, values)
+        elif isinstance(term, Bind) and term.binder is Binder.EXISTS and term.bounds[0].domain is not None:
+            yield from self._find_witness(term, term.bounds[0].domain, values)
+        else:
+            yield term, values
+
+    def _find_witness(self, term: Bind, domain: Term, values: Values) -> Iterator[tuple[Term, Values]]:
+        taken = {s.name for s in values}
+        symbol = placeholder(free_name(term.bounds[0].symbol.name, taken.__contains__, "$"))
+        inner = instantiate(term, (ref(symbol),))
+        for value in self._list_elements(domain, values):
+            given = {**values, symbol: value}
+            if self._holds(inner, given):
+                if variables_in(domain, self._definitions):
+                    yield builtin("\\in", ref(symbol), domain), given
+                yield from self.list_parts(inner, given)
+                return
+        raise Unclear
+
+    def _holds(self, term: Term, values: Values) -> bool:
         own = {s: v for s, v in values.items() if s in term.free}
         try:
             return bool(self._call(self._instance.predicate(term, tuple(own)), own))
         except UNDEFINED:
             return False
 
-    def list_elements(self, domain: Term, values: Values) -> list[Any]:
+    def _list_elements(self, domain: Term, values: Values) -> list[Any]:
         own = {s: v for s, v in values.items() if s in domain.free}
         try:
             return list(self._call(self._instance.members(domain, tuple(own)), own))
@@ -55,7 +89,7 @@ def list_parts_of_step(
     Of a disjunction there is only the first disjunct that holds, and of ``\E x \in S : P`` only P, for the
     first x for which it holds.  Raises Unclear.
     """
-    return list(_list_parts(_StepEvaluator(instance, before, after), action, {}))
+    return list(_StepEvaluator(instance, before, after).list_parts(action, {}))
 
 
 def changes_only_others(conjunct: Term, variables: Container[Symbol]) -> bool:
@@ -63,40 +97,3 @@ def changes_only_others(conjunct: Term, variables: Container[Symbol]) -> bool:
     if is_builtin(conjunct, "=") and is_builtin(left := conjunct.args[0], "'"):
         return isinstance(x := left.args[0], Apply) and x.op.kind is Kind.VARIABLE and x.op not in variables
     return is_builtin(conjunct, "UNCHANGED")
-
-
-def _list_parts(reader: _StepEvaluator, formula: Term, values: Values) -> Iterator[tuple[Term, Values]]:
-    term: Term = unfold_head(formula, reader.definitions)
-    if is_builtin(term, "/\\"):
-        for conjunct in term.args:
-            yield from _list_parts(reader, conjunct, values)
-    elif is_builtin(term, "\\/"):
-        part = next((p for p in term.args if reader.holds(p, values)), None)
-        if part is None:
-            raise Unclear
-        yield from _list_parts(reader, part, values)
-    elif is_builtin(term, "IF"):
-        condition, yes, no = term.args
-        if not reader.holds(condition, values):
-            condition, yes = builtin("~", condition), no
-        yield condition, values
-        yield from _list_parts(reader, yes, values)
-    elif isinstance(term, Bind) and term.binder is Binder.EXISTS and term.bounds[0].domain is not None:
-        yield from _find_witness(reader, term, term.bounds[0].domain, values)
-    else:
-        yield term, values
-
-
-def _find_witness(
-    reader: _StepEvaluator, term: Bind, domain: Term, values: Values
-) -> Iterator[tuple[Term, Values]]:
-    symbol = placeholder(free_name(term.bounds[0].symbol.name, {s.name for s in values}.__contains__, "$"))
-    inner = instantiate(term, (ref(symbol),))
-    for value in reader.list_elements(domain, values):
-        given = {**values, symbol: value}
-        if reader.holds(inner, given):
-            if variables_in(domain, reader.definitions):
-                yield builtin("\\in", ref(symbol), domain), given
-            yield from _list_parts(reader, inner, given)
-            return
-    raise Unclear

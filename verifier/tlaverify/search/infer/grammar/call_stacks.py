@@ -23,6 +23,7 @@ from tlaverify.kernel.rewrite import substitute, subterms
 from tlaverify.kernel.term import Bound, Num, Str, Term, builtin, conjunction, disjunction, is_builtin, ref
 from tlaverify.models.evaluate.values import FiniteFunction, Value, pairs
 from tlaverify.models.states.problems import NotExplored
+from tlaverify.search.infer.clauses.statement import state_one_of
 from tlaverify.search.infer.samples.sample import Sample
 
 _MAX_SHAPES: Final = 60
@@ -67,12 +68,12 @@ def _guess_stack(
             if not isinstance(label, str) or not isinstance(frames, tuple):
                 return
             shapes.setdefault(label, set()).add(tuple(_read_fields(frame, name) for frame in frames))
-    labels: dict[tuple[Shape, ...], list[str]] = {}
+    labels: dict[tuple[Shape, ...], list[Term]] = {}
     for label, own in sorted(shapes.items()):
-        labels.setdefault(tuple(sorted(own)), []).append(label)
+        labels.setdefault(tuple(sorted(own)), []).append(Str(label))
     if sum(map(len, labels)) <= _MAX_SHAPES:
         cases = (
-            builtin("/\\", _state_one(control, at), disjunction([_has_shape(stack, shape) for shape in own]))
+            builtin("/\\", state_one_of(control, at), disjunction([_has_shape(stack, s) for s in own]))
             for own, at in labels.items()
         )
         yield forall(bounds, disjunction(list(cases)))
@@ -81,12 +82,6 @@ def _guess_stack(
 def _read_fields(frame: Value, name: str) -> tuple[tuple[str, str], ...]:
     fields = pairs(frame) if isinstance(frame, FiniteFunction) else {}
     return tuple((key, value) for key in ("procedure", name) if isinstance(value := fields.get(key), str))
-
-
-def _state_one(control: Term, labels: Sequence[str]) -> Term:
-    if len(labels) == 1:
-        return builtin("=", control, Str(labels[0]))
-    return builtin("\\in", control, builtin("{}", *map(Str, labels)))
 
 
 def _has_shape(stack: Term, shape: Shape) -> Term:

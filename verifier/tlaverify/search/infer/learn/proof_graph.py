@@ -12,6 +12,7 @@ from tlaverify.kernel.term import Term
 from tlaverify.models.systems.houdini import houdini
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.search.infer.cti.oracle import Consecution, CtiOracle
+from tlaverify.search.infer.learn.learner import SynthesisState
 from tlaverify.solvers.minimal import minimal
 
 _MAX_MINIMISED: Final = 30
@@ -50,13 +51,12 @@ TypesOf: TypeAlias = Callable[[Lemma | None], Iterable[Lemma]]
 """Returns the types that a lemma or the goal depends on, if they need lemmas themselves."""
 
 
-def select_lemmas(
-    oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma], proved: Sequence[Lemma], types_of: TypesOf
-) -> LemmaProposal:
+def select_lemmas(state: SynthesisState, lemmas: Sequence[Lemma], types_of: TypesOf) -> LemmaProposal:
     """A small subset of the lemmas that is inductive together with the goal in all instances.
 
-    proved  lemmas that need no support. They are preferred.
+    The proved lemmas need no support, so they are preferred.
     """
+    oracles, proved = state.oracles, state.proved
     needs: dict[Lemma | None, tuple[Lemma, ...]] = {}
     todo: list[Lemma | None] = [None]
     have: list[Lemma] = []
@@ -83,11 +83,7 @@ def split_by_action(oracles: Sequence[CtiOracle], graph: LemmaProposal) -> Lemma
 
 
 def list_needed(
-    oracles: Sequence[CtiOracle],
-    lemmas: Sequence[Lemma],
-    found_for: Mapping[Lemma, Lemma | None],
-    proved: Sequence[Lemma],
-    types_of: TypesOf,
+    state: SynthesisState, found_for: Mapping[Lemma, Lemma | None], types_of: TypesOf
 ) -> list[Lemma]:
     """The lemmas on which the goal depends, while some lemmas are not yet inductive.
 
@@ -95,7 +91,7 @@ def list_needed(
 
     found_for  for each lemma, the lemma that it was meant to make inductive; None for the goal.
     """
-    assumed = [*proved, *lemmas]
+    oracles, proved, lemmas, assumed = state.oracles, state.proved, state.lemmas, state.assumed
     open_ = {x for x in lemmas if has_cti(oracles, assumed, x)}
     todo: list[Lemma | None] = [None]
     for target in todo:  # grows during the iteration
@@ -131,30 +127,27 @@ def has_cti(oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma], target: Lemma
     return any(o.check(lemmas, target) is Consecution.FAILS for o in oracles)
 
 
-def keep_inductive(
-    oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma], proved: Sequence[Lemma]
-) -> list[Lemma]:
-    """Return the largest subset of the lemmas that has no CTI relative to the goal and to ``proved``."""
+def keep_inductive(state: SynthesisState, lemmas: Sequence[Lemma]) -> list[Lemma]:
+    """Return the largest subset of the lemmas that has no CTI relative to the goal and the proved lemmas."""
+    oracles, proved = state.oracles, state.proved
     expressible = (x for x in lemmas if x not in proved and all(o.can_express(x) for o in oracles))
     return houdini(expressible, lambda kept: [x for x in kept if has_cti(oracles, [*proved, *kept], x)])
 
 
-def shrink_proposal(
-    oracles: Sequence[CtiOracle], graph: LemmaProposal, proved: Sequence[Lemma], types_of: TypesOf
-) -> LemmaProposal:
+def shrink_proposal(state: SynthesisState, graph: LemmaProposal, types_of: TypesOf) -> LemmaProposal:
     """Drop lemmas while the rest has an inductive subset that suffices. Each lemma costs the prover a step.
 
     The support of each node of ``graph`` is minimal, but a chain of lemmas may still be needless as a whole.
     """
-    lemmas = own = [x for x in graph.lemmas if x not in proved]
+    lemmas = own = [x for x in graph.lemmas if x not in state.proved]
     if len(own) > _MAX_MINIMISED:
         return graph
     heaviest_first = sorted(own, key=lambda lemma: lemma.weight, reverse=True)
     for lemma in heaviest_first:
         rest = [x for x in lemmas if x != lemma]
-        if len(rest) < len(lemmas) and not has_cti(oracles, [*proved, *rest], None):
-            rest = keep_inductive(oracles, rest, proved)
+        if len(rest) < len(lemmas) and not has_cti(state.oracles, [*state.proved, *rest], None):
+            rest = keep_inductive(state, rest)
             roots = dict.fromkeys([None, *(t for x in (None, *rest) for t in types_of(x))])
-            if not any(has_cti(oracles, [*proved, *rest], root) for root in roots):
+            if not any(has_cti(state.oracles, [*state.proved, *rest], root) for root in roots):
                 lemmas = rest
-    return graph if lemmas == own else select_lemmas(oracles, lemmas, proved, types_of)
+    return graph if lemmas == own else select_lemmas(state, lemmas, types_of)

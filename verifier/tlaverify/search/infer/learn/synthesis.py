@@ -104,7 +104,7 @@ class Synthesis:
         self._offered: set[Lemma] = set()
         self.assume(proved)
         state.restart(())
-        state.restart(keep_inductive(self.oracles, state.written, state.proved))
+        state.restart(keep_inductive(state, state.written))
         self.rounds = 0
         self.last: CTI | None = None
         self._learners = list(strategy.learners)
@@ -159,9 +159,9 @@ class Synthesis:
             checkpoint()
             on_round()
             if (cti := self._find_next_cti()) is None:
-                graph = select_lemmas(self.oracles, state.lemmas, state.proved, self.list_open_types)
+                graph = select_lemmas(state, state.lemmas, self.list_open_types)
                 if self.strategy.minimises:
-                    graph = shrink_proposal(self.oracles, graph, state.proved, self.list_open_types)
+                    graph = shrink_proposal(state, graph, self.list_open_types)
                 return graph
             self.last = cti
             if is_late():
@@ -301,11 +301,9 @@ class Synthesis:
     def _prune(self) -> None:
         """Keep the lemmas that the goal needs. After repeated overfitting, try an inductive subset first."""
         state = self.state
-        kept = keep_inductive(self.oracles, state.lemmas, state.proved) if self._joined > 1 else None
+        kept = keep_inductive(state, state.lemmas) if self._joined > 1 else None
         if kept is None or state.types or has_cti(self.oracles, [*state.proved, *kept], None):
-            kept = list_needed(
-                self.oracles, state.lemmas, self._learned_for, state.proved, self.list_open_types
-            )
+            kept = list_needed(state, self._learned_for, self.list_open_types)
         state.lemmas = kept
         self._prune_at = max(_PRUNE_FROM, len(state.lemmas) + _PRUNE_FROM // 2)
 

@@ -20,8 +20,6 @@ from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Str, Symbol, Term, builtin, conjunction, ref
-from tlaverify.models.states.explore import State
-from tlaverify.models.traces.walks import Walks
 from tlaverify.search.infer.mining.literals import LiteralSet
 from tlaverify.search.infer.mining.paths import close
 from tlaverify.search.infer.mining.table import (
@@ -79,9 +77,10 @@ class _Cube(Struct, frozen=True):
     excluded: int
 
     @property
-    def variables(self) -> int:
-        """The number of state variables that it reads."""
-        return len({v for literal in self.literals for v in literal.reads})
+    def rank(self) -> tuple[int, ...]:
+        """The best cube excludes most states.  Then fewer literals, state variables and bound ones count."""
+        variables = {v for literal in self.literals for v in literal.reads}
+        return -self.excluded, len(self.literals), len(variables), len(self.table.scope)
 
 
 class _Search:
@@ -182,13 +181,10 @@ class _Search:
             others, term = literals[:place] + literals[place + 1 :], literal.comparison.left
             labels = [x for x in self._labels if x.comparison.left == term and _is_impossible((*others, x))]
             if len(labels) > 1:
-                comparison = MinedComparison(
-                    "\\in", term, builtin("{}", *(x.comparison.right for x in labels))
-                )
-                possible, true = (
-                    reduce(or_, (x.possible for x in labels)),
-                    reduce(or_, (x.true for x in labels)),
-                )
+                values = builtin("{}", *(x.comparison.right for x in labels))
+                comparison = MinedComparison("\\in", term, values)
+                possible = reduce(or_, (x.possible for x in labels))
+                true = reduce(or_, (x.true for x in labels))
                 wider = replace(literal, comparison=comparison, possible=possible, true=true)
                 literals = (*literals[:place], wider, *literals[place + 1 :])
         return literals
@@ -225,11 +221,7 @@ class ClauseMiner:
         self._definitions = tables.evidence[0].instance.system.definitions
 
     def find_excluding(
-        self,
-        states: Sequence[tuple[Walks, State]],
-        variables: set[Symbol],
-        banned: Container[Term],
-        is_exact: bool = False,
+        self, states: Sequence[Spliced], variables: set[Symbol], banned: Container[Term], is_exact: bool
     ) -> list[Term]:
         """Clauses about these variables that exclude as many of the states as possible, the best first.
 
@@ -246,15 +238,7 @@ class ClauseMiner:
                     searches[scope] = self._begin_search(self._tables[scope], states, variables)
             for _ in range(_MAX_REFUTED):
                 cubes = [cube for scope in scopes for cube in searches[scope].list_cubes(size)]
-                cubes.sort(
-                    key=lambda cube: (
-                        -cube.excluded,
-                        len(cube.literals),
-                        cube.variables,
-                        len(cube.table.scope),
-                    )
-                )
-                refuted = self._confirm(cubes, banned, found)
+                refuted = self._confirm(sorted(cubes, key=lambda cube: cube.rank), banned, found)
                 if not refuted:
                     break
                 for table in refuted:
@@ -296,11 +280,9 @@ class ClauseMiner:
                 refuted[cube.table] = None
         return list(refuted)
 
-    def _begin_search(
-        self, table: ScopeTable, states: Sequence[tuple[Walks, State]], variables: set[Symbol]
-    ) -> _Search:
+    def _begin_search(self, table: ScopeTable, states: Sequence[Spliced], variables: set[Symbol]) -> _Search:
         """Prepare the search for clauses about these variables that exclude the states."""
-        groups = [list_rows(walks, state, table.scope) for walks, state in states]
+        groups = [list_rows(spliced.walks, spliced.state, table.scope) for spliced in states]
         ends = list(accumulate(map(len, groups)))
         masks = [(1 << end) - (1 << end - len(group)) for group, end in zip(groups, ends, strict=True)]
         given = cache(partial(compute_column, scope=table.scope, rows=[*chain(*groups)]))

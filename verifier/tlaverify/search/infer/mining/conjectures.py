@@ -35,6 +35,7 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.models.evaluate.values import Boolean
 from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.search.infer.clauses.statement import state_one_of
 from tlaverify.search.infer.grammar.units import TermUnits
 from tlaverify.search.infer.mining.equations import solve_equations, write_equation
 from tlaverify.search.infer.mining.paths import Path, Paths, close
@@ -125,9 +126,7 @@ def _replace_label(labels: Sequence[str], term: Term) -> Term:
 
 
 def _state_labels(term: Term, labels: Sequence[str]) -> Apply:
-    if len(labels) == 1:
-        return builtin("=", term, Str(labels[0]))
-    return builtin("\\in", term, builtin("{}", *map(Str, sorted(labels))))
+    return state_one_of(term, [*map(Str, sorted(labels))])
 
 
 class _ScopeConjectures:
@@ -181,26 +180,24 @@ class _ScopeConjectures:
             if atom.rows == table.every and table.is_own(atom.formula):
                 yield close(table.scope, atom.formula)
         yield from self._list_unique_keys()
-        yield from self._list_leads()
-        yield from self._list_counted_bounds()
+        if not table.scope:
+            counters = list(filter(table.is_total, self._counters))[:_MAX_OPERANDS]
+            yield from self._list_leads(counters)
+            yield from self._list_counted_bounds(counters)
 
-    def _list_leads(self) -> Iterator[Term]:
+    def _list_leads(self, counters: Sequence[Term]) -> Iterator[Term]:
         """``version <= updates + 30``: one counter never grows faster than another."""
-        table = self._table
-        counters = list(filter(table.is_total, self._counters))
-        for slow, fast in permutations([] if table.scope else counters[:_MAX_OPERANDS], 2):
-            starts = [min(v for v in table[side] if isinstance(v, int)) for side in (slow, fast)]
+        for slow, fast in permutations(counters, 2):
+            starts = [min(v for v in self._table[side] if isinstance(v, int)) for side in (slow, fast)]
             lead = starts[0] - starts[1]
             limit = builtin("+", fast, Num(lead)) if lead > 0 else fast
-            if self._compare("<=", slow, limit)[0] == table.every:
+            if self._compare("<=", slow, limit)[0] == self._table.every:
                 yield builtin("<=", slow, limit)
 
-    def _list_counted_bounds(self) -> Iterator[Term]:
+    def _list_counted_bounds(self, counters: Sequence[Term]) -> Iterator[Term]:
         """A counter to which each process adds at most once stays below the number of those that have."""
-        table = self._table
-        counters = list(filter(table.is_total, self._counters))
-        for counter, count in product(counters[:_MAX_OPERANDS], [] if table.scope else table.list_counts()):
-            if self._compare("<=", counter, count)[0] == table.every:
+        for counter, count in product(counters, self._table.list_counts()):
+            if self._compare("<=", counter, count)[0] == self._table.every:
                 yield builtin("<=", counter, count)
 
     def list_guarded(self) -> Iterator[Term]:
@@ -295,10 +292,8 @@ class _ScopeConjectures:
                 )
         counters = self._counters[:_MAX_OPERANDS]
         pairs = [pair for pair in combinations(counters, 2) if self._are_related(*pair)]
-        for pair in (
-            *product(counters, table.list_sizes()),
-            *pairs,
-        ):  # one is updated a step before the other
+        # One number may be updated a step before the other.
+        for pair in (*product(counters, table.list_sizes()), *pairs):
             for left, right in (pair, *((a, builtin("+", b, Num(1))) for a, b in permutations(pair))):
                 yield _Atom(builtin("=", left, right), self._compare("=", left, right)[0])
         for number in self._numbers:

@@ -167,17 +167,13 @@ class Paths:
         """The shape and the parts of a function, a record, a tuple, a sequence or a partial function."""
         term, domain = path.term, builtin("DOMAIN", path.term)
 
-        def descend(argument: Term, values: Iterable[Seen], *bounds: Bound) -> Path:
-            return self._build_path(
-                builtin("APPLY", term, argument), (*path.scope, *bounds), path.guards, values, depth
-            )
+        def descend(key: Term, values: Iterable[Seen], *bounds: Bound, guards: Sequence[Term] = ()) -> Path:
+            part = builtin("APPLY", term, key)
+            return self._build_path(part, (*path.scope, *bounds), (*path.guards, *guards), values, depth)
 
         def apply_to(key: str | int, *guards: Term) -> Path:
-            argument = Str(key) if isinstance(key, str) else Num(key)
             values = ((n, table[key]) for n, table in tables if key in table)
-            return self._build_path(
-                builtin("APPLY", term, argument), path.scope, (*path.guards, *guards), values, depth
-            )
+            return descend(Str(key) if isinstance(key, str) else Num(key), values, guards=guards)
 
         values = [(n, value) for n, table in tables for value in table.values()]
         domains = dict.fromkeys((n, frozenset(table)) for n, table in tables)

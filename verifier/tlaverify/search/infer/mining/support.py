@@ -177,8 +177,7 @@ class SupportSearch(Generic[Oracle]):
             yield self._read_backwards(state, target, breaking[:1] or actions)
         elif self._supply is Supply.CLAUSES:
             useless = self.banned | self._hopeless[self._supply]
-            rows = [(spliced.walks, spliced.state) for spliced in states]
-            yield mine.clauses.find_excluding(rows, causes, useless, self.oracle.is_exact)
+            yield mine.clauses.find_excluding(states, causes, useless, self.oracle.is_exact)
 
     def _read_backwards(self, state: Spliced, target: Term, actions: Sequence[int]) -> list[Term]:
         """Clauses from the guards and the assignments of these actions."""

@@ -209,15 +209,9 @@ class Columns:
             return lambda _: elements
         own = [s for s in slots if s in domain.free]
         members = self._instance.members(domain, own)
-        known: dict[Elements, Elements] = {}
-
-        def list_range(row: Elements) -> Elements:
-            values = tuple(row[slots[s]] for s in own)
-            if values not in known:
-                known[values] = tuple(members((), *values))
-            return known[values]
-
-        return list_range
+        list_range = cache(lambda values: tuple(members((), *values)))
+        select = make_tuple_getter([slots[s] for s in own])
+        return lambda row: list_range(select(row))
 
     def _compile_per_state(self, term: Term, slots: dict[Symbol, int]) -> Column:
         """Evaluate an atomic formula once for each combination of values of its free variables."""
