@@ -244,15 +244,13 @@ class LivenessProof:
             return self._prove_by_fairness(steps, k, component, follows, now)
         each = self._state_each(k)
         premise, own = steps.add(self._w.print_block(component.premise), follows), each.name
-        match component:
-            case Monotone():
-                holds = self._w.name("Reached")
-                steps.define((holds, self._w.print_block(component.predicate)))
-                stays = steps.add(f"{holds} => {holds}'", by(premise, unfold=[holds]))
-                same = steps.add(f"({holds} <=> {holds}') => {each}", by(unfold=[holds, own]))
-                return steps.conclude(by(stays, same, "PTL"))
-            case Measure() | Position() | Shrinking():
-                return self._prove_by_induction(steps, component, premise, each)
+        if not isinstance(component, Monotone):
+            return self._prove_by_induction(steps, component, premise, each)
+        holds = self._w.name("Reached")
+        steps.define((holds, self._w.print_block(component.predicate)))
+        stays = steps.add(f"{holds} => {holds}'", by(premise, unfold=[holds]))
+        same = steps.add(f"({holds} <=> {holds}') => {each}", by(unfold=[holds, own]))
+        return steps.conclude(by(stays, same, "PTL"))
 
     def _prove_by_fairness(
         self, steps: StepList, k: int, helpful: Helpful, follows: ByProof, now: str

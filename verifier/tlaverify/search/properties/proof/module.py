@@ -92,16 +92,12 @@ class _Builder:
         base = self._invariance.write_module()
         declared = self._invariance.declare_units(base.units, self._plan.names)
         components = [c for r in self._plan.parts if r.ranking for c in r.ranking.components]
-        counts = any(isinstance(c, Measure | Position | Shrinking) for c in components)
-        finite = any(needs_finite_bounds(c) or isinstance(c, Shrinking) for c in components)
-        rules = []
-        extends = dict.fromkeys(base.extends)
-        if counts:
-            rules.append("NaturalsInduction")
-            extends["Naturals"] = None
-        if finite:
-            rules.append("FiniteSetTheorems")
-            extends["FiniteSets"] = None
+        rules = {}  # the library modules to instantiate, each with the standard module that its theorems use
+        if any(isinstance(c, Measure | Position | Shrinking) for c in components):
+            rules["NaturalsInduction"] = "Naturals"
+        if any(needs_finite_bounds(c) or isinstance(c, Shrinking) for c in components):
+            rules["FiniteSetTheorems"] = "FiniteSets"
+        extends = dict.fromkeys((*base.extends, *rules.values()))
         instance = [
             ModuleUnit("", self._w.name(INSTANCES[name]), f"INSTANCE {name}", instance_of=name)
             for name in rules

@@ -11,7 +11,7 @@ from contextlib import suppress
 from functools import cache, cached_property
 from graphlib import TopologicalSorter
 from itertools import chain
-from typing import Final, NamedTuple
+from typing import Final, TypeAlias
 
 from tlaverify.induction.problem.type_structure import Template
 from tlaverify.kernel.mentions import mentions_next, variables_in
@@ -22,6 +22,7 @@ from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.houdini import houdini
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
+from tlaverify.search.infer.clauses.statement import state_one_of
 from tlaverify.search.properties.enabling import eliminate_enabled, extract_guard
 from tlaverify.search.properties.graphs import StepTable
 from tlaverify.search.properties.parts import TRUE, FairAction, Liveness, for_some, prime
@@ -46,9 +47,8 @@ _MAX_CASES: Final = 24
 """The number of predicates that are tried as the case of a measure.  Each is combined with each measure."""
 
 
-class _Term(NamedTuple):
-    bounds: tuple[Bound, ...]
-    term: Term
+_Term: TypeAlias = tuple[tuple[Bound, ...], Term]
+"""A term with the variables over which a component quantifies it."""
 
 
 class RankingLearner:
@@ -72,10 +72,8 @@ class RankingLearner:
         later = tuple(eliminate_enabled(formula, system.definitions) for formula, _ in claim.later)
         self._empty: Final = Ranking(trigger, tuple(pending), (), later, ())
         self._steps: Final = conjunction(claim.steps)
-        self._excluded: Final[dict[Component, int]] = {}
-        self._broken: Final[dict[Component, int]] = {}
-        self._cases: Final[dict[FairAction, list[Helpful]]] = {}
-        self._helpful: Final[dict[FairAction, Helpful | None]] = {}
+        self._excludes, self._breaks = cache(self._find_excluded), cache(self._find_broken)
+        self._helpful, self._cases = cache(self._make_helpful), cache(self._add_cases)
         # Each kind of candidate is computed when it is first needed, with quantifiers or without.
         self._atoms, self._labels = cache(self._list_atoms), cache(self._list_labels)
         self._numbers, self._positions = cache(self._list_numbers), cache(self._list_positions)
@@ -85,7 +83,7 @@ class RankingLearner:
     def learn(self, fairness: Sequence[FairAction]) -> Ranking | None:
         """A ranking that uses only these fairness conditions; None if none is found."""
         fairness = [*(one for fair in fairness for one in fair.list_instances(self._bounds)), *fairness]
-        helpful = [h for fair in fairness if (h := self._make_helpful(fair)) is not None]
+        helpful = [h for fair in fairness if (h := self._helpful(fair)) is not None]
         own = [t for t in all_conjuncts(self._empty.trigger, self._system.definitions) if t != TRUE]
         own = [] if self._system.init in conjuncts(self._empty.trigger) else own
         own += [builtin("<=", *sides) for t in own if is_builtin(t, "=") for sides in (t.args, t.args[::-1])]
@@ -158,10 +156,10 @@ class RankingLearner:
         candidates = chain(
             plain,
             self._list_measures(left, quantified=False),
-            (case for action in plain for case in self._add_cases(action)),
+            (case for action in plain for case in self._cases(action)),
             self._list_monotone(quantified=False),
             self._list_measures_with_cases(left, quantified=False),
-            (case for action in finite for case in (action, *self._add_cases(action))),
+            (case for action in finite for case in (action, *self._cases(action))),
             self._list_measures(left, quantified=True),
             self._list_monotone(quantified=True),
             self._list_shrinking(),
@@ -171,21 +169,15 @@ class RankingLearner:
         )
         return next((c for c in candidates if left & self._excludes(c) and not left & self._breaks(c)), None)
 
-    def _excludes(self, component: Component) -> int:
-        if component not in self._excluded:
-            table = self._table.extend(component.bounds)
-            self._excluded[component] = table.to_parent(self._find_falsifying(table, component.conclusion))
-        return self._excluded[component]
+    def _find_excluded(self, component: Component) -> int:
+        table = self._table.extend(component.bounds)
+        return table.to_parent(self._find_falsifying(table, component.conclusion))
 
-    def _breaks(self, component: Component) -> int:
+    def _find_broken(self, component: Component) -> int:
         """The steps on which the premise is not true, or on which the conclusion has no value."""
-        if component not in self._broken:
-            table = self._table.extend(component.bounds)
-            defined = sum(table.compute_truth(component.conclusion))
-            self._broken[component] = table.to_parent(
-                table.every & ~(table.compute_truth(component.premise).true & defined)
-            )
-        return self._broken[component]
+        table = self._table.extend(component.bounds)
+        defined = sum(table.compute_truth(component.conclusion))
+        return table.to_parent(table.every & ~(table.compute_truth(component.premise).true & defined))
 
     def _shorten_ranking(self, ranking: Ranking) -> Ranking:
         def is_valid(shorter: Ranking) -> bool:
@@ -209,27 +201,22 @@ class RankingLearner:
 
     def _make_helpful(self, fair: FairAction) -> Helpful | None:
         """The component for a fairness condition. Its guard is the written one if that enables the action."""
-        if fair not in self._helpful:
-            self._helpful[fair], definitions = None, self._system.definitions
-            with suppress(NotExplored):
-                table, guard = self._table.extend(fair.bounds), extract_guard(fair.taken, definitions)
-                if not is_builtin(fair.enabled, "ENABLED") or not table.is_enabled(guard, fair.taken):
-                    guard = eliminate_enabled(fair.enabled, definitions)
-                self._helpful[fair] = Helpful(fair, guard)
-        return self._helpful[fair]
+        definitions = self._system.definitions
+        with suppress(NotExplored):
+            table, guard = self._table.extend(fair.bounds), extract_guard(fair.taken, definitions)
+            if not is_builtin(fair.enabled, "ENABLED") or not table.is_enabled(guard, fair.taken):
+                guard = eliminate_enabled(fair.enabled, definitions)
+            return Helpful(fair, guard)
+        return None
 
     def _add_cases(self, helpful: Helpful) -> list[Helpful]:
-        if helpful.fair not in self._cases:
-            table, given = self._table.extend(helpful.bounds), (*helpful.bounds, *self._bounds)
-            instances = (
-                self._vocabulary.list_instances(p, table, given) for p in self._vocabulary.predicates
-            )
-            atoms = [atom for _, atom in chain.from_iterable(instances)]
-            atoms += [p.present for p in self._positions(False) if not p.last]
-            atoms += self._list_identities(helpful.bounds)
-            cases = _drop_equivalent(table, (t for atom in atoms for t in (atom, negation(atom))))
-            self._cases[helpful.fair] = [replace(helpful, case=case) for case in cases]
-        return self._cases[helpful.fair]
+        table, given = self._table.extend(helpful.bounds), (*helpful.bounds, *self._bounds)
+        instances = (self._vocabulary.list_instances(p, table, given) for p in self._vocabulary.predicates)
+        atoms = [atom for _, atom in chain.from_iterable(instances)]
+        atoms += [p.present for p in self._positions(False) if not p.last]
+        atoms += self._list_identities(helpful.bounds)
+        cases = _drop_equivalent(table, (t for atom in atoms for t in (atom, negation(atom))))
+        return [replace(helpful, case=case) for case in cases]
 
     def _list_identities(self, bounds: Sequence[Bound]) -> list[Term]:
         """``q = p`` for the property's variable p, which separates its process from all others."""
@@ -263,28 +250,24 @@ class RankingLearner:
 
     def _list_measures_with_cases(self, left: int, quantified: bool) -> Iterator[Component]:
         """Measures under the predicates that the remaining steps do not make true."""
-        cases: dict[tuple[Bound, ...], list[Term]] = {}
 
+        @cache
         def list_stable(bounds: tuple[Bound, ...]) -> list[Term]:
-            if bounds not in cases:
-                table = self._table.extend(bounds)
-                steps = table.from_parent(left)
-                atoms = self._list_identities(bounds)
-                atoms += (
-                    a for own, a in (*self._atoms(quantified), *self._atoms(False)) if own in (bounds, ())
-                )
-                found = {}
-                for atom in reversed(atoms):
-                    for literal in (atom, negation(atom)):
-                        before = table.compute_truth(literal).true
-                        becomes_true = table.compute_truth(prime(literal)).true & ~before
-                        if not steps & becomes_true:
-                            found[steps & before] = literal
-                dividing = [literal for bits, literal in reversed(found.items()) if bits not in (0, steps)]
-                cases[bounds] = dividing[:_MAX_CASES]
-            return cases[bounds]
+            table = self._table.extend(bounds)
+            steps = table.from_parent(left)
+            atoms = self._list_identities(bounds)
+            atoms += (a for own, a in (*self._atoms(quantified), *self._atoms(False)) if own in (bounds, ()))
+            found = {}
+            for atom in reversed(atoms):
+                for literal in (atom, negation(atom)):
+                    before = table.compute_truth(literal).true
+                    becomes_true = table.compute_truth(prime(literal)).true & ~before
+                    if not steps & becomes_true:
+                        found[steps & before] = literal
+            dividing = [literal for bits, literal in reversed(found.items()) if bits not in (0, steps)]
+            return dividing[:_MAX_CASES]
 
-        for bounds in dict.fromkeys(label.bounds for label, _ in self._labels(quantified)):
+        for bounds in dict.fromkeys(own for (own, _), _ in self._labels(quantified)):
             for case in list_stable(bounds):
                 yield from self._rank_labels(left, quantified, case, bounds)
         for measure in self._numbers(quantified):
@@ -311,12 +294,11 @@ class RankingLearner:
                 rank: Term = Num(top)
                 for level in reversed(range(top)):
                     own = [v for v in later if height[cycles[v]] == level]
-                    if (
-                        bounds and not level
-                    ):  # a larger instance may reach further final values in these steps
+                    # A larger instance may reach further final values in these steps.
+                    if bounds and not level:
                         anywhere = self._find_later_values(table, label, values, table.every)
                         own += (v for v in anywhere if anywhere[v] == {v} and v not in later)
-                    rank = builtin("IF", _test_label(label, own), Num(level), rank)
+                    rank = builtin("IF", state_one_of(label, own), Num(level), rank)
                 yield Measure(bounds, rank, label, case)
 
     def _list_label_sets(self) -> Iterator[Term]:
@@ -328,7 +310,7 @@ class RankingLearner:
             triggered = steps & table.compute_truth(self._empty.trigger).true
             first = (v for v in later if triggered & table.compute_truth(builtin("=", label, v)).true)
             reached = {w for v in first for w in later[v]}
-            yield _test_label(label, [v for v in values if v in reached])
+            yield state_one_of(label, [v for v in values if v in reached])
 
     def _list_witnesses(self) -> Iterator[Term]:
         """Existential candidates: some process satisfies a literal, or is at or after a given label."""
@@ -336,7 +318,7 @@ class RankingLearner:
         for (bounds, label), values in self._labels(True):
             table = self._table.extend(bounds)
             for later in self._find_later_values(table, label, values, table.from_parent(steps)).values():
-                yield for_some(bounds, _test_label(label, [v for v in values if v in later]))
+                yield for_some(bounds, state_one_of(label, [v for v in values if v in later]))
         for bounds, atom in self._atoms(True):
             yield from (for_some(bounds, atom), for_some(bounds, negation(atom)))
 
@@ -355,17 +337,17 @@ class RankingLearner:
                 own |= later[middle] if middle in own else set()
         return later
 
-    def _instantiate(self, templates: Iterable[Template], quantified: bool) -> Iterator[_Term]:
+    def _instantiate(self, templates: Iterable[Template], quantified: bool) -> list[_Term]:
         found = (self._vocabulary.list_instances(t, self._table, self._bounds, quantified) for t in templates)
-        return (_Term(*pair) for pair in dict.fromkeys(chain.from_iterable(found)))
+        return list(dict.fromkeys(chain.from_iterable(found)))
 
     @cached_property
     def _literals(self) -> list[Term]:
         return [t for _, atom in self._atoms(False) for t in (atom, negation(atom))]
 
     def _list_atoms(self, quantified: bool) -> list[_Term]:
-        atoms = [*self._instantiate(self._vocabulary.predicates, quantified)]
-        return atoms + [_Term(p.bounds, p.present) for p in self._positions(quantified) if not p.last]
+        atoms = self._instantiate(self._vocabulary.predicates, quantified)
+        return atoms + [(p.bounds, p.present) for p in self._positions(quantified) if not p.last]
 
     def _list_labels(self, quantified: bool) -> list[tuple[_Term, list[Term]]]:
         labels = self._vocabulary.labels
@@ -397,12 +379,6 @@ class RankingLearner:
 def _make_measure(bounds: tuple[Bound, ...], value: Term) -> Measure:
     """The rank is a natural number in every state, so the proof needs no invariant for that."""
     return Measure(bounds, builtin("IF", builtin("\\in", value, builtin("Nat")), value, Num(0)), value)
-
-
-def _test_label(label: Term, values: Sequence[Term]) -> Term:
-    return (
-        builtin("=", label, values[0]) if len(values) == 1 else builtin("\\in", label, builtin("{}", *values))
-    )
 
 
 def _drop_equivalent(table: StepTable, predicates: Iterable[Term]) -> list[Term]:
