@@ -117,12 +117,10 @@ class PropertySearch(Struct):
             problem = self.invariants.make_problem(NO_GOAL, self._context.assumptions)
             if require_consistent(problem, self._context.prover):  # the proof might be vacuous
                 return None
-            if (found := prove_as_theorem(problem, self._formula, self._context.trials)) is not None:
-                checked, unused = found
-                stated = tuple(problem.list_assumptions(unused))
-                attempt = OpenAttempt(
-                    problem=problem, assumptions=stated, temporal=PropertyOutcome(checked=checked)
-                )
+            if checked := prove_as_theorem(problem, self._formula, self._context.trials):
+                stated = tuple(problem.list_assumptions(checked.unused_assumptions))
+                temporal = PropertyOutcome(checked=checked)
+                attempt = OpenAttempt(problem=problem, assumptions=stated, temporal=temporal)
                 return self.invariants.compare_with_question(attempt, checked, self._formula)
         return None
 
@@ -275,9 +273,8 @@ class PropertySearch(Struct):
         temporal = PropertyOutcome(parts, plan=plan, checked=checked)
         attempt = OpenAttempt(problem=problem, outcome=outcome, assumptions=tuple(stated), temporal=temporal)
         if checked.unproved:
-            goals = (
-                o.goal for o, r in zip(checked.obligations, checked.results, strict=True) if not r.proved
-            )
+            results = zip(checked.obligations, checked.results, strict=True)
+            goals = (obligation.goal for obligation, result in results if not result.proved)
             open_ = any(isinstance(c, Apply) and c.op == IS_FINITE for goal in goals for c in conjuncts(goal))
             unsaid = tuple(f.args[0] for f in finite if open_ and f not in (*given, *system.assumed))
             return replace(attempt, temporal=replace(temporal, finite=unsaid))

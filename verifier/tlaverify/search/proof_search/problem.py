@@ -90,6 +90,9 @@ class Subgoal(Struct, frozen=True):
         """Those that are state predicates or constant."""
         return [formula for formula in formulas if level_of(formula, self.definitions) <= Level.STATE]
 
+    def are_states(self, formulas: Iterable[Term]) -> bool:
+        return all(level_of(formula, self.definitions) <= Level.STATE for formula in formulas)
+
     def suffices(
         self, obligation: Obligation, offered: Sequence[Hypothesis] = (), share: float = 1.0
     ) -> Premises | None:

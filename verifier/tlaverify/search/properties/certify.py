@@ -82,12 +82,10 @@ def _drop_failed(plan: PropertyPlan, results: Iterable[Result]) -> PropertyPlan:
     return replace(plan, exact=tuple(formula for name, formula in optional.items() if name not in failed))
 
 
-def prove_as_theorem(
-    problem: Problem, formula: Term, checker: CellTrials
-) -> tuple[Checked, frozenset[Term]] | None:
+def prove_as_theorem(problem: Problem, formula: Term, checker: CellTrials) -> Checked | None:
     """Let the search of ``verify prove`` prove ``Spec => formula``; None if it fails.
 
-    Returns the checked proof, and the assumptions from the TLC model that it does not cite.
+    The module has only those assumptions from the TLC model that the proof cites.
     """
     empty = GraphView(problem, checker).propose(problem)
     outline, writer = empty.outline, ProofWriter(empty, formula)
@@ -103,7 +101,7 @@ def prove_as_theorem(
     claim = replace(claim, proof=proofs[step])
     cited = (unit for unit in outline.assumptions.values() if unit.name in list_words(claim))
     checked = check_module(empty, replace(module, units=(*cited, claim)), checker)
-    return None if checked.unproved else (checked, checked.unused_assumptions)
+    return None if checked.unproved else checked
 
 
 def _check(plan: PropertyPlan, checker: CellTrials, effort: Effort = ALL_PASSES) -> Checked:

@@ -175,7 +175,7 @@ class Reducer:
                 plain = [for_all(part.bounds, eliminate_enabled(t, self.system.definitions)) for t in texts]
                 vocabulary = RankingVocabulary(self.system, self._types, plain, self.variables)
                 table = StepTable.of(self.graphs).extend(part.bounds)
-                self._learners[key] = RankingLearner(self.system, claim, part.bounds, table, vocabulary)
+                self._learners[key] = RankingLearner(claim, part.bounds, table, vocabulary)
             return self._learners[key].learn([*fairness, *claim.fair])
         return None
 

@@ -52,7 +52,7 @@ class RankingVocabulary:
         texts: Sequence[Term],
         variables: Variables,
     ) -> None:
-        self._system, self._types, self._texts, self._variables = system, types, texts, variables
+        self.system, self._types, self._texts, self._variables = system, types, texts, variables
         self._structure: Final = TypeStructure(system.definitions)
         self._parts: Final = [
             (p, self._structure.unfold(t)) for p, t in self._structure.list_state_parts(types)
@@ -106,7 +106,7 @@ class RankingVocabulary:
         for atom in self.predicates:
             for bound in (b for b in atom.parameters if b.symbol in atom.term.free and b.domain):
                 assert bound.domain is not None
-                if is_builtin(unfold_head(bound.domain, self._system.definitions), ".."):
+                if is_builtin(unfold_head(bound.domain, self.system.definitions), ".."):
                     other, ends = Bound(_OTHER, bound.domain), (ref(_OTHER), ref(bound.symbol))
                     there = substitute(atom.term, {bound.symbol: ref(_OTHER)})
                     beyond = (builtin("/\\", builtin("<=", *pair), there) for pair in (ends, ends[::-1]))
@@ -135,10 +135,10 @@ class RankingVocabulary:
             if is_builtin_of(f.term, ("<", "<=", "="))
         ]
         for part, type_ in self._parts:
-            if is_builtin(ends := unfold_head(type_, self._system.definitions), ".."):
+            if is_builtin(ends := unfold_head(type_, self.system.definitions), ".."):
                 pairs += [(part.term, end, part.parameters) for end in ends.args]
-        constants: list[Term] = [ref(c) for c in self._system.constants if not c.arity]
-        constants += sorted(numerals_in(self._system, [self._system.next]), key=lambda n: n.value)[-1:]
+        constants: list[Term] = [ref(c) for c in self.system.constants if not c.arity]
+        constants += sorted(numerals_in(self.system, [self.system.next]), key=lambda n: n.value)[-1:]
         for x in own:
             number, bounds = self._structure.make_variable(builtin("Int"))
             pairs += [(x.term, Num(0), x.parameters), (x.term, number, (*x.parameters, *bounds))]
@@ -152,7 +152,7 @@ class RankingVocabulary:
 
         conditions  for a cursor at the place: that its turn is still to come.  Otherwise it goes round again.
         """
-        ring = place.domain and unfold_head(place.domain, self._system.definitions)
+        ring = place.domain and unfold_head(place.domain, self.system.definitions)
         if not is_builtin(ring, ".."):
             return
         first, last = ring.args
@@ -189,25 +189,23 @@ class RankingVocabulary:
         return out
 
     def _is_hard(self, atom: Template) -> bool:
-        definitions = self._system.definitions
+        definitions = self.system.definitions
         used = symbols_in(atom.term, definitions)
         return any(s.name in _HARD or (s in definitions and definitions[s].recursive) for s in used)
 
     def _find_head_predicates(self, queue: Term) -> Iterator[Template]:
-        variables = variables_in(queue, self._system.definitions)
+        variables = variables_in(queue, self.system.definitions)
         for formula in self._written:
             heads = (t for t in subterms(formula.term) if is_builtin(t, "Head"))
             own: dict[Term, Term] = {
-                t: ref(ELEMENT) for t in heads if variables_in(t, self._system.definitions) == variables
+                t: ref(ELEMENT) for t in heads if variables_in(t, self.system.definitions) == variables
             }
             if own and ELEMENT in (term := replace_terms(formula.term, own)).free:
                 yield Template(term, formula.parameters)
 
     @cached_property
     def _written(self) -> list[Template]:
-        return _drop_duplicates(
-            propose_from_text(self._system, (*self._texts, self._system.next), self._types)
-        )
+        return _drop_duplicates(propose_from_text(self.system, (*self._texts, self.system.next), self._types))
 
     def _is_inside(self, table: StepTable, variable: Bound, parameter: Bound) -> bool:
         """Whether all values of the variable are in the parameter's domain."""
@@ -220,7 +218,7 @@ class RankingVocabulary:
 
     def _is_finite(self, parameter: Bound) -> bool:
         assert parameter.domain is not None
-        return not any(s.name in _INFINITE for s in symbols_in(parameter.domain, self._system.definitions))
+        return not any(s.name in _INFINITE for s in symbols_in(parameter.domain, self.system.definitions))
 
     def _get_bound(self, parameter: Bound, number: int) -> Bound:
         """The same variable for all parameters with this domain, so that their terms share a table."""

@@ -44,12 +44,10 @@ from tlaverify.search.shortening.steps import drop_unreached_definitions, minimi
 class GeneratedModule(Struct, frozen=True):
     """A proof module, and the graph that it was written from, if any.
 
-    theorems  the name of the theorem of each check.
-    roots     for each theorem, the rows of the graph that it needs.
+    roots  for each check, the rows of the graph that its theorem needs.
     """
 
     version: Version
-    theorems: Mapping[str, str]
     graph: WrittenGraph | None
     roots: Mapping[str, Sequence[str]]
 
@@ -83,7 +81,7 @@ def generate_module(bench: Workbench, report: InferReport, recipe: Recipe) -> Ge
         appended = _add_header(bench, _append_proofs(bench, proofs), recipe)
         if not _proves_all(bench, appended, report, proofs):
             return None
-        generated = GeneratedModule(appended, {}, None, {})
+        generated = GeneratedModule(appended, None, {})
     version = generated.version
     # The Toolbox overwrites its module, so the proof should not depend on it.
     model = report.subject.system.module
@@ -166,9 +164,7 @@ def _write_from_graph(
         if recipe is not None:
             version = _add_header(bench, version, recipe)
         if _proves_all(bench, version, report, proofs):
-            return GeneratedModule(
-                version, dict(zip(checks, outline.theorems, strict=True)), graph, outline.theorems
-            )
+            return GeneratedModule(version, graph, dict(zip(checks, outline.theorems.values(), strict=True)))
     return None
 
 

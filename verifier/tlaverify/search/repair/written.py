@@ -39,7 +39,7 @@ def describe_written(
         outcome, temporal = attempt.outcome, attempt.temporal
         if isinstance(outcome, Synthesised):
             sentences = {lemma.formula: lemma.sentence for lemma in outcome.list_lemmas(name)}
-            lemmas = _list_lemmas(graph, generated.roots[generated.theorems[name]], name)
+            lemmas = _list_lemmas(graph, generated.roots[name], name)
             summary = ProofSummary(
                 tuple(replace(lemma, sentence=sentences.get(lemma.formula, "")) for lemma in lemmas),
                 assumptions,

@@ -36,47 +36,40 @@ class NoMoreCovers(Exception):
     """Raised by a ``Refute`` that would refute all further sets."""
 
 
-def covers(
-    sample: Sample,
-    row: int,
-    allowed: int,
-    most: int,
-    elements: int,
-    limit: int = _MAX_COVERS,
-    refute: Refute = lambda _: None,
-) -> list[tuple[int, ...]]:
-    """Sets of atoms whose values in ``row`` do not occur together in any state of the sample.
+class CoverSearch:
+    """One search for sets of atoms whose values in ``row`` do not occur together in any state of the sample.
 
     row       the atoms that are true in the state to exclude.
-    allowed   the atoms to choose from.
-    most      the largest number of atoms in a set.
     elements  the largest number of different elements that the atoms of a set may mention.
-    limit     the largest number of sets.
     refute    finds more states that must be covered.
+    limit     the largest number of sets.
     """
-    search = _SetCover(sample, row, elements, limit, refute)
-    with suppress(NoMoreCovers):
-        search.cover(sample.all, (), frozenset(), allowed, most)
-    return list(search.found)
 
-
-class _SetCover:
-    def __init__(self, sample: Sample, row: int, elements: int, limit: int, refute: Refute) -> None:
-        self.found: Final[dict[tuple[int, ...], None]] = {}
+    def __init__(
+        self, sample: Sample, row: int, elements: int, refute: Refute, limit: int = _MAX_COVERS
+    ) -> None:
+        self._found: Final[dict[tuple[int, ...], None]] = {}
         self._rows, self._columns, self._named = sample.rows, sample.columns, sample.named
+        self._all = sample.all
         self._row, self._elements, self._limit, self._refute = row, elements, limit, refute
         self._steps = _MAX_NODES
         self._random = random.Random(1)
 
-    def cover(
+    def run(self, allowed: int, most: int) -> list[tuple[int, ...]]:
+        """The sets of at ``most`` so many of the ``allowed`` atoms."""
+        with suppress(NoMoreCovers):
+            self._cover(self._all, (), frozenset(), allowed, most)
+        return list(self._found)
+
+    def _cover(
         self, left: int, chosen: tuple[int, ...], named: frozenset[object], allowed: int, size: int
     ) -> None:
         """Cover the states ``left`` with at most ``size`` more atoms."""
         alike = 0 if left else self._refute(chosen)
         if alike is None:
-            self.found[tuple(sorted(chosen))] = None
+            self._found[tuple(sorted(chosen))] = None
             return
-        if not size or len(self.found) >= self._limit or self._steps <= 0:
+        if not size or len(self._found) >= self._limit or self._steps <= 0:
             return
         self._steps -= 1
         if not left:
@@ -87,7 +80,7 @@ class _SetCover:
         for bit in list_ones(choices):
             more = named | self._named[bit]
             if len(more) <= self._elements:
-                self.cover(self._find_uncovered(left, bit), (*chosen, bit), more, allowed, size - 1)
+                self._cover(self._find_uncovered(left, bit), (*chosen, bit), more, allowed, size - 1)
             allowed &= ~(1 << bit)
 
     def _find_uncovered(self, left: int, bit: int) -> int:

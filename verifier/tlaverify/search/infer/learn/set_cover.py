@@ -8,7 +8,7 @@ from typing import Final
 from tlaverify.kernel.term import Symbol, is_builtin
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.cti.oracle import CTI
-from tlaverify.search.infer.learn.cover import covers
+from tlaverify.search.infer.learn.cover import CoverSearch
 from tlaverify.search.infer.learn.generalise import make_refuter
 from tlaverify.search.infer.learn.learner import Learner, SynthesisState
 
@@ -59,15 +59,9 @@ class SetCover(Learner, frozen=True, kw_only=True):
                     return
                 state.generaliser.forget()
             row, usable = sample.compute_row(cti.before), state.select_usable(sample, tier, variables)
-            refute = make_refuter(state.generaliser, sample, row, usable, _MAX_REFUTATIONS)
-            found = covers(
-                sample,
-                row,
-                usable,
-                cost - tier_cost,
-                self.max_elements[tier],
-                refute=refute if state.model in state.held else lambda _: None,
-            )
+            refuter = make_refuter(state.generaliser, sample, row, usable, _MAX_REFUTATIONS)
+            refute = refuter if state.model in state.held else lambda _: None
+            found = CoverSearch(sample, row, self.max_elements[tier], refute).run(usable, cost - tier_cost)
             lemmas = (state.generaliser.build_lemma(sample, row, cover) for cover in found)
             allowed = (x for x in lemmas if x and x not in state.banned)
             # A lemma excludes the state from which it was generalised, but perhaps not in other bounds.

@@ -14,7 +14,7 @@ from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.clauses.without_numbers import keeps_numbers
 from tlaverify.search.infer.cti.oracle import CTI
-from tlaverify.search.infer.learn.cover import covers
+from tlaverify.search.infer.learn.cover import CoverSearch
 from tlaverify.search.infer.learn.generalise import make_refuter
 from tlaverify.search.infer.learn.learner import Learner, SynthesisState
 
@@ -37,15 +37,8 @@ class Sorcar(Learner, frozen=True, kw_only=True):
             usable = state.select_usable(sample, 1, variables)
             refute = make_refuter(state.generaliser, sample, row, usable)
             for size in range(1, self.max_atoms + 1):
-                found = covers(
-                    sample,
-                    row,
-                    allowed=usable,
-                    most=size,
-                    elements=self.max_elements,
-                    limit=self.max_candidates,
-                    refute=refute,
-                )
+                search = CoverSearch(sample, row, self.max_elements, refute, self.max_candidates)
+                found = search.run(usable, size)
                 lemmas = dict.fromkeys(state.generaliser.build_lemma(sample, row, cover) for cover in found)
                 allowed = cti.list_violated(x for x in lemmas if x and x not in state.banned)
                 new = sorted(allowed, key=lambda x: x.weight)

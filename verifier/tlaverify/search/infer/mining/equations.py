@@ -34,6 +34,7 @@ from tlaverify.kernel.term import (
     is_builtin_of,
 )
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.search.infer.clauses.statement import state_one_of
 
 _INITIAL_ROWS: Final = 40
 """About one for each term.  A row that refutes a solution is added later."""
@@ -94,8 +95,8 @@ def _join_counts(sides: Sequence[tuple[Term, int]]) -> list[tuple[Term, int]]:
                 continue
         others.append((term, factor))
     for (bound, subject, factor), own in labels.items():
-        body = builtin("\\in", subject, builtin("{}", *own)) if own[1:] else builtin("=", subject, own[0])
-        others.append((Apply(CARDINALITY, (bind(Binder.FILTER, (bound,), body),)), factor))
+        counted = bind(Binder.FILTER, (bound,), state_one_of(subject, own))
+        others.append((Apply(CARDINALITY, (counted,)), factor))
     return others
 
 

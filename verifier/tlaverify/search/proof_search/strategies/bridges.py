@@ -19,7 +19,6 @@ from tlaverify.search.proof_search.problem import Subgoal, number_steps
 from tlaverify.search.proof_search.shapes import TemporalGoal, build_implication, state_fair_step
 from tlaverify.search.proof_search.strategies.invariance import list_proved_claims
 from tlaverify.search.proof_search.strategies.liveness import (
-    are_states,
     leads_to_operands,
     list_invariants,
     read_liveness_claim,
@@ -74,4 +73,4 @@ def _list_proved_leads_to(problem: Subgoal) -> Iterator[tuple[Term, Term]]:
     """P and Q of each ``P ~> Q`` that a theorem concludes, the last theorem first."""
     for claim in reversed(list_proved_claims(problem)):
         found = (leads_to_operands(part, "<>") for part in claim.other)
-        yield from (ends for ends in found if ends and are_states(problem, ends))
+        yield from (ends for ends in found if ends and problem.are_states(ends))

@@ -136,9 +136,8 @@ def _list_claims(problem: Subgoal) -> Iterator[_Claim]:
         if subject.op not in symbols_of(goal):
             continue
         others = [t for t in given if t is not fact and subject.op in symbols_of(t)]
-        finite = fact.op.kind is Kind.DEFINED and fact.op.name == "IsFiniteSet"
-        if part := _is_subset(fact) and _is_folded_over(problem, subject):
-            finite = True
+        part = _is_subset(fact) and _is_folded_over(problem, subject)
+        finite = part or (fact.op.kind is Kind.DEFINED and fact.op.name == "IsFiniteSet")
         if not finite and not is_builtin(fact, "\\in"):
             continue
         if finite:

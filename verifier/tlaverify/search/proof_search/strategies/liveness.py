@@ -20,7 +20,6 @@ from tlaverify.kernel.term import (
     Bind,
     Binder,
     Kind,
-    Level,
     Term,
     builtin,
     conjunction,
@@ -29,7 +28,6 @@ from tlaverify.kernel.term import (
     negation,
     ref,
 )
-from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.temporal.distribute import unbounded
 from tlaverify.search.proof_search.problem import Subgoal, add_qed, number_steps
@@ -106,7 +104,7 @@ def _apply_rules(problem: Subgoal, claim: TemporalGoal) -> Iterator[StepsProof]:
     stays = leads_to_operands(claim.other[0], "[]")
     if goal := read_leads_to(problem, claim):
         yield from _prove_by_fairness(problem, goal)
-    elif stays is not None and are_states(problem, stays):
+    elif stays is not None and problem.are_states(stays):
         before, after = stays
         known = list_invariants(problem, claim)
         steps = [problem.prove_implication((before, *claim.steps), add_primed(known), builtin("'", before))]
@@ -124,7 +122,7 @@ def read_liveness_claim(problem: Subgoal) -> TemporalGoal | None:
 def read_leads_to(problem: Subgoal, claim: TemporalGoal) -> LeadsTo | None:
     """The claim as ``P ~> Q``, if P and Q are state predicates."""
     ends = leads_to_operands(claim.other[0], "<>")
-    if ends is None or not are_states(problem, ends):
+    if ends is None or not problem.are_states(ends):
         return None
     return LeadsTo(claim, list_invariants(problem, claim), *ends)
 
@@ -137,10 +135,6 @@ def list_invariants(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
     earlier = (p for c in claims if {*c.given} <= {*claim.given} for p in c.always)
     known = (*list_known_invariants(problem, claim), *problem.select_states((*boxed, *earlier)))
     return tuple(dict.fromkeys(known)) or problem.inferred.offer_types(claim.other)
-
-
-def are_states(problem: Subgoal, terms: Sequence[Term]) -> bool:
-    return all(level_of(t, problem.definitions) <= Level.STATE for t in terms)
 
 
 def _prove_by_fairness(problem: Subgoal, goal: LeadsTo) -> Iterator[StepsProof]:

@@ -15,14 +15,13 @@ from tlaverify.search.proof_search.lemma import read_lemma
 from tlaverify.search.proof_search.problem import Subgoal, number_steps
 from tlaverify.search.proof_search.shapes import TemporalGoal
 from tlaverify.search.proof_search.strategies.invariance import list_known_invariants
-from tlaverify.search.proof_search.strategies.liveness import are_states
 from tlaverify.search.proof_search.strategies.strengthen import add_primed
 
 
 def prove_by_step_lemma(problem: Subgoal) -> Iterator[StepsProof]:
     """Try each preserved predicate that implies the goal, starting from the last theorem."""
     claim, definitions = problem.read_claim(), problem.definitions
-    if claim is None or claim.other or not claim.always or not are_states(problem, claim.always):
+    if claim is None or claim.other or not claim.always or not problem.are_states(claim.always):
         return
     known, goal = list_known_invariants(problem, claim), conjunction(claim.always)
     for invariant, bridges in _find_preserved(problem, claim, known):

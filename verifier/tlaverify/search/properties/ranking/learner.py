@@ -20,7 +20,6 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bound, Num, Term, builtin, conjunction, is_builtin, negation, ref
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.houdini import houdini
-from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.search.infer.clauses.statement import state_one_of
 from tlaverify.search.properties.enabling import eliminate_enabled, extract_guard
@@ -58,18 +57,12 @@ class RankingLearner:
     """
 
     def __init__(
-        self,
-        system: TransitionSystem,
-        claim: Liveness,
-        bounds: tuple[Bound, ...],
-        table: StepTable,
-        vocabulary: RankingVocabulary,
+        self, claim: Liveness, bounds: tuple[Bound, ...], table: StepTable, vocabulary: RankingVocabulary
     ) -> None:
-        self._system, self._bounds, self._table, self._vocabulary = system, bounds, table, vocabulary
-        trigger, *pending = (
-            eliminate_enabled(t, system.definitions) for t in (claim.trigger, *claim.pending)
-        )
-        later = tuple(eliminate_enabled(formula, system.definitions) for formula, _ in claim.later)
+        self._bounds, self._table, self._vocabulary = bounds, table, vocabulary
+        self._system, definitions = vocabulary.system, vocabulary.system.definitions
+        trigger, *pending = (eliminate_enabled(t, definitions) for t in (claim.trigger, *claim.pending))
+        later = tuple(eliminate_enabled(formula, definitions) for formula, _ in claim.later)
         self._empty: Final = Ranking(trigger, tuple(pending), (), later, ())
         self._steps: Final = conjunction(claim.steps)
         self._excludes, self._breaks = cache(self._find_excluded), cache(self._find_broken)
