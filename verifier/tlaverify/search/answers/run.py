@@ -223,12 +223,9 @@ class _Session:
         has_answer = answer.status is not Status.NOT_CHECKED or answer.proof is not None or answer.violation
         if not is_property or has_answer or answer.finding.coverage.states:
             return
-        only_model = not self._options.prove and self._subject.model is not None
-        if (
-            only_model
-            or INITIAL in self._known.list_problems()
-            or self._known.is_about_other_behaviours(check)
-        ):
+        if not self._options.prove and self._subject.model is not None:  # the question is about the model
+            return
+        if INITIAL in self._known.list_problems() or self._known.is_about_other_behaviours(check):
             return
         self._listener.status("exploring small instances")
         limit = min(int(_SMALL_STATES * self._options.budget), self._known.max_states)

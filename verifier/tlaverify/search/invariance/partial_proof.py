@@ -33,12 +33,10 @@ def write_partial_proof(outcome: Inference) -> str | None:
     module = proof.write_module()
     checked = check_module(proof, module, proof.prover.trials, ALL_PASSES_BRIEFLY)
     omitted = {result.step: OpenLeaf("not proved") for result in checked.unproved}
-    units = (
-        replace(
-            unit, proof=unit.proof and numbered(replaced(unit.proof, omitted, f"{module.name}!{unit.name}"))
-        )
-        for unit in module.units
-    )
+    units = []
+    for unit in module.units:
+        draft = unit.proof and numbered(replaced(unit.proof, omitted, f"{module.name}!{unit.name}"))
+        units.append(replace(unit, proof=draft))
     return replace(module, units=tuple(units)).text()
 
 

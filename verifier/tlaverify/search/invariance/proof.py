@@ -114,10 +114,8 @@ class InvariantProof(CellBuilder):
         own = target if self.is_step_goal(key) else key.conjunct
         if proposal.needs:
             needs = list(self._list_needs(own, key.column, proposal))
-        elif (
-            key.conjunct == types != target and not self.problem.typing.open
-        ):  # other goals can use the types best if they need nothing
-            needs = []
+        elif key.conjunct == types != target and not self.problem.typing.open:
+            needs = []  # other goals can use the types best if they need nothing
         else:  # a consequence adds nothing as a premise
             needs = [name for name in self.graph.conjuncts if name != target or not implied]
         premises = deduplicate((types, *needs, own))

@@ -214,11 +214,8 @@ class Reducer:
         found: dict[Apply, None] = {}
         for call in (c for c in calls if len(c.args) == 1 and c.op in definitions):
             body = definitions[call.op].body
-            if (
-                isinstance(body, Bind)
-                and body.binder is Binder.CHOOSE
-                and not variables_in(body, definitions)
-            ):
+            is_choice = isinstance(body, Bind) and body.binder is Binder.CHOOSE
+            if is_choice and not variables_in(body, definitions):
                 for label, values in self._vocabulary.labels:
                     if variables_in(label.term, definitions) == variables_in(call.args[0], definitions):
                         found |= dict.fromkeys(Apply(call.op, (value,)) for value in values)

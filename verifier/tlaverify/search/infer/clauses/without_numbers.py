@@ -74,9 +74,8 @@ def eliminate_numbers(formula: Term, holds: Callable[[Term], bool]) -> Term:
     bounds = list(variables)
     for bound in (b for b in variables if is_builtin_of(b.domain, NUMBERS)):
         number = bound.symbol
-        if found := _instantiate_at_bound(number, given, shown) or _instantiate_greatest(
-            number, given, shown
-        ):
+        found = _instantiate_at_bound(number, given, shown) or _instantiate_greatest(number, given, shown)
+        if found:
             given, shown = found
             bounds.remove(bound)
     shown = [conjunction([c for c in conjuncts(t) if c not in given]) for t in shown]

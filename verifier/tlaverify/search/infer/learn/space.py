@@ -103,7 +103,5 @@ class SynthesisSpace:
 def draw_trial_states(oracle: CtiOracle) -> list[State]:
     """Some reachable states, and random ones that are probably unreachable."""
     states = oracle.sample.states
-    return [
-        *states[:: max(1, len(states) // (_TRIAL_STATES // 2))],
-        *oracle.draw_random_states(_TRIAL_STATES),
-    ]
+    reachable = states[:: max(1, len(states) // (_TRIAL_STATES // 2))]
+    return [*reachable, *oracle.draw_random_states(_TRIAL_STATES)]

@@ -387,12 +387,8 @@ class _ScopeConjectures:
         rename = partial(substitute, values={one: ref(other.symbol)})
         for path in table.paths:
             key = path.term
-            if (
-                one not in key.free
-                or key == ref(one)
-                or path.parts
-                or key not in (*table.keys, *self._numbers)
-            ):
+            is_field = one in key.free and key != ref(one) and not path.parts
+            if not is_field or key not in (*table.keys, *self._numbers):
                 continue
             given = [*path.guards, *map(rename, path.guards)]
             given += (negation(test) for test in self._tests if is_builtin(test, "=") and test.args[0] == key)

@@ -126,11 +126,8 @@ class LiteralSet:
         units = {term: unit for term in numbers if (unit := self._tables.units.infer_unit(term, table.scope))}
 
         def compare(relation: str, left: Term, right: Term) -> Iterator[MinedComparison]:
-            mixed = (
-                left in units
-                and right in units
-                and units[left].representative is not units[right].representative
-            )
+            have_units = left in units and right in units
+            mixed = have_units and units[left].representative is not units[right].representative
             sides = {left, right}
             is_bound = any(side in fixed and side in units for side in sides)
             shifted = sum(is_builtin(side, "+") for side in sides)

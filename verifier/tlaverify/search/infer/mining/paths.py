@@ -192,9 +192,8 @@ class Paths:
                 return builtin("=", domain, indices), [apply_to(i + 1) for i in range(length)]
             index = self.make_variable("i", domain)
             elements = bind(Binder.MAP, (index,), builtin("APPLY", term, ref(index.symbol)))
-            return builtin("\\in", term, builtin("Seq", elements)), [
-                descend(ref(index.symbol), values, index)
-            ]
+            shape = builtin("\\in", term, builtin("Seq", elements))
+            return shape, [descend(ref(index.symbol), values, index)]
         key = self.make_variable("k", domain)
         keys = ((n, k) for n, table in tables for k in ORDER.sorted(frozenset(table)))
         own = self._build_path(ref(key.symbol), (*path.scope, key), path.guards, keys, depth)

@@ -38,26 +38,17 @@ def list_written_terms(
     margins: dict[Term, None] = {}  # constants such as timeouts, which are added to the state
     for term, domains in walk(texts, system.own, lambda _: True, lambda _: True):
         if is_builtin_of(term, ("+", "-")) and variables_in(term, system.definitions):
-            margins.update(
-                dict.fromkeys(
-                    a
-                    for a in _list_summands(term)
-                    if isinstance(a, Apply) and a.op in system.constants and not a.args
-                )
-            )
+            summands = (a for a in _list_summands(term) if isinstance(a, Apply) and not a.args)
+            margins |= {a: None for a in summands if a.op in system.constants}
         if is_builtin(term, "=") and is_builtin(remainder := term.args[0], "%"):
             # A guard asks whether a version is even, but the lemma may be about a copy of it.
             unit = units.infer_unit(remainder.args[0], starmap(Bound, domains.items()))
             copies = (path.term for path in numbers if units.infer_unit(path.term, path.scope) is unit)
-            numerals = remainder.args[1], term.args[1]
-            if all(not t.free and level_of(t, system.definitions) <= Level.STATE for t in numerals):
-                found |= {
-                    builtin("=", builtin("%", c, remainder.args[1]), term.args[1]): None for c in copies
-                }
-        if (
-            _is_small_value(term, system)
-            and (renamed := _rename_to_keys(term, domains, paths, keys)) is not None
-        ):
+            modulus, rest = remainder.args[1], term.args[1]
+            if all(not t.free and level_of(t, system.definitions) <= Level.STATE for t in (modulus, rest)):
+                found |= {builtin("=", builtin("%", copy, modulus), rest): None for copy in copies}
+        renamed = _rename_to_keys(term, domains, paths, keys) if _is_small_value(term, system) else None
+        if renamed is not None:
             found[renamed] = None
     shifted = [
         builtin("+", path.term, margin)

@@ -97,11 +97,8 @@ def _propose_with_own_types(run: InferenceRun, mine: Mine) -> Proposals[None]:
     if _needs_no_lemma(run, mine):
         yield from propose_own_types(run)
     # The type of a recursively computed value is seldom proved, so lemmas go without it, too.
-    if (
-        not run.shared.typing
-        and _may_need_no_types(run, mine)
-        and find_folds([mine.system.next], mine.system)
-    ):
+    may_go_untyped = not run.shared.typing and _may_need_no_types(run, mine)
+    if may_go_untyped and find_folds([mine.system.next], mine.system):
         pause(Cost.WRITTEN)
         if lemmas := _choose_lemmas(run, SupportSearch(mine, run.shared.splicing), (), Cost.WRITTEN):
             with suspend_checkpoints():

@@ -54,10 +54,8 @@ def propose_with_domains(
     if read not in domains:
         domains[read] = SharedTypes(set(read), begin_with_domains(mine, read))
     typing = yield from domains[read].prove(problem)
-    finite, proved = (
-        list_counted_variables(problem.searched, mine.system),
-        run.list_related_lemmas(problem.stated),
-    )
+    finite = list_counted_variables(problem.searched, mine.system)
+    proved = run.list_related_lemmas(problem.stated)
     lemmas = list(dict.fromkeys((*lemmas, *finite, *proved)))
     return (yield Proposal(replace(problem, typing=typing), lemmas, depth))
 

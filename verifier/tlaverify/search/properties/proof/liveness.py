@@ -195,11 +195,8 @@ class LivenessProof:
         """A step that removes ENABLED from a formula, if it has any."""
         if formula == plain:
             return []
-        return [
-            steps.add(
-                f"{self._print(formula)} => {self._print(plain)}", self._w.prove_by_definitions([formula])
-            )
-        ]
+        statement = f"{self._print(formula)} => {self._print(plain)}"
+        return [steps.add(statement, self._w.prove_by_definitions([formula]))]
 
     def _prove_later(self, outer: StepList, k: int) -> Draft:
         w, steps, (formula, source) = self._w, outer.nest(), self._claim.later[k - 1]
@@ -329,10 +326,8 @@ class LivenessProof:
             f"ASSUME NEW {n} \\in Nat PROVE {claim}({n}) => {claim}({n} + 1)",
             inner.conclude(by(lower, "PTL", unfold=[claim, settles])),
         )
-        every = steps.add(
-            f"\\A {n} \\in Nat : {claim}({n})",
-            by(zero, successor, f"{w.name(INSTANCES['NaturalsInduction'])}!NatInduction"),
-        )
+        rule = f"{w.name(INSTANCES['NaturalsInduction'])}!NatInduction"
+        every = steps.add(f"\\A {n} \\in Nat : {claim}({n})", by(zero, successor, rule))
         inner = steps.nest()
         one = inner.add(f"{claim}({n})", by(every))
         bounded = steps.add(
@@ -390,9 +385,7 @@ class LivenessProof:
             inner.conclude(by(added, own, "PTL", unfold=[claim, w.name("Settled")])),
         )
         finite = steps.add(f"IsFiniteSet({whole})", w.prove_by_definitions(domains))
-        done = steps.add(
-            f"{claim}({whole})",
-            by(empty, step, finite, f"{w.name(INSTANCES['FiniteSetTheorems'])}!FS_Induction"),
-        )
+        rule = f"{w.name(INSTANCES['FiniteSetTheorems'])}!FS_Induction"
+        done = steps.add(f"{claim}({whole})", by(empty, step, finite, rule))
         fact = steps.add(f"{every}({whole}) => {self._fact[k]}", by(unfold=[every, self._fact[k]]))
         return steps.conclude(by(done, fact, "PTL", unfold=[claim]))
