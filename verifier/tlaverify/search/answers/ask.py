@@ -10,7 +10,6 @@ from typing import Final
 from msgspec import Struct, field
 
 from tlaverify.check.session.vacuity.consistency import possibly_vacuous
-from tlaverify.explain.refute import Refutation
 from tlaverify.induction.assumptions.constants import Strength
 from tlaverify.induction.engine.turns import BudgetSpent
 from tlaverify.induction.finite.problem import TOO_LARGE
@@ -20,7 +19,6 @@ from tlaverify.induction.question.goals import SafetyGoal, make_goal
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, builtin
-from tlaverify.kernel.verdict import Refuted
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.results import Violation
 from tlaverify.models.states.constants import small_instances
@@ -198,9 +196,8 @@ def _find_refuting_constants(outcome: Inference) -> Mapping[Symbol, Value] | Non
     """The constants for which the property or a step of its proof is false; None if none are known."""
     if isinstance(outcome, Falsified):
         return outcome.trace.instance.constants
-    unproved = outcome.checked.unproved if isinstance(outcome, Synthesised) and is_open(outcome) else ()
-    refutations = (r.verdict.counterexample for r in unproved if isinstance(r.verdict, Refuted))
-    return next((r.counterexample.constants for r in refutations if isinstance(r, Refutation)), None)
+    refutations = outcome.checked.refutations if isinstance(outcome, Synthesised) and is_open(outcome) else []
+    return refutations[0].counterexample.constants if refutations else None
 
 
 def finish(conclude: Callable[[], ProofAttempt]) -> ProofAttempt:

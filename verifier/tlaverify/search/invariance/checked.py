@@ -10,6 +10,7 @@ from msgspec import Struct
 from tlaverify.check.proofs.draft import Draft, StepsProof
 from tlaverify.check.proofs.module import ProofModule
 from tlaverify.check.session.modules.snapshot import Snapshot
+from tlaverify.explain.refute import Refutation
 from tlaverify.induction.engine.effort import ALL_PASSES, Effort
 from tlaverify.induction.graph.prover import MAX_OPEN_STEPS, UNREADABLE
 from tlaverify.induction.graph.trials import CellTrials, list_obligations
@@ -17,7 +18,7 @@ from tlaverify.induction.problem.problem import NotSearched
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Term
-from tlaverify.kernel.verdict import Unknown
+from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.search.invariance.proof import InvariantProof
 from tlaverify.solvers.schedule.result import Result, result_for
 
@@ -50,6 +51,12 @@ class Checked(Struct, frozen=True):
     @property
     def unproved(self) -> tuple[Result, ...]:
         return tuple(result for result in self.results if not result.proved)
+
+    @property
+    def refutations(self) -> list[Refutation]:
+        """The prover's counterexamples to the unproved steps."""
+        found = (r.verdict.counterexample for r in self.unproved if isinstance(r.verdict, Refuted))
+        return [refutation for refutation in found if isinstance(refutation, Refutation)]
 
     @property
     def is_nearly_proved(self) -> bool:

@@ -56,7 +56,7 @@ class CoverSearch:
         self._random = random.Random(1)
 
     def run(self, allowed: int, most: int) -> list[tuple[int, ...]]:
-        """The sets of at ``most`` so many of the ``allowed`` atoms."""
+        """The sets of ``allowed`` atoms that have no more than ``most`` members."""
         with suppress(NoMoreCovers):
             self._cover(self._all, (), frozenset(), allowed, most)
         return list(self._found)

@@ -9,8 +9,6 @@ from typing import Final
 
 from msgspec import Struct
 
-from tlaverify.explain.counterexample.finite_search import Counterexample
-from tlaverify.explain.refute import Refutation
 from tlaverify.induction.engine.turns import Cost, get_seconds_spent, get_share_left, note_progress, pause
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.problem.dependencies import get_dependencies
@@ -25,7 +23,6 @@ from tlaverify.induction.question.types import TypeCandidates, TypeChoice
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, conjunction
-from tlaverify.kernel.verdict import Refuted
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.traces.trace import Trace, Violated, search_instance
@@ -212,7 +209,9 @@ def _refine(run: InferenceRun, synthesis: Synthesis, failure: Failure) -> Propos
     """While the prover refutes steps, widen the types or add the refuting instance, and search again."""
     for _ in range(synthesis.strategy.refinements):
         result = failure.result
-        if not isinstance(result, Synthesised) or not (refuted := _list_refuted_steps(result)):
+        if not isinstance(result, Synthesised) or result.checked.interrupted:
+            break
+        if not (refuted := [r.counterexample for r in result.checked.refutations if r.reading.stepwise]):
             break
         problem = synthesis.problem
         wider = TypeChoice().read(problem.typing, problem.system)  # as if all candidates had failed
@@ -223,13 +222,6 @@ def _refine(run: InferenceRun, synthesis: Synthesis, failure: Failure) -> Propos
         run.on_stage("a step of the proof fails with other values: the search continues")
         failure = (yield from propose_learned(run, synthesis)) or failure
     return failure
-
-
-def _list_refuted_steps(result: Synthesised) -> list[Counterexample]:
-    """The prover's counterexamples to consecution."""
-    verdicts = () if result.checked.interrupted else (r.verdict for r in result.checked.unproved)
-    refutations = (v.counterexample for v in verdicts if isinstance(v, Refuted))
-    return [r.counterexample for r in refutations if isinstance(r, Refutation) and r.reading.stepwise]
 
 
 def propose_search(run: InferenceRun, failure: Failure) -> Proposals[Synthesised | Inconclusive]:

@@ -75,7 +75,7 @@ class InvarianceGoal(Struct, frozen=True):
         return houdini(_select_preserved(problem, initially, {p: p for p in left}, quickly), find_failing)
 
     def find_support(self, guess: GuessedInvariant) -> list[Term]:
-        """The states with the parts of the guess that make them inductive, by short queries; or nothing."""
+        """``states`` with the parts of the guess that make them inductive, by short queries; else empty."""
         problem, goals, initially = self.problem, self.states, (*self.initially, *self.known)
         types, lemmas = guess.types, [lemma for lemma in guess.lemmas if lemma not in goals]
 

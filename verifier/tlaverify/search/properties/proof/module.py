@@ -92,7 +92,7 @@ class _Builder:
         base = self._invariance.write_module()
         declared = self._invariance.declare_units(base.units, self._plan.names)
         components = [c for r in self._plan.parts if r.ranking for c in r.ranking.components]
-        rules = {}  # the library modules to instantiate, each with the standard module that its theorems use
+        rules = {}  # the library modules to instantiate, each with the standard module that the proof extends
         if any(isinstance(c, Measure | Position | Shrinking) for c in components):
             rules["NaturalsInduction"] = "Naturals"
         if any(needs_finite_bounds(c) or isinstance(c, Shrinking) for c in components):
