@@ -6,6 +6,9 @@ from typing import Any
 
 import pytest
 
+from tlaverify.kernel.meter import charge
+from tlaverify.models.states import iterations
+
 Folder = Any
 
 DEFINITIONS = r"""VARIABLE x
@@ -17,9 +20,25 @@ Init == x = 0
 Easy == x \in 0..2
 """
 STEP = "x' = (x + 1) % 3"
+WEIGHT = 18
+"""``Paths(n + 6)`` takes so many times the iterations of ``Paths(n)``."""
+
+
+@pytest.fixture
+def costly_iterations(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Each iteration counts as ``WEIGHT`` iterations, so a run reaches all its limits sooner."""
+    make_step = iterations.WorkCounter.make_step
+
+    def make_costly_step(work: iterations.WorkCounter, limit: int | None, *rest: Any) -> Any:
+        return make_step(work, limit and limit // WEIGHT, *rest)
+
+    monkeypatch.setattr(iterations.WorkCounter, "make_step", make_costly_step)
+    monkeypatch.setattr(iterations, "_MAX_PER_CALL", iterations._MAX_PER_CALL // WEIGHT)
+    monkeypatch.setattr(iterations, "charge", lambda operation, count: charge(operation, count * WEIGHT))
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("costly_iterations")
 @pytest.mark.parametrize(
     ("step", "invariant"),
     [(STEP, "Paths(70 * x) < 9"), (STEP, "Local(70 * x) < 9"), (rf"{STEP} \/ Fails(70 * x)", "x < 3")],
@@ -38,9 +57,10 @@ def test_check_has_no_budget_and_finishes_a_long_recursion(folder: Folder) -> No
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("costly_iterations")
 @pytest.mark.parametrize("flags", ["--no-deadlock", "-p Ok"])
 def test_an_error_behind_many_long_recursions_is_reported_with_its_trace(folder: Folder, flags: str) -> None:
-    step = "x' = x + (IF x = 350 THEN <<1>>[x] ELSE Paths(22 + (x % 2)) \\div Paths(22 + (x % 2)))"
+    step = "x' = x + (IF x = 350 THEN <<1>>[x] ELSE Paths(16 + (x % 2)) \\div Paths(16 + (x % 2)))"
     folder.module("M", f"{DEFINITIONS}Next == {step}\nOk == x = x", "INIT Init NEXT Next INVARIANT Ok")
     assert folder.verify(f"infer M.tla {flags}") == 10
     assert "x = 350" in folder.output
