@@ -18,7 +18,7 @@ from tlaverify.kernel.rewrite import with_symbols
 from tlaverify.kernel.sequent import Definition, New, Sequent
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
-from tlaverify.models.evaluate.evaluate import Interpretation, Operator, evaluate, truth
+from tlaverify.models.evaluate.evaluate import OUT_OF_STEPS, Interpretation, Operator, evaluate, truth
 from tlaverify.models.evaluate.values import (
     ORDER,
     Boolean,
@@ -117,8 +117,15 @@ def _conjuncts(goal: Term) -> Iterator[tuple[tuple[New | Term, ...], Term]]:
 def meanings(
     claim: Claim, definitions: Mapping[Symbol, Definition], rng: random.Random, tries: int
 ) -> Iterator[Interpretation]:
-    """Interpretations that make all true that the claim is given, of so many tries."""
+    """Interpretations that make all true that the claim is given, of so many tries.
+
+    It gives up if a fact has run out of steps in a fifth of the tries before the first success.  Such a fact
+    quantifies over all functions, and would take most of the time of all claims.
+    """
+    costly, has_succeeded = 0, False
     for _ in range(tries):
+        if costly > tries // 5 and not has_succeeded:
+            return
         found: Interpretation | None = Interpretation(
             {}, definitions=definitions, descending=rng.random() < 0.5, steps=STEPS
         )
@@ -126,16 +133,14 @@ def meanings(
             assert found is not None
             if isinstance(element, New):
                 found = _drawn(element, found, rng)
-            else:
-                found = _kept(element, found) or _solved(claim.given[: number + 1], found)
+            elif (holds := truth(element, found)) is not True:
+                costly += holds == OUT_OF_STEPS
+                found = _solved(claim.given[: number + 1], found)
             if found is None:
                 break
         if found is not None:
+            has_succeeded = True
             yield found
-
-
-def _kept(fact: Term, meaning: Interpretation) -> Interpretation | None:
-    return meaning if truth(fact, meaning) is True else None
 
 
 def _solved(given: Sequence[New | Term], meaning: Interpretation) -> Interpretation | None:
