@@ -10,11 +10,16 @@ import os
 import shutil
 import subprocess
 from collections.abc import Callable
+from contextlib import chdir, redirect_stderr, redirect_stdout
 from dataclasses import dataclass
+from io import StringIO
 from pathlib import Path
+from unittest.mock import patch
 
 import preloaded
 import pytest
+
+from tlaverify.frontends.cli.start import run
 
 pytestmark = pytest.mark.slow
 
@@ -35,14 +40,33 @@ class Drill:
     folder: Path
     cache: Path
 
-    def verify(self, *arguments: str) -> subprocess.CompletedProcess[str]:
+    @property
+    def environment(self) -> dict[str, str]:
         kept = {k: v for k, v in os.environ.items() if not k.startswith("TLAVERIFY_")}
         settings = {"TLAVERIFY_JOBS": "1", "TLAVERIFY_BUDGET": "0.5", "TLAVERIFY_CACHE_DIR": str(self.cache)}
+        return kept | settings
+
+    def verify(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run(
-            [preloaded.command(), *arguments], cwd=self.folder, env=kept | settings,
+            [preloaded.command(), *arguments], cwd=self.folder, env=self.environment,
             capture_output=True, text=True,
             timeout=600, check=False, stdin=subprocess.DEVNULL,
         )  # fmt: skip
+
+    def verify_with_short_search(self, *arguments: str) -> subprocess.CompletedProcess[str]:
+        """Like ``verify``, but the last search for a violation ends early.
+
+        It is for an unchanged specification, which has none.  "a citation lost" runs the whole search.
+        """
+        with (
+            chdir(self.folder),
+            patch.dict(os.environ, self.environment, clear=True),
+            patch("tlaverify.api.gate.changes.SMALL_STATES", 500),
+            redirect_stdout(StringIO()) as out,
+            redirect_stderr(StringIO()) as err,
+        ):
+            code = run(list(arguments))
+        return subprocess.CompletedProcess(arguments, code, out.getvalue(), err.getvalue())
 
     def file(self, name: str) -> Path:
         return self.folder / name
@@ -105,11 +129,11 @@ def swapped(name: str, first: str, second: str, end: str) -> Edit:
 
 
 def all_of(*edits: Edit) -> Edit:
-    def run(drill: Drill) -> None:
+    def apply(drill: Drill) -> None:
         for edit in edits:
             edit(drill)
 
-    return run
+    return apply
 
 
 AGREEMENT = (
@@ -284,7 +308,8 @@ def test_the_gate_stops(drill: Drill, name: str) -> None:
     family, edit, words = FAIL[name]
     edit(drill)
     before = {f.name: f.read_bytes() for f in drill.file("record").iterdir()}
-    done = drill.verify("ledger", "check", family, "--trust-cache", "--verbose")
+    verify = drill.verify_with_short_search if name == "a proof OMITTED" else drill.verify
+    done = verify("ledger", "check", family, "--trust-cache", "--verbose")
     assert done.returncode == (10 if "error[violated]" in done.stdout else 13), done.stdout + done.stderr
     for text in words:
         assert text in done.stdout
@@ -294,7 +319,8 @@ def test_the_gate_stops(drill: Drill, name: str) -> None:
 
 def test_a_weaker_solver_is_stopped_by_name(drill: Drill) -> None:
     """cvc5 alone, on a sliver of the budget, stands for a solver that proves less than the last one did."""
-    done = drill.verify("ledger", "check", "paxos", "--solver", "cvc5", "--budget", "0.001", "--verbose")
+    flags = "--solver", "cvc5", "--budget", "0.001", "--verbose"
+    done = drill.verify_with_short_search("ledger", "check", "paxos", *flags)
     assert done.returncode == 13
     assert "error[ledger-unproved]: PaxosHistVarAuto!Inductive: no violation was found" in done.stdout
     assert "PaxosHistVarAuto!Inductive/goal is unknown" in done.stdout
