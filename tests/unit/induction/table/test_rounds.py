@@ -116,8 +116,8 @@ def test_view_changes_from_the_first_counterexample_to_the_gate(ask: Ask) -> Non
     assert ask("Lemmas.tla -p Round4 --write")["exit"] == 0
     assert set(by_hand.splitlines()) <= set(Path(last["written"]).read_text(encoding="utf-8").splitlines())
     Path("ViewChange.cfg").unlink()  # exploring it takes longer than the proof
-    for command in ("update", "check"):
-        assert run(["ledger", command, last["written"], "--jobs", "1"]) == 0
+    for command in ("update", "check"):  # to record hints, ``update`` would prove everything twice
+        assert run(["ledger", command, last["written"], "--jobs", "1", "--no-proof-hints"]) == 0
 
 
 @pytest.mark.parametrize("text", ["AXIOM Odd == Form = {}", "LEMMA Bad == FALSE\nUSE Bad", "USE FALSE"])
