@@ -61,7 +61,9 @@ def test_they_are_those_of_the_command(loaded: str, tmp_path: Path) -> None:
     """Both prove everything; the second has only the solvers' answers of the first, and no verdicts."""
     folder, known = copied(tmp_path / "specs"), KnownModules()
     programs = {file: load_module(file, (), known) for file in folder.glob("*/*.tla")}
-    settings = {"TLAVERIFY_CACHE_DIR": str(tmp_path / "cache")}
+    # With the recorded hints, the queries are shorter.
+    shutil.copytree(ROOT / "obligations/ledgers", tmp_path / "hints", ignore=shutil.ignore_patterns("*.json"))
+    settings = {"TLAVERIFY_CACHE_DIR": str(tmp_path / "cache"), "TLAVERIFY_LEDGERS": str(tmp_path / "hints")}
     editor = Editor([loaded, "lsp"], tmp_path, settings)
     editor.request("initialize", {"processId": None, "rootUri": None, "capabilities": {}})
     editor.notify("initialized", {})
