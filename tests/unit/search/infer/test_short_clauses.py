@@ -40,21 +40,10 @@ OneChair == \A p, q \in chair : p = q
 
 
 def infer(text: str, tmp_path: Path) -> int:
+    """The module and its false twins get the same budget."""
     (tmp_path / "Boards.tla").write_text(text)
-    proof = str(tmp_path / "Proof.tla")
-    return run(
-        [
-            "infer",
-            str(tmp_path / "Boards.tla"),
-            "-p",
-            "OneChair",
-            "--verbose",
-            "--jobs",
-            "1",
-            "--write",
-            proof,
-        ]
-    )
+    flags = ["--verbose", "--jobs", "1", "--budget", "0.2", "--write", str(tmp_path / "Proof.tla")]
+    return run(["infer", str(tmp_path / "Boards.tla"), "-p", "OneChair", *flags])
 
 
 @pytest.mark.slow
