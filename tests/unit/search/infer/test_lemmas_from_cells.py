@@ -8,6 +8,8 @@ from pathlib import Path
 import pytest
 
 from tlaverify.frontends.cli.start import run
+from tlaverify.models.modelcheck.results import Check
+from tlaverify.search.answers.findings import RunFindings
 
 pytestmark = pytest.mark.slow
 DATA = Path(__file__).parents[3] / "data" / "stuck"
@@ -75,9 +77,21 @@ def test_the_symbolic_search_finds_one_path_in_a_million() -> None:
 
 
 def test_hard_types_do_not_hold_up_the_checks_that_do_not_need_them(
-    capsys: pytest.CaptureFixture[str],
+    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    """The run is interrupted after these answers: the hard checks would take the rest of the budget."""
+    easy = ("StampsStay", "InStock", "SameCount", "Mutual")
+    waiting, announce = set(easy), RunFindings.announce
+
+    def announce_or_interrupt(known: RunFindings, check: Check) -> None:
+        announce(known, check)
+        is_last = waiting == {check.name}
+        waiting.discard(check.name)
+        if is_last:
+            raise KeyboardInterrupt
+
+    monkeypatch.setattr(RunFindings, "announce", announce_or_interrupt)
     run(["infer", "Raffle.tla", "--max-states", "2000", *FLAGS])
     output = "".join(capsys.readouterr())
-    for check in ("StampsStay", "InStock", "SameCount", "Mutual"):
+    for check in easy:
         assert f"{check} is proved" in output
