@@ -6,12 +6,16 @@ import shlex
 import shutil
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 import pytest
 
 from tlaverify.frontends.cli.start import run
+from tlaverify.kernel.meter import charge
+from tlaverify.models.states import iterations
 
 MODELS = Path(__file__).parents[3] / "data" / "models"
+WEIGHT = 18
 
 
 @dataclass
@@ -56,3 +60,16 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.Captu
     monkeypatch.setenv("TLAVERIFY_JOBS", "1")
     monkeypatch.setenv("TLAVERIFY_HINTS", "false")
     return Folder(capsys)
+
+
+@pytest.fixture
+def costly_iterations(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Each iteration counts as ``WEIGHT`` iterations, so a run reaches all its limits sooner."""
+    make_step = iterations.WorkCounter.make_step
+
+    def make_costly_step(work: iterations.WorkCounter, limit: int | None, *rest: Any) -> Any:
+        return make_step(work, limit and limit // WEIGHT, *rest)
+
+    monkeypatch.setattr(iterations.WorkCounter, "make_step", make_costly_step)
+    monkeypatch.setattr(iterations, "_MAX_PER_CALL", iterations._MAX_PER_CALL // WEIGHT)
+    monkeypatch.setattr(iterations, "charge", lambda operation, count: charge(operation, count * WEIGHT))

@@ -6,9 +6,6 @@ from typing import Any
 
 import pytest
 
-from tlaverify.kernel.meter import charge
-from tlaverify.models.states import iterations
-
 Folder = Any
 
 DEFINITIONS = r"""VARIABLE x
@@ -20,21 +17,6 @@ Init == x = 0
 Easy == x \in 0..2
 """
 STEP = "x' = (x + 1) % 3"
-WEIGHT = 18
-"""``Paths(n + 6)`` takes so many times the iterations of ``Paths(n)``."""
-
-
-@pytest.fixture
-def costly_iterations(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Each iteration counts as ``WEIGHT`` iterations, so a run reaches all its limits sooner."""
-    make_step = iterations.WorkCounter.make_step
-
-    def make_costly_step(work: iterations.WorkCounter, limit: int | None, *rest: Any) -> Any:
-        return make_step(work, limit and limit // WEIGHT, *rest)
-
-    monkeypatch.setattr(iterations.WorkCounter, "make_step", make_costly_step)
-    monkeypatch.setattr(iterations, "_MAX_PER_CALL", iterations._MAX_PER_CALL // WEIGHT)
-    monkeypatch.setattr(iterations, "charge", lambda operation, count: charge(operation, count * WEIGHT))
 
 
 @pytest.mark.slow

@@ -230,7 +230,8 @@ Few == n < 3"""
     assert ("Next does not allow it" in folder.output) == warned
 
 
-@pytest.mark.parametrize(("size", "said"), [(400, "Next does not allow it"), (2100, "too long to check")])
+@pytest.mark.usefixtures("costly_iterations")
+@pytest.mark.parametrize(("size", "said"), [(95, "Next does not allow it"), (500, "too long to check")])
 def test_costly_fairness_is_not_skipped_silently(folder: Folder, size: int, said: str) -> None:
     body = f"""VARIABLE x
 Leave == x = 1 /\\ (\\A i, j \\in 1..{size} : i + j > x) /\\ x' = 7
@@ -246,15 +247,17 @@ Small == x < 9"""
     ("temporal", "code", "said"),
     [
         ("SF_x(x' = x + 7)", 11, "Next does not allow it"),
-        ("SF_x((\\A i, j \\in 1..2100 : i + j > x) /\\ x' = x + 7)", 11, "too long to check"),
+        ("SF_x((\\A i, j \\in 1..500 : i + j > x) /\\ x' = x + 7)", 11, "too long to check"),
         ("<>(x < 0)", 0, "no fair behaviour was found"),
         ("WF_x(x' = x + 1) /\\ WF_x(x >= 3000 /\\ x' = 0)", 0, "no fair behaviour was found"),
         ("WF_x(x' = x + 1)", 0, ""),
     ],
 )
 def test_fairness_is_checked_without_a_model_and_with_infinitely_many_states(
-    folder: Folder, temporal: str, code: int, said: str
+    folder: Folder, request: pytest.FixtureRequest, temporal: str, code: int, said: str
 ) -> None:
+    if said == "too long to check":
+        request.getfixturevalue("costly_iterations")
     body = f"VARIABLE x\nSpec == x = 0 /\\ [][x' = x + 1]_x /\\ {temporal}\nLive == <>(x = 0)"
     folder.module("M", f"{body}\nOk == x = 0 /\\ [][x' = x + 1]_x")
     assert folder.verify("infer M.tla -p Live") == code
@@ -312,4 +315,4 @@ def test_a_placeholder_for_the_naturals_does_not_make_a_model_pass(folder: Folde
     Path("M.tla").write_text(f"---- MODULE M ----\n{body}\n====", encoding="utf-8")
     Path("M.cfg").write_text("INIT Init NEXT Next INVARIANT Ok", encoding="utf-8")
     for command in ("check M.tla", "infer M.tla"):
-        assert folder.verify(command) == 10
+        assert folder.verify(f"{command} --max-states 1000") == 10
