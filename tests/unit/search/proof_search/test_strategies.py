@@ -32,6 +32,9 @@ pytestmark = pytest.mark.slow
 
 BUDGET = float(os.environ.get("TLAVERIFY_SEARCH_BUDGET", "8"))
 """Nominal seconds for a theorem; ``bench/long_tests.py`` gives them 20, for what must not be proved."""
+SMALL_BUDGET = float(os.environ.get("TLAVERIFY_SEARCH_BUDGET", "4"))
+EASY = {"Census", "Equal", "Finite", "Inductive", "Naming"}
+"""The small budget suffices for the true theorems of these modules.  Their false twins use up any budget."""
 
 ABSTRACT = r"""---- MODULE Toggle ----
 VARIABLE on
@@ -118,9 +121,9 @@ def gate(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def found(path: Path, name: str, answers: SqliteCache) -> tuple[str, bool]:
     """The proof found for a theorem, and whether all of it is proved by the default portfolio."""
     theorem = next(t for t in proof_contexts(load_module(path).main) if t.id == f"{path.stem}!{name}")
-    options = Options(jobs=1)
+    options, budget = Options(jobs=1), SMALL_BUDGET if path.stem in EASY else BUDGET
     with WorkerPool(options) as pool:
-        attempt = find_proof(theorem, BudgetedProver(options, pool, BUDGET, answers))
+        attempt = find_proof(theorem, BudgetedProver(options, pool, budget, answers))
         made = obligations_of_draft(theorem, attempt.draft)
         proved = all(r.proved for r in run_or_raise(made, options, answers, pool))
     assert proved == (not attempt.open(theorem.id))
