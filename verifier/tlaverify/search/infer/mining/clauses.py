@@ -141,9 +141,11 @@ class _Search:
 
     def _cover_each_row(self, usable: Sequence[_Literal]) -> Iterator[tuple[_Literal, ...]]:
         """Keep a few literals of each row's diagram that no reachable row has together."""
-        # Among so many literals, an indirect membership nearly always fits by chance.
+        # Among so many literals, a negated or indirect membership nearly always fits by chance.
         bare = {ref(bound.symbol) for bound in self._table.scope}
-        usable = [x for x in usable if x.comparison.relation != "\\in" or x.comparison.left in bare]
+        usable = [
+            x for x in usable if x.comparison.relation != "\\in" or (x.positive and x.comparison.left in bare)
+        ]
         rows = range(self._masks[-1].bit_length())
         diagrams = dict.fromkeys(tuple(x for x in usable if x.true >> row & 1) for row in rows)
         cubes = (
