@@ -37,7 +37,7 @@ from tlaverify.search.infer.samples.sizes import (
 
 _MAX_WRITTEN: Final = 1_000
 """The largest number that is taken from a counterexample.  Circuits and samples grow quickly with it."""
-SEARCH_STATES: Final = 2000
+SEARCH_STATES: Final = 4000
 """The states of an instance in which lemmas are sought.  Each ground atom is evaluated in all of them."""
 _MAX_MODEL_NUMBERS: Final = 10
 """Each number from the user's model multiplies the ground instances of the atoms."""
