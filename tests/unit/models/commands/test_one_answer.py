@@ -316,3 +316,14 @@ def test_a_placeholder_for_the_naturals_does_not_make_a_model_pass(folder: Folde
     Path("M.cfg").write_text("INIT Init NEXT Next INVARIANT Ok", encoding="utf-8")
     for command in ("check M.tla", "infer M.tla"):
         assert folder.verify(f"{command} --max-states 1000") == 10
+
+
+def test_a_proof_does_not_shorten_the_search_for_an_error_behind_a_view(folder: Folder) -> None:
+    body = r"""VARIABLES x, n
+Init == x = 0 /\ n = 0
+Next == x' = 1 - x /\ n' = (IF n = 700 THEN <<1>>[n] ELSE n + 1)
+Ok == x \in {0, 1}
+View == x"""
+    folder.module("M", body, "INIT Init NEXT Next INVARIANT Ok VIEW View CHECK_DEADLOCK FALSE")
+    assert folder.verify("infer M.tla") == 10
+    assert "after 700 steps" in folder.output

@@ -187,17 +187,8 @@ class _Session:
             limit = paced.limit
         if any(isinstance(a, RefutedAttempt | RefusedAttempt) for a in self._known.attempts.values()):
             exploration.explore_unreduced(min(_UNREDUCED_STATES, limit))
-        elif options.max_states is None and self._known.proofs and self._is_all_proved():
-            # SYMMETRY and VIEW can hide no violation of a proved check, so a few states without them suffice.
-            limit = min(limit, max(exploration.coverage.states, _STATES_BEFORE_NAMED_PROOFS))
         exploration.finish(limit, self._known.proofs)
         self._known.warn(paced.list_notes() if limit < self._known.max_states else ())
-
-    def _is_all_proved(self) -> bool:
-        """Whether proofs cover all checks, and the model's states are all known."""
-        known = self._known
-        has_failures = any(map(known.is_violated, known.checks))
-        return not (has_failures or known.list_awaiting_states() or known.paced.is_unfinished())
 
     def _open_model(self) -> None:
         listener = ExplorationListener(
