@@ -13,7 +13,9 @@ GOSSIP = r"""---- MODULE Gossip ----
 EXTENDS Naturals
 VARIABLES sent, known
 Init == sent = 0 /\ known = {}
-Next == sent' = sent + 1 /\ sent < 16 /\ known' \in SUBSET (1..sent)
+Send == sent' = sent + 1 /\ sent < 16 /\ UNCHANGED known
+Learn == known' \in SUBSET (1..sent) /\ UNCHANGED sent
+Next == Send \/ Learn
 Spec == Init /\ [][Next]_<<sent, known>>
 ====
 """
@@ -33,7 +35,7 @@ def test_a_walk_ends_where_the_successors_keep_doubling(tmp_path: Path) -> None:
     """Without the bound on ``sent``, a walk to depth 60 would have to list 2^60 successors."""
     (tmp_path / "Gossip.tla").write_text(GOSSIP, encoding="utf-8")
     instance = Instance(read_system(load_module(tmp_path / "Gossip.tla").main), {})
-    states = spread(instance, 24, lambda _: True)
+    states = spread(instance, 150, lambda _: True)
     assert max(sent for sent, _ in states) == 13  # this state has 8,192 successors
 
 

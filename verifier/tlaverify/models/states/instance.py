@@ -246,15 +246,12 @@ class Instance:
         for _, after in self.steps(state):
             yield after
 
-    def steps(self, state: State, only: int | None = None) -> Iterator[tuple[int, State]]:
-        """Like ``successors``, but with the index of the action in ``system.actions``.
-
-        only  the index of the one action to take; by default, all are taken.
-        """
+    def steps(self, state: State) -> Iterator[tuple[int, State]]:
+        """Like ``successors``, but with the index of the action in ``system.actions``."""
         if not self._actions:
             self._actions = [self._generator(a.closed, a.place, False) for a in self.system.actions]
         try:
-            for i, action in enumerate(self._actions) if only is None else [(only, self._actions[only])]:
+            for i, action in enumerate(self._actions):
                 self.count_calls(action)
                 for after in action(state):
                     yield i, after

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import random
 from collections.abc import Callable, Iterator, Sequence
-from functools import cache
 from itertools import islice
 from typing import Final
 
@@ -13,7 +12,7 @@ from tlaverify.models.states.instance import Instance
 
 _WALK_STEPS: Final = 12
 _MAX_SUCCESSORS: Final = 5_000
-"""A walk avoids an action with so many.  If it picks a subset of the messages, they keep doubling."""
+"""A walk ends in a state with so many.  If an action picks a subset of the messages, they keep doubling."""
 
 
 def random_walk(state: State, length: int, step: Callable[[State], State | None]) -> Iterator[State]:
@@ -36,22 +35,17 @@ def spread(
     choose = random.Random(1)
     order = list(dict.fromkeys(start or instance.initial()))
     seen = set(order)
-    actions = list(range(len(instance.system.actions)))
-
-    @cache
-    def list_successors(state: State, action: int) -> list[State]:
-        found = [after for _, after in islice(instance.steps(state, only=action), _MAX_SUCCESSORS)]
-        if len(found) == _MAX_SUCCESSORS:
-            return []
-        return [after for after in dict.fromkeys(found) if after != state and keep(after)]
+    known: dict[State, list[list[State]]] = {}
 
     def step(state: State) -> State | None:
-        # The first enabled action in a random order, so that the others need not be evaluated.
-        choose.shuffle(actions)
-        for action in actions:
-            if successors := list_successors(state, action):
-                return choose.choice(successors)
-        return None
+        if state not in known:
+            found: dict[int, dict[State, None]] = {}
+            steps = list(islice(instance.steps(state), _MAX_SUCCESSORS))
+            for action, after in steps if len(steps) < _MAX_SUCCESSORS else ():
+                if after != state and keep(after):
+                    found.setdefault(action, {})[after] = None
+            known[state] = [list(states) for states in found.values()]
+        return choose.choice(choose.choice(known[state])) if known[state] else None
 
     for _ in range(limit):
         for state in random_walk(choose.choice(order), _WALK_STEPS, step):
