@@ -112,8 +112,9 @@ class Synthesis:
         self._prune_at = _PRUNE_FROM
         self._tested: list[Sample] = []
         self._joined = 0
-        self._undecided: Sample | None = None
-        """The tests end at this instance.  A larger one is harder, and Glucose may overrun its limits."""
+        self._undecided = False
+        self._hard_size = math.inf
+        """The gates of the smallest circuit in which a test had no answer."""
 
     def assume(self, proved: Iterable[Lemma]) -> None:
         """Assume lemmas that are proved, as far as the circuits can express them."""
@@ -185,7 +186,7 @@ class Synthesis:
 
     def is_inductive(self, graph: LemmaProposal) -> bool:
         """Whether the SAT solver has shown the candidate inductive in every instance it was asked."""
-        return self._undecided is None and all(graph.check(o) is Consecution.HOLDS for o in self.oracles)
+        return not self._undecided and all(graph.check(o) is Consecution.HOLDS for o in self.oracles)
 
     def add_instance(self, counterexample: Counterexample) -> bool:
         """Add the instance in which a step of the proof was refuted. Returns False if that is impossible."""
@@ -309,12 +310,10 @@ class Synthesis:
 
     def passes_tests(self, graph: LemmaProposal) -> bool:
         """Test the invariant in other instances. The first one that refutes it joins the search."""
-        sizes = self.strategy.sizes
+        sizes, self._undecided = self.strategy.sizes, False
         atoms = dict.fromkeys(x.atom for lemma in graph.lemmas for x in lemma.literals)
         for sample in chain(list(self._space.deferred), sizes.take_samples(sizes.tests, self.instances)):
             checkpoint()
-            if sample is self._undecided:
-                break
             held = sample in self.state.held
             if sample in self._tested or (
                 not held and any(sample.count(a.sorts) > _MAX_TEST_INSTANCES for a in atoms)
@@ -324,7 +323,7 @@ class Synthesis:
             true = all(x.holds_in(sample) for x in graph.lemmas)
             try:
                 oracle = self._get_oracle(sample)
-                answer = graph.check(oracle) if true else Consecution.FAILS
+                answer = self._test(graph, oracle) if true else Consecution.FAILS
             except TOO_LARGE:
                 continue
             if answer is Consecution.FAILS:
@@ -333,12 +332,18 @@ class Synthesis:
                 )
                 self._join(oracle, graph.lemmas)
                 return False
+            self._undecided |= answer is Consecution.UNKNOWN
             if sizes.tests == sizes.held:  # these circuits are too expensive to build twice
                 self._tested.append(sample)
-            if answer is Consecution.UNKNOWN:
-                self._undecided = sample
-                break
         return True
+
+    def _test(self, graph: LemmaProposal, oracle: CtiOracle) -> Consecution:
+        """Skip a circuit that is larger than a hard one: Glucose can overrun its limits by minutes."""
+        if oracle.first_size > self._hard_size:
+            return Consecution.UNKNOWN
+        if (answer := graph.check(oracle)) is Consecution.UNKNOWN:
+            self._hard_size = oracle.first_size
+        return answer
 
     def _join(self, oracle: CtiOracle, lemmas: Iterable[Lemma]) -> None:
         """Add an instance to the search, and keep the lemmas that are true in it."""
