@@ -36,7 +36,8 @@ def test_the_written_proof_checks_and_fails_for_a_false_twin(
     module: str, invariant: str, old: str, new: str
 ) -> None:
     question = ["infer", f"{module}.tla", "--property", invariant, "--max-states", "2000", *FLAGS]
-    assert run([*question, "--write", "Written.tla"]) == 0
+    # With a larger budget, a learner might hide that the cells have lost the proof.
+    assert run([*question, "--budget", "0.3", "--write", "Written.tla"]) == 0
     check = ["check", "Written.tla", "--only", "proofs", *FLAGS]
     assert run(check) == 0
     file = Path(f"{module}.tla")
