@@ -43,6 +43,9 @@ class SynthesisSpace:
     def has_circuit(self) -> bool:
         return bool(self._oracles)
 
+    def has_oracle(self, sample: Sample) -> bool:
+        return sample in self._oracles
+
     def get_instances(self, problem: Problem) -> Instances:
         """The instances, for the goal of this problem."""
         if problem is not self._instances.problem:

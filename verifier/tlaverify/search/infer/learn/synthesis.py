@@ -113,8 +113,7 @@ class Synthesis:
         self._tested: list[Sample] = []
         self._joined = 0
         self._undecided = False
-        self._hard_size = math.inf
-        """The gates of the smallest circuit in which a test had no answer."""
+        self._had_hard_test = False
 
     def assume(self, proved: Iterable[Lemma]) -> None:
         """Assume lemmas that are proved, as far as the circuits can express them."""
@@ -321,9 +320,13 @@ class Synthesis:
                 continue
             sample.extend(atoms)
             true = all(x.holds_in(sample) for x in graph.lemmas)
+            # After one test without an answer, the next circuit may take minutes to build and to solve.
+            if true and self._had_hard_test and not self._space.has_oracle(sample):
+                self._undecided = True
+                continue
             try:
                 oracle = self._get_oracle(sample)
-                answer = self._test(graph, oracle) if true else Consecution.FAILS
+                answer = graph.check(oracle) if true else Consecution.FAILS
             except TOO_LARGE:
                 continue
             if answer is Consecution.FAILS:
@@ -332,18 +335,11 @@ class Synthesis:
                 )
                 self._join(oracle, graph.lemmas)
                 return False
-            self._undecided |= answer is Consecution.UNKNOWN
+            if answer is Consecution.UNKNOWN:
+                self._undecided = self._had_hard_test = True
             if sizes.tests == sizes.held:  # these circuits are too expensive to build twice
                 self._tested.append(sample)
         return True
-
-    def _test(self, graph: LemmaProposal, oracle: CtiOracle) -> Consecution:
-        """Skip a circuit that is larger than a hard one: Glucose can overrun its limits by minutes."""
-        if oracle.first_size > self._hard_size:
-            return Consecution.UNKNOWN
-        if (answer := graph.check(oracle)) is Consecution.UNKNOWN:
-            self._hard_size = oracle.first_size
-        return answer
 
     def _join(self, oracle: CtiOracle, lemmas: Iterable[Lemma]) -> None:
         """Add an instance to the search, and keep the lemmas that are true in it."""
