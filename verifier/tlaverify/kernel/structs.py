@@ -2,7 +2,7 @@
 
 A record is a Struct, because a command imports some 500 classes of records, and Python takes ten times as
 long to define a dataclass.  Only a dataclass can leave a field out of comparisons or out of its constructor,
-give it metadata, or have two bases with fields.  The kernel's own records are dataclasses, too.
+give it metadata, or have two bases with fields.  Most of the kernel's records are dataclasses, too.
 
 The hash of a Struct depends on the address of its class, so it differs between runs, like that of a string.
 """

@@ -20,6 +20,8 @@ from functools import lru_cache
 from itertools import chain, count
 from typing import Final, TypeGuard
 
+from msgspec import Struct
+
 
 class Level(IntEnum):
     """The levels of TLA+ ("Specifying Systems", section 17.2)."""
@@ -272,29 +274,17 @@ class Binder(Enum):
         return self is Binder.TEMPORAL_FORALL or self is Binder.TEMPORAL_EXISTS
 
 
-class Bound:
+class Bound(Struct, frozen=True):
     """A bound variable with its domain (None if it has none).
 
     No variable of the Bind is in scope in the domains.
     """
 
-    __slots__ = ("domain", "symbol")
-
-    def __init__(self, symbol: Symbol, domain: Term | None) -> None:
-        self.symbol: Final = symbol
-        self.domain: Final = domain
-
-    def __hash__(self) -> int:
-        return hash((self.symbol, self.domain))
-
-    def __eq__(self, other: object) -> bool:
-        return isinstance(other, Bound) and self.symbol == other.symbol and self.domain == other.domain
+    symbol: Symbol
+    domain: Term | None
 
     def __repr__(self) -> str:
         return self.symbol.name if self.domain is None else f"{self.symbol.name} \\in {self.domain!r}"
-
-    def __reduce__(self) -> tuple[object, ...]:
-        return (Bound, (self.symbol, self.domain))
 
 
 class Bind(Term):
@@ -319,36 +309,16 @@ class Bind(Term):
         return f"({self.binder.value} {', '.join(map(repr, self.bounds))} : {self.body!r})"
 
 
-class LetDef:
+class LetDef(Struct, frozen=True):
     """One operator of a LET.  ``params`` are BOUND symbols.  Recursive operators are never expanded."""
 
-    __slots__ = ("body", "params", "recursive", "symbol")
-
-    def __init__(
-        self, symbol: Symbol, params: tuple[Symbol, ...], body: Term, recursive: bool = False
-    ) -> None:
-        self.symbol: Final = symbol
-        self.params: Final = params
-        self.body: Final = body
-        self.recursive: Final = recursive
-
-    def __hash__(self) -> int:
-        return hash((self.symbol, self.params, self.body))
-
-    def __eq__(self, other: object) -> bool:
-        return (
-            isinstance(other, LetDef)
-            and self.symbol == other.symbol
-            and self.params == other.params
-            and self.recursive == other.recursive
-            and self.body == other.body
-        )
+    symbol: Symbol
+    params: tuple[Symbol, ...]
+    body: Term
+    recursive: bool = False
 
     def __repr__(self) -> str:
         return f"{self.symbol.name}({', '.join(p.name for p in self.params)}) == {self.body!r}"
-
-    def __reduce__(self) -> tuple[object, ...]:
-        return (LetDef, (self.symbol, self.params, self.body, self.recursive))
 
 
 class Let(Term):

@@ -10,34 +10,18 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Final
 
+from msgspec import Struct
 
-class Formula:
+
+class Formula(Struct, frozen=True, cache_hash=True):
     """A formula; ``op`` is atom, true, false, not, and, or, iff, next, always, eventually or until.
 
     ``name`` is only used for atoms.  Equality is structural, and the hash is cached.
     """
 
-    __slots__ = ("_hash", "args", "name", "op")
-
-    def __init__(self, op: str, args: tuple[Formula, ...] = (), name: str = "") -> None:
-        self.op: Final = op
-        self.args: Final = args
-        self.name: Final = name
-        self._hash: Final = hash((op, args, name))
-
-    def __hash__(self) -> int:
-        return self._hash
-
-    def __eq__(self, other: object) -> bool:
-        if self is other:
-            return True
-        return (
-            isinstance(other, Formula)
-            and self._hash == other._hash
-            and self.op == other.op
-            and self.name == other.name
-            and self.args == other.args
-        )
+    op: str
+    args: tuple[Formula, ...] = ()
+    name: str = ""
 
     def __repr__(self) -> str:
         if self.op == "atom":
