@@ -7,18 +7,15 @@ contain a colon, and symbols that solvers generate, such as ``log!7``, end diffe
 
 from __future__ import annotations
 
-import re
 from functools import cache
 from typing import Any, Final
 
-from tlaverify.kernel.term import Kind, Symbol
+from tlaverify.kernel.term import Kind, Symbol, free_name
 
 _MARK: Final = ":"
 
 # SMT-LIB allows no "|" and no "\\" in names.  No replacement is a prefix of another, so names can be decoded.
 _WRITTEN: Final = str.maketrans({"\\": "%", "%": "¦p", "|": "¦b", "¦": "¦¦"})
-_READ: Final = {"%": "\\", "¦p": "%", "¦b": "|", "¦¦": "¦", "¦.": ".", "¦@": "@"}
-_ESCAPED: Final = re.compile("%|¦.")
 
 
 @cache
@@ -29,13 +26,6 @@ def symbol_text(name: str) -> str:
     """
     kept = "¦" if name[:1] in (".", "@") else ""
     return f"|{kept}{name.translate(_WRITTEN)}{_MARK}|"
-
-
-def name_of(symbol: str) -> str:
-    """The name that ``symbol_text`` encoded; other symbols are returned unchanged."""
-    if not symbol.endswith(f"{_MARK}|"):
-        return symbol
-    return _ESCAPED.sub(lambda found: _READ[found.group()], symbol[1 : -len(_MARK) - 1])
 
 
 class SmtNames:
@@ -61,9 +51,7 @@ class SmtNames:
                 base = f"{base}/{symbol.arity}"
             if primed:
                 base += "'"
-            name, n = base, 2
-            while name in self._taken:
-                name, n = f"{base}@{n}", n + 1
+            name = free_name(base, self._taken.__contains__, "@", first=2)
             self._taken[name] = key
             self._of[key] = name
         return name

@@ -44,9 +44,6 @@ class RecVal(Struct, frozen=True):
 
     fields: tuple[tuple[str, Value], ...]
 
-    def get(self, name: str) -> Value | None:
-        return next((v for f, v in self.fields if f == name), None)
-
 
 class TupVal(Struct, frozen=True):
     """A tuple of exactly this length."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
@@ -9,7 +10,7 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 
 from tlaverify.encodings.encode import STRATEGIES, NotApplicable, encode
-from tlaverify.encodings.names import name_of, symbol_text
+from tlaverify.encodings.names import symbol_text
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Answer
 from tlaverify.language.semantics.load import load_module
@@ -41,7 +42,9 @@ def test_a_name_is_written_as_no_theory_can(name: str) -> None:
 
 @given(NAMES)
 def test_a_name_can_be_read_back(name: str) -> None:
-    assert name_of(symbol_text(name)) == name
+    """So different names have different symbols."""
+    read = {"%": "\\", "¦p": "%", "¦b": "|", "¦¦": "¦", "¦.": ".", "¦@": "@"}
+    assert re.sub("%|¦.", lambda found: read[found.group()], symbol_text(name)[1:-2]) == name
 
 
 @pytest.mark.parametrize(

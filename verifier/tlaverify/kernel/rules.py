@@ -102,30 +102,27 @@ def prefix(term: Term) -> tuple[list[Bound], Term]:
             return bounds, term
 
 
-def instantiate(fact: Fact, values: Sequence[Term | None], memberships: Iterable[Fact] = ()) -> Fact:
+def instantiate(fact: Fact, values: Sequence[Term | None]) -> Fact:
     r"""Universal instantiation: ``\A x \in S : P(x)`` gives ``e \in S => P(e)``.
 
-    values       the values for the variables of the fact's ``prefix``, in order.  A variable with the value
-                 None, or beyond the end of ``values``, stays quantified.
-    memberships  facts ``e \in S``.  The instance does not get these as premises.
-
+    values  the values for the variables of the fact's ``prefix``, in order.  A variable with the value
+            None, or beyond the end of ``values``, stays quantified.
     Raises RuleError if there are too many values, or if a value may not replace its variable.
     """
-    members = tuple(memberships)
-    return _derived(_instance(fact.term, values, {m.term for m in members}), fact, *members)
+    return _derived(_instance(fact.term, values), fact)
 
 
-def _instance(term: Term, values: Sequence[Term | None], known: set[Term]) -> Term:
+def _instance(term: Term, values: Sequence[Term | None]) -> Term:
     if all(v is None for v in values):
         return term
     if is_builtin(term, "=>"):
-        return builtin("=>", term.args[0], _instance(term.args[1], values, known))
+        return builtin("=>", term.args[0], _instance(term.args[1], values))
     if not _is(term, Binder.FORALL):
         raise RuleError("there are more values than universal variables")
     kept, guards, body = _with_values(term, values)
-    out = binders.forall(kept, _instance(body, values[len(term.bounds) :], known))
+    out = binders.forall(kept, _instance(body, values[len(term.bounds) :]))
     for guard in reversed(guards):
-        out = out if guard in known else builtin("=>", guard, out)
+        out = builtin("=>", guard, out)
     return out
 
 
