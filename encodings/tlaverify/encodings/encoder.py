@@ -287,8 +287,8 @@ class Encoder(Vocabulary):
         if c.fresh:
             own, value = c.bodies
             at = self.app_u(c.shape, c.x)
-            self._assert_for_closure(c, self.is_fcn_u(c.shape))
-            self._assert_for_closure(c, smt.eq(self.dom_u(c.shape), own))
+            self.axiom_about(c.shape, self.is_fcn_u(c.shape))
+            self.axiom_about(c.shape, smt.eq(self.dom_u(c.shape), own))
             body = smt.implies(self.in_u(c.x, own), smt.eq(at, value))
             self.axiom(smt.forall((*c.params, c.x), body, ((at,),)))
         return c.term
@@ -301,7 +301,7 @@ class Encoder(Vocabulary):
                 result = self.to_u(s.at(i))
         c = self._close("seq", i, (s.length, result))
         if c.fresh:
-            self.describe_sequence(c.shape, c.params, smt.le(smt.integer(0), c.bodies[0]), c.x, *c.bodies)
+            self.describe_sequence(c.shape, smt.le(smt.integer(0), c.bodies[0]), c.x, *c.bodies)
         return c.term
 
     def quantify(

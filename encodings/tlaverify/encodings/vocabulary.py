@@ -119,12 +119,12 @@ class Vocabulary(Knowledge):
         """The record with these fields as an expression of sort U."""
         name = "rec! " + " ".join(fields)
         if name not in self.signature:
-            e = self.call(name, tuple(smt.var(f"f{i}", U) for i in range(len(fields))), U)
             bound = tuple(smt.var(f"f{i}", U) for i in range(len(fields)))
+            e = self.call(name, bound, U)
             facts = [smt.eq(self.app_u(e, self.string_u(f)), b) for f, b in zip(fields, bound, strict=True)]
             dom = self.set_of_u(tuple(self.string_u(f) for f in fields))
             facts += [self.is_fcn_u(e), smt.eq(self.dom_u(e), dom)]
-            self.axiom(smt.forall(bound, smt.conj(facts), ((e,),)))
+            self.axiom_about(e, smt.conj(facts))
         return self.call(name, args, U)
 
     def tuple_u(self, args: tuple[Expr, ...]) -> Expr:
@@ -141,7 +141,7 @@ class Vocabulary(Knowledge):
             ]
             self.tuples[n] = None
             for f in facts:
-                self.axiom(smt.forall(bound, f, ((e,),)) if bound else f)
+                self.axiom_about(e, f)
         return self.call(name, args, U)
 
     def set_of_u(self, elements: tuple[Expr, ...]) -> Expr:
@@ -178,6 +178,10 @@ class Vocabulary(Knowledge):
         if e != TRUE and e not in self.axioms:
             self.axioms[e] = assertion_of(e)
 
+    def axiom_about(self, shape: Expr, fact: Expr) -> None:
+        """Assert a fact for all arguments of ``shape``, which are variables.  ``shape`` is the trigger."""
+        self.axiom(smt.forall(shape.args, fact, ((shape,),)))
+
     def closure(self, kind: str, x: Expr, body: Expr, *, total: bool = False) -> Expr:
         """The symbol for ``{x : body}`` (kind "set") or ``CHOOSE x : body`` (kind "choose"), of sort U.
 
@@ -195,7 +199,7 @@ class Vocabulary(Knowledge):
             else:
                 some = TRUE if total else smt.exists((c.x,), formula)
                 chosen = smt.replace(formula, {c.x: c.shape})
-                self._assert_for_closure(c, smt.implies(some, chosen))
+                self.axiom_about(c.shape, smt.implies(some, chosen))
         return c.term
 
     def _close(self, kind: str, x: Expr, bodies: tuple[Expr, ...]) -> LiftedTerm:
@@ -207,32 +211,22 @@ class Vocabulary(Knowledge):
                 self.formed_terms[c.term] = None
         return c
 
-    def _assert_for_closure(self, c: LiftedTerm, fact: Expr) -> None:
-        """Assert a fact about a closure, for all values of its parameters."""
-        self.axiom(smt.forall(c.params, fact, ((c.shape,),)) if c.params else fact)
-
-    def describe_sequence(
-        self, shape: Expr, params: tuple[Expr, ...], guard: Expr, i: Expr, length: Expr, value: Expr
-    ) -> None:
-        """Assert for all ``params``: under ``guard``, ``shape`` is a sequence with this length and values."""
-
-        def about(fact: Expr) -> None:
-            self.axiom(smt.forall(params, fact, ((shape,),)) if params else fact)
-
+    def describe_sequence(self, shape: Expr, guard: Expr, i: Expr, length: Expr, value: Expr) -> None:
+        """Assert for all arguments of ``shape``: under ``guard``, it is a sequence with these values."""
         for fact in (
             self.is_seq_u(shape),
             self.is_fcn_u(shape),
             smt.eq(self.len_u(shape), length),
             smt.eq(self.dom_u(shape), self.interval_u(smt.integer(1), length)),
         ):
-            about(smt.implies(guard, fact))
+            self.axiom_about(shape, smt.implies(guard, fact))
         at = self.app_u(shape, self.int_u(i))
         own = smt.conj((guard, smt.le(smt.integer(1), i), smt.le(i, length)))
-        self.axiom(smt.forall((*params, i), smt.implies(own, smt.eq(at, value)), ((at,),)))
+        self.axiom(smt.forall((*shape.args, i), smt.implies(own, smt.eq(at, value)), ((at,),)))
         # proofs of existence often need the first or the last element
         for end in (smt.integer(1), length):
             there = smt.eq(self.app_u(shape, self.int_u(end)), smt.replace(value, {i: end}))
-            about(smt.implies(smt.conj((guard, smt.le(smt.integer(1), length))), there))
+            self.axiom_about(shape, smt.implies(smt.conj((guard, smt.le(smt.integer(1), length))), there))
 
     @contextmanager
     def deeper(self) -> Iterator[None]:

@@ -35,11 +35,8 @@ def _view(enc: Encoder, v: Value) -> tuple[Expr, SeqVal]:
 def _nth(enc: Encoder, items: tuple[Value, ...], i: Expr) -> Value:
     if not items:
         return UVal(enc.constant("none!", U))
-    if len(items) == 1:
-        return items[0]
-    last = len(items)
     out = items[-1]
-    for k in range(last - 1, 0, -1):
+    for k in range(len(items) - 1, 0, -1):
         item, rest = items[k - 1], out
         out = enc.ite(smt.eq(i, smt.integer(k)), lambda item=item: item, lambda rest=rest: rest)  # type: ignore[misc]
     return out
@@ -78,7 +75,7 @@ def _on_sequences(
             if shape not in enc.described:
                 enc.described[shape] = None
                 with enc.without_assumptions():
-                    _describe(enc, use, shape, params, count, condition=condition)
+                    _describe(enc, use, shape, count, condition)
             return enc.to_u(unspecified(enc, name, args))
 
         return enc.ite(guard, made, lambda: unspecified(enc, name, args))
@@ -90,21 +87,18 @@ def _describe(
     enc: Encoder,
     use: Callable[[Encoder, tuple[SeqVal, ...], tuple[Value, ...]], Value],
     shape: Expr,
-    params: tuple[Expr, ...],
     count: int,
     condition: Callable[[tuple[SeqVal, ...]], Expr] | None,
 ) -> None:
     """State the axioms of the operator's symbol, under the condition that its operands are valid."""
-    operands = tuple(_view_u(enc, p) for p in params[:count])
-    whole = use(enc, operands, tuple(UVal(p) for p in params[count:]))
+    operands = tuple(_view_u(enc, p) for p in shape.args[:count])
+    whole = use(enc, operands, tuple(UVal(p) for p in shape.args[count:]))
     assert isinstance(whole, SeqVal)
-    guard = [enc.is_seq_u(p) for p in params[:count]]
+    guard = [enc.is_seq_u(p) for p in shape.args[:count]]
     if condition is not None:
         guard.append(condition(operands))
     i = var("i", INT)
-    enc.describe_sequence(
-        shape, params, guard=smt.conj(guard), i=i, length=whole.length, value=enc.to_u(whole.at(i))
-    )
+    enc.describe_sequence(shape, smt.conj(guard), i, whole.length, enc.to_u(whole.at(i)))
 
 
 def _len(enc: Encoder, seqs: tuple[SeqVal, ...], rest: tuple[Value, ...]) -> Value:
