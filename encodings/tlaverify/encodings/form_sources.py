@@ -15,7 +15,8 @@ from msgspec import Struct, field
 from tlaverify.encodings.confine import FormOptions, FormSource, Key
 from tlaverify.encodings.rules.by_form import domain_equation
 from tlaverify.encodings.sequent import OpenSequent
-from tlaverify.kernel.term import Apply, Bind, Kind, Term, is_builtin
+from tlaverify.kernel.rewrite import children
+from tlaverify.kernel.term import Apply, Kind, Term, is_builtin
 
 
 class Confinement:
@@ -100,11 +101,8 @@ def _keys(t: Term) -> frozenset[Key]:
         key = _key(s)
         if key is not None:
             out.add(key)
-        elif isinstance(s, Apply):
-            todo.extend(s.args)
-        elif isinstance(s, Bind):
-            todo.append(s.body)
-            todo.extend(b.domain for b in s.bounds if b.domain is not None)
+        else:
+            todo.extend(children(s))
     return frozenset(out)
 
 

@@ -23,15 +23,14 @@ def loop_triggers(
 
     Empty if no guard recurs in the conclusion, so that there is no loop, or if no term is a suitable trigger.
     """
-    wanted, parts = frozenset(bound), _list_subexpressions(core)
+    wanted, parts = frozenset(bound), list_subexpressions(core)
     if not any(_recurs(g, wanted, e) for g in guards for e in parts):
         return ()
     found = [e for e in parts if _is_candidate(e, wanted)]
     most = max((len(t.free & wanted) for t in found), default=0)
     best = [t for t in found if len(t.free & wanted) == most > 1]
-    least = [t for t in best if not any(o is not t and o in parts_of(t) for o in best)][:_MAX_TRIGGERS]
-    terms = least or _closure_triggers(guards, wanted, core)
-    return tuple(p for p in (_covered(t, wanted, guards) for t in terms) if p)
+    terms = select_innermost(best)[:_MAX_TRIGGERS] or _closure_triggers(guards, wanted, core)
+    return tuple(p for p in (with_guards(t, wanted, guards) for t in terms) if p)
 
 
 def _recurs(guard: Expr, bound: frozenset[Expr], e: Expr) -> bool:
@@ -53,7 +52,7 @@ def _closure_triggers(guards: list[Expr], wanted: frozenset[Expr], core: list[Ex
         a
         for g in fed
         for a, b in zip(atom.args, g.args, strict=True)
-        if a != b and a.op is smt.APPLY and a.free & wanted and _plain(a)
+        if a != b and a.op is smt.APPLY and a.free & wanted and a.applied
     ]
     # A disjunct that says something else may be needed although ``f[x]`` occurs nowhere.
     others = [c for c in core if c is not atom and not _limits_indices(c, wanted)]
@@ -69,7 +68,7 @@ def _limits_indices(disjunct: Expr, wanted: frozenset[Expr]) -> bool:
 def _is_candidate(e: Expr, wanted: frozenset[Expr]) -> bool:
     """Whether ``e`` applies a defined operator, or names a set, function or sequence, and suits a trigger."""
     ours = e.op is smt.APPLY and e.sort != BOOL and e.args and named(e)
-    return bool(ours and e.free and e.free <= wanted and _plain(e))
+    return bool(ours and e.free and e.free <= wanted and e.applied)
 
 
 def named(e: Expr) -> bool:
@@ -77,26 +76,22 @@ def named(e: Expr) -> bool:
     return "/" in e.name or e.name.startswith(("fcn!", "set!", "seq!", "Append!", "Tail!", "\\o!"))
 
 
-def _plain(e: Expr) -> bool:
-    return e.op in (smt.VARIABLE, smt.LITERAL) or (e.op is smt.APPLY and all(map(_plain, e.args)))
-
-
-def _covered(t: Expr, wanted: frozenset[Expr], guards: list[Expr]) -> tuple[Expr, ...]:
+def with_guards(t: Expr, wanted: frozenset[Expr], guards: list[Expr]) -> tuple[Expr, ...]:
     """``t`` with enough guards to contain all variables; empty if the guards do not suffice."""
     out, covered = [t], set(t.free & wanted)
     for g in guards:
-        if (g.free & wanted) - covered and _plain(g):
+        if (g.free & wanted) - covered and g.applied:
             out.append(g)
             covered |= g.free & wanted
     return tuple(out) if covered >= wanted else ()
 
 
-def parts_of(e: Expr) -> set[Expr]:
-    """All proper subexpressions of ``e``."""
-    return set(_list_subexpressions(e.args))
+def select_innermost(terms: Sequence[Expr]) -> list[Expr]:
+    """The terms that contain none of the others."""
+    return [t for t in terms if set(list_subexpressions(t.args)).isdisjoint(terms)]
 
 
-def _list_subexpressions(wholes: Sequence[Expr]) -> list[Expr]:
+def list_subexpressions(wholes: Sequence[Expr]) -> list[Expr]:
     """In preorder, and each once.  As a tree, an expression with shared parts may be exponentially large."""
     found: dict[Expr, None] = {}
     todo = list(reversed(wholes))

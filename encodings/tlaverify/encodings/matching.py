@@ -67,11 +67,7 @@ def _match(
         for a, b in zip(p.bounds, t.bounds, strict=True):
             if (a.domain is None) != (b.domain is None):
                 return False
-            if (
-                a.domain is not None
-                and b.domain is not None
-                and not _match(a.domain, b.domain, variables, values, renamed)
-            ):
+            if a.domain and b.domain and not _match(a.domain, b.domain, variables, values, renamed):
                 return False
         inner = {a.symbol: b.symbol for a, b in zip(p.bounds, t.bounds, strict=True)}
         taken = renamed.values()

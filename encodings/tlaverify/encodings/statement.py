@@ -58,7 +58,9 @@ class SmtAssertion:
     @cached_property
     def symbols(self) -> frozenset[str]:
         """The symbols that occur, including those in triggers."""
-        return _symbols(self.triggered)
+        parts = list_subterms(self.triggered)
+        triggers = [term for e in parts for pattern in e.pats for term in pattern]
+        return frozenset(e.name for e in (*parts, *list_subterms(*triggers)))
 
     @cached_property
     def text(self) -> str:
@@ -78,22 +80,6 @@ def stated(statements: Iterable[SmtAssertion]) -> list[SmtAssertion]:
     if not any(s.multiplies for s in kept):
         return kept
     return [assertion_of(e) for e in normalize([s.assertion for s in kept])]
-
-
-def _symbols(expression: Expr) -> frozenset[str]:
-    out: set[str] = set()
-    seen: set[int] = set()
-    todo = [expression]
-    while todo:
-        e = todo.pop()
-        if id(e) in seen:
-            continue
-        seen.add(id(e))
-        out.add(e.name)
-        todo.extend(e.args)
-        for p in e.pats:
-            todo.extend(p)
-    return frozenset(out)
 
 
 def list_subterms(*expressions: Expr) -> list[Expr]:

@@ -15,7 +15,7 @@ from itertools import combinations
 from typing import Final
 
 from tlaverify.encodings import smt
-from tlaverify.encodings.loops import named, parts_of
+from tlaverify.encodings.loops import list_subexpressions, named, select_innermost, with_guards
 from tlaverify.encodings.smt import ANY_MARK, BOOL, INT, INT_MARK, Expr, U
 from tlaverify.encodings.twins import is_mark
 
@@ -100,13 +100,10 @@ def _body_triggers(
     body: Expr, wanted: frozenset[Expr], loose: frozenset[Expr], chosen: list[Expr]
 ) -> tuple[tuple[Expr, ...], ...]:
     """Terms in the body that contain the variables without a guard."""
-    found: dict[Expr, None] = {}
-    _applications(body, loose, found)
-    terms = list(found)
-    full = [t for t in terms if loose <= t.free]
-    smallest = [t for t in full if not any(o is not t and o in parts_of(t) for o in full)]
+    terms = _list_applications(body, loose)
+    smallest = select_innermost([t for t in terms if loose <= t.free])
     if smallest:
-        return tuple(_completed(t, wanted, chosen) for t in smallest[:_MAX_TRIGGERS])
+        return tuple(with_guards(t, wanted, chosen) for t in smallest[:_MAX_TRIGGERS])
     for size in (2, 3):
         many = [c for c in combinations(terms[:12], size) if loose <= frozenset().union(*(t.free for t in c))]
         if many:
@@ -119,28 +116,18 @@ def _other_triggers(body: Expr, wanted: frozenset[Expr], chosen: list[Expr]) -> 
 
     Also ``app!(f, x)`` if the guard is ``x \\in DOMAIN f``.
     """
-    found: dict[Expr, None] = {}
-    _applications(body, wanted, found)
     domains = {g.args[1].args[0] for g in chosen if g.name == "in!" and g.args[1].name == "dom!"}
-    full = [t for t in found if wanted <= t.free]
-    ours = [t for t in full if any(map(named, (t, *parts_of(t))))]
-    least = [t for t in ours if not any(o is not t and o in parts_of(t) for o in ours)][:3]
+    full = [t for t in _list_applications(body, wanted) if wanted <= t.free]
+    least = select_innermost([t for t in full if any(map(named, list_subexpressions([t])))])[:3]
     applied = [t for t in full if t.name == "app!" and t.args[0] in domains and t not in least]
     return tuple((t,) for t in (*least, *applied[:2]))
 
 
-def _completed(t: Expr, wanted: frozenset[Expr], chosen: list[Expr]) -> tuple[Expr, ...]:
-    """``t`` with enough guards to contain all variables."""
-    out, covered = [t], set(t.free & wanted)
-    for g in chosen:
-        if (g.free & wanted) - covered:
-            out.append(g)
-            covered |= g.free
-    return tuple(out)
-
-
-def _applications(e: Expr, wanted: frozenset[Expr], found: dict[Expr, None]) -> None:
+def _list_applications(e: Expr, wanted: frozenset[Expr]) -> list[Expr]:
+    """The subterms with a wanted variable that can be triggers, outer ones first."""
+    found: dict[Expr, None] = {}
     _collect(e, wanted, found, set())
+    return list(found)
 
 
 def _collect(e: Expr, wanted: frozenset[Expr], found: dict[Expr, None], seen: set[int]) -> None:
@@ -148,9 +135,7 @@ def _collect(e: Expr, wanted: frozenset[Expr], found: dict[Expr, None], seen: se
         return
     seen.add(id(e))
     if e.bound:
-        inner: dict[Expr, None] = {}
-        _collect(e.args[0], wanted, inner, set())
-        found.update((t, None) for t in inner if t.free.isdisjoint(e.bound))
+        found.update((t, None) for t in _list_applications(e.args[0], wanted) if t.free.isdisjoint(e.bound))
         return
     if e.op is smt.APPLY and e.args and e.applied and e.name not in _CASTS and not is_mark(e):
         found[e] = None
