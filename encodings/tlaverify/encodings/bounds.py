@@ -11,26 +11,16 @@ class Bounds:
     def __init__(self) -> None:
         self._facts: dict[Expr, list[tuple[str, int]]] = {}
 
-    def note(self, e: Expr) -> None:
-        """Add the fact ``e``; it is ignored if it does not have one of the forms."""
-        fact = e.compares
-        if fact is not None:
-            term, kind, value = fact
-            self._facts.setdefault(term, []).append((kind, value))
+    def note(self, term: Expr, kind: str, value: int) -> None:
+        """Add a fact, in the form of ``Expr.compares``."""
+        self._facts.setdefault(term, []).append((kind, value))
 
-    def forget(self, e: Expr) -> None:
-        """Remove the fact ``e``; facts may be removed in any order."""
-        fact = e.compares
-        if fact is not None:
-            term, kind, value = fact
-            self._facts[term].remove((kind, value))
+    def forget(self, term: Expr, kind: str, value: int) -> None:
+        """Remove a fact; facts may be removed in any order."""
+        self._facts[term].remove((kind, value))
 
-    def decide(self, e: Expr) -> bool | None:
-        """Whether ``e`` is true or false by the known bounds; None if they do not decide it."""
-        fact = e.compares
-        if fact is None:
-            return None
-        term, kind, value = fact
+    def decide(self, term: Expr, kind: str, value: int) -> bool | None:
+        """Whether the comparison is true or false by the known bounds; None if they do not decide it."""
         if not self._facts.get(term):
             return None
         low, high, others = self._range(term)
@@ -51,11 +41,9 @@ class Bounds:
 
     def _range(self, term: Expr) -> tuple[int | None, int | None, set[int]]:
         facts = self._facts[term]
-        lows = [v for k, v in facts if k in (">=", "=")]
-        highs = [v for k, v in facts if k in ("<=", "=")]
+        low = max((v for k, v in facts if k in (">=", "=")), default=None)
+        high = min((v for k, v in facts if k in ("<=", "=")), default=None)
         others = {v for k, v in facts if k == "#"}
-        low = max(lows) if lows else None
-        high = min(highs) if highs else None
         while low is not None and low in others:
             low += 1
         while high is not None and high in others:

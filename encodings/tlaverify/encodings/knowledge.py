@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from typing import Final, NamedTuple
 
 from tlaverify.encodings import smt
@@ -89,21 +89,18 @@ class Knowledge:
             for p in parts:
                 self._note(p)
 
-    @contextmanager
-    def nothing(self) -> Iterator[None]:
+    def nothing(self) -> AbstractContextManager[None]:
         """Inside the ``with``, assume nothing."""
-        saved = self._true, self._false, self._bounds
-        self._true, self._false, self._bounds = {}, {}, Bounds()
-        try:
-            yield
-        finally:
-            self._true, self._false, self._bounds = saved
+        return self._knowing(_Known({}, {}, Bounds()))
+
+    def at_top(self) -> AbstractContextManager[None]:
+        """Inside the ``with``, only use the lasting assumptions."""
+        return self._knowing(self._lasting)
 
     @contextmanager
-    def at_top(self) -> Iterator[None]:
-        """Inside the ``with``, only use the lasting assumptions."""
+    def _knowing(self, known: _Known) -> Iterator[None]:
         saved = self._true, self._false, self._bounds
-        self._true, self._false, self._bounds = self._lasting
+        self._true, self._false, self._bounds = known
         try:
             yield
         finally:
@@ -114,11 +111,11 @@ class Knowledge:
         if e.op is smt.NOT:
             self._false[e.args[0]] = self._false.get(e.args[0], 0) + 1
         if e.compares is not None:
-            self._bounds.note(e)
+            self._bounds.note(*e.compares)
 
     def _forget(self, e: Expr) -> None:
         if e.compares is not None:
-            self._bounds.forget(e)
+            self._bounds.forget(*e.compares)
         _decrement(self._true, e)
         if e.op is smt.NOT:
             _decrement(self._false, e.args[0])
@@ -140,7 +137,7 @@ class Knowledge:
         if op is smt.NOT and e.args[0] in self._true:
             return FALSE
         if e.compares is not None:
-            decided = self._bounds.decide(e)
+            decided = self._bounds.decide(*e.compares)
             if decided is not None:
                 return TRUE if decided else FALSE
         if op is smt.EQ:
