@@ -14,7 +14,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from tlaverify.kernel import rules
-from tlaverify.kernel.binders import instantiate, open_bind
+from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.hypotheses import restate
 from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.rewrite import conjuncts
@@ -103,10 +103,4 @@ def _instances(fact: Term, constants: Sequence[Symbol]) -> list[Term]:
     """Instantiate a fact ``\\A i \\in S : P`` with each constant; empty if the fact has another form."""
     if not isinstance(fact, Bind) or fact.binder is not Binder.FORALL or len(fact.bounds) != 1:
         return []
-    (bound,) = fact.bounds
-    out = []
-    for constant in () if bound.symbol.arity else constants:
-        body = instantiate(fact, (ref(constant),))
-        inside = None if bound.domain is None else builtin("\\in", ref(constant), bound.domain)
-        out.append(body if inside is None else builtin("=>", inside, body))
-    return out
+    return [rules.instantiate(rules.assume(fact), [ref(constant)]).term for constant in constants]

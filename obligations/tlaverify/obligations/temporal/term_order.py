@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import hashlib
 
-from tlaverify.kernel.term import Apply, Bind, Decimal, Lambda, Let, Num, Str, Symbol, Term
+from tlaverify.kernel.rewrite import children
+from tlaverify.kernel.term import Apply, Bind, Lambda, Let, Symbol, Term
 
 
 class TermOrder:
@@ -17,34 +18,22 @@ class TermOrder:
         """A hash that only depends on the text of the term."""
         known = self._digests.get(term)
         if known is None:
-            known = self._digests[term] = hashlib.sha256(self._digest(term)).digest()
+            parts = (_describe_top(term).encode(), *map(self.digest, children(term)))
+            known = self._digests[term] = hashlib.sha256(b"".join(parts)).digest()
         return known
 
-    def _digest(self, term: Term) -> bytes:
-        if isinstance(term, Apply):
-            head = ["a", _label(term.op)]
-            parts: list[Term] = list(term.args)
-        elif isinstance(term, Bind):
-            domains = [b.domain for b in term.bounds if b.domain is not None]
-            head = ["b", term.binder.value]
-            head += [_label(b.symbol) + ("" if b.domain is None else "!") for b in term.bounds]
-            parts = [*domains, term.body]
-        elif isinstance(term, Lambda):
-            head = ["l", *map(_label, term.params)]
-            parts = [term.body]
-        elif isinstance(term, Let):
-            head = ["t"]
-            for d in term.defs:
-                head += [_label(d.symbol), str(d.recursive), *map(_label, d.params)]
-            parts = [*(d.body for d in term.defs), term.body]
-        elif isinstance(term, Num):
-            head, parts = ["n", str(term.value)], []
-        elif isinstance(term, Str):
-            head, parts = ["s", term.value], []
-        else:
-            assert isinstance(term, Decimal)
-            head, parts = ["d", term.text], []
-        return repr(head).encode() + b"".join(self.digest(p) for p in parts)
+
+def _describe_top(term: Term) -> str:
+    """All of the term but its subterms."""
+    if isinstance(term, Apply):
+        return _label(term.op)
+    if isinstance(term, Bind):
+        return repr((term.binder.value, [(_label(b.symbol), b.domain is None) for b in term.bounds]))
+    if isinstance(term, Lambda):
+        return repr([*map(_label, term.params)])
+    if isinstance(term, Let):
+        return repr([(_label(d.symbol), d.recursive, *map(_label, d.params)) for d in term.defs])
+    return ascii(term)
 
 
 def _label(symbol: Symbol) -> str:
