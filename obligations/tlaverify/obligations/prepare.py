@@ -74,13 +74,9 @@ class _Preparation:
         self._opaque = Opaque(obligation.definitions)
         self._specialiser = Specialiser(obligation.definitions)
 
-    def distributed(self, term: Term) -> Term:
-        """Expand definitions, distribute primes, and move temporal operators into quantifiers."""
-        return self._distributor.distribute(term)
-
     def term(self, term: Term) -> Term:
         """The first-order form of one term."""
-        out = self.distributed(term)
+        out = self._distributor.distribute(term)
         if not self._distributor.first_order(out):
             out = self._specialiser.specialise(out)
             if not self._distributor.first_order(out):
@@ -104,7 +100,7 @@ class _Preparation:
             if not isinstance(statement, Sequent):
                 formula = self.term(statement)
             elif has_schema(statement):
-                schema = matrix(statement, self.distributed, self._opaque.hidden_in)
+                schema = matrix(statement, self._distributor.distribute, self._opaque.hidden_in)
                 if schema is not None and _is_constant(schema):
                     schemas.append((schema, hypothesis.name))
                 continue
@@ -130,7 +126,7 @@ class _Preparation:
     def _instances(self, schema: Schema) -> Iterator[Term]:
         """First-order instances of a schema of constant level."""
         seen: set[object] = set()
-        for values in propose_values(schema, self._obligation, self.distributed):
+        for values in propose_values(schema, self._obligation, self._distributor.distribute):
             formula = self._instance(schema, values)
             if formula is not None and formula not in seen:
                 seen.add(formula)
