@@ -34,9 +34,9 @@ from tlaverify.search.proof_search.find import SearchResult, find_proof
 from tlaverify.search.proof_search.insert import insert_proof
 from tlaverify.search.proof_search.prover import BudgetedProver
 from tlaverify.search.proof_search.rules import extend_theorem, list_cited_modules, list_missing_rules
-from tlaverify.solvers.schedule.cache import Cache
 from tlaverify.solvers.schedule.options import REFUTER, Options
 from tlaverify.solvers.schedule.run import run_or_raise
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 if TYPE_CHECKING:
@@ -156,7 +156,7 @@ def prove_project(
     pool: WorkerPool,
     depth: int,
     on_status: Callable[[str], None],
-    cache: Cache | None = None,
+    cache: SqliteCache | None = None,
     write: bool = False,
 ) -> Iterator[FoundProof]:
     """Like ``prove``, for any number of modules. Yields each proof at once; an interrupted one is the last.

@@ -21,9 +21,9 @@ from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 if TYPE_CHECKING:
     from tlaverify.kernel.sequent import Obligation
-    from tlaverify.solvers.schedule.cache import Cache
     from tlaverify.solvers.schedule.job import Goal
     from tlaverify.solvers.schedule.result import Result
+    from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 __all__ = ["Cancellation", "Prover"]
 
@@ -35,7 +35,9 @@ class Prover:
     cancel tokens at any time.
     """
 
-    def __init__(self, options: Options, cache: Cache | None = None, pool: WorkerPool | None = None) -> None:
+    def __init__(
+        self, options: Options, cache: SqliteCache | None = None, pool: WorkerPool | None = None
+    ) -> None:
         """options, cache: as for ``schedule.run.run``; pool: workers of the caller, which keep running."""
         self.options: Final = options
         self.cache: Final = cache

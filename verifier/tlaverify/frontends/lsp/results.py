@@ -14,10 +14,10 @@ from tlaverify.explain.citations.missing import MissingCitations
 from tlaverify.frontends.lsp.grounds import Contradictions
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Proved
-from tlaverify.solvers.schedule.cache import Cache
 from tlaverify.solvers.schedule.job import Goal
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 _MAX_RESULTS: Final = 20_000
 """Each edit adds results, so the oldest ones are dropped to bound the memory of a long session."""
@@ -73,7 +73,9 @@ class RememberingProver(Prover):
     So the results of a proof search are known when its edit is applied.
     """
 
-    def __init__(self, options: Options, cache: Cache | None, keep: Callable[[str, Result], None]) -> None:
+    def __init__(
+        self, options: Options, cache: SqliteCache | None, keep: Callable[[str, Result], None]
+    ) -> None:
         super().__init__(options, cache)
         self._keep: Final = keep
 

@@ -14,10 +14,10 @@ from tlaverify.induction.engine.effort import Effort
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Refuted, is_temporal_encoding
-from tlaverify.solvers.schedule.cache import Cache
 from tlaverify.solvers.schedule.options import REFUTER, Options
 from tlaverify.solvers.schedule.portfolio import probing
 from tlaverify.solvers.schedule.result import Result
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 _QUERY_OVERHEAD_SECONDS: Final = 0.02
@@ -69,7 +69,9 @@ class BudgetedProver:
     kept    the part of the budget that is reserved for later.
     """
 
-    def __init__(self, options: Options, pool: WorkerPool, budget: float, cache: Cache | None = None) -> None:
+    def __init__(
+        self, options: Options, pool: WorkerPool, budget: float, cache: SqliteCache | None = None
+    ) -> None:
         self._options: Final = replace(probing(options), timeout=options.timeout or _TIMEOUT_SECONDS)
         self._checker: Final = Checker(Prover(options, cache, pool))
         self.budget: Final = budget

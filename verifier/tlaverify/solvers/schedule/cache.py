@@ -1,33 +1,13 @@
-"""The interface of a cache of solver outcomes.  ``sqlite_cache`` implements it."""
+"""Which solver outcomes ``sqlite_cache`` may store, and when a stored one may be used."""
 
 from __future__ import annotations
 
-from typing import Final, Protocol
+from typing import Final
 
 from tlaverify.kernel.verdict import Answer, Cause, Outcome
 
 DISAGREES: Final = "the cache disagrees"
 """The first words of the note on an attempt whose outcome differs from the cached one."""
-
-
-class Cache(Protocol):
-    """Solver outcomes by key (``solvers.request.request_key``).
-
-    A cache is pickled to the worker processes, and each of them opens it again.  Its methods never raise: an
-    entry that cannot be read is a miss, and an entry that cannot be written is dropped.
-    """
-
-    def get(self, key: str) -> Outcome | None:
-        """The outcome stored under ``key``, or None."""
-
-    def put(self, key: str, outcome: Outcome) -> None:
-        """Store ``outcome`` under ``key``."""
-
-    def get_hint(self, key: str) -> str:
-        """The hint stored under ``key``, or an empty text."""
-
-    def put_hint(self, key: str, hint: str) -> None:
-        """Store a hint (``schedule.hints``) under ``key``."""
 
 
 def is_cacheable(outcome: Outcome) -> bool:

@@ -32,7 +32,7 @@ from typing import Final, NamedTuple
 from tlaverify.encodings.encode import form_digest
 from tlaverify.encodings.stating import DIGITS, Digests, Hint
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.solvers.schedule.cache import Cache
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 _HEAD: Final = "# What proofs need, so that they are found again faster.  Written by: verify ledger update"
 _LINE: Final = re.compile(r"([\w-]{8}) ([\w,.-]+)(?: =([\w-]*))?")
@@ -56,7 +56,7 @@ class _File(NamedTuple):
 class _Keys:
     """The digests of one obligation, and its row in the cache.  Its proof asks for each several times."""
 
-    def __init__(self, obligation: Obligation, cache: Cache | None) -> None:
+    def __init__(self, obligation: Obligation, cache: SqliteCache | None) -> None:
         self.obligation: Final = obligation
         self._cache: Final = cache
 
@@ -90,7 +90,7 @@ class Hints:
     Files are read when they are first needed, and again when they have changed.
     """
 
-    def __init__(self, folders: Iterable[str], cache: Cache | None = None) -> None:
+    def __init__(self, folders: Iterable[str], cache: SqliteCache | None = None) -> None:
         self._folders: Final = tuple(map(Path, folders))
         self._read: dict[Path, tuple[tuple[int, int], _File]] = {}
         self.cache: Final = cache

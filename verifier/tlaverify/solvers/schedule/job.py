@@ -18,7 +18,6 @@ from tlaverify.solvers.schedule.task import Finished, Report, Started, Task, cos
 from tlaverify.solvers.schedule.tools import Plan
 from tlaverify.solvers.schedule.wire import Sender, pickle_message
 from tlaverify.solvers.schedule.words import record_death, summary
-from tlaverify.solvers.schedule.workers import Workers
 
 MAX_DEATHS: Final = 8
 """An obligation is given up after this many workers have died while proving it."""
@@ -39,16 +38,6 @@ class Goal(Struct, frozen=True, eq=False):
     token: Cancellation | None = None
     began: Callable[[], None] | None = None
     prior: tuple[Attempt, ...] = ()
-
-
-def run_one(
-    obligation: Obligation, prior: tuple[Attempt, ...], plan: Plan | None, workers: Workers
-) -> Report:
-    """Try to prove one obligation with existing workers.  ``prior`` are the attempts made already."""
-    job = ObligationJob(index=0, goal=Goal(obligation, prior=prior), sender=Sender(), plan=plan)
-    for _ in workers.run([job]):
-        pass
-    return job.report()
 
 
 class ObligationJob:

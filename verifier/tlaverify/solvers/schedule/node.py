@@ -14,11 +14,11 @@ from msgspec import Struct
 from tlaverify.solvers.pool import Pool
 from tlaverify.solvers.schedule.calls import CallJob, WorkerCall
 from tlaverify.solvers.schedule.identity import versions
-from tlaverify.solvers.schedule.job import run_one
+from tlaverify.solvers.schedule.job import Goal, ObligationJob
+from tlaverify.solvers.schedule.options import RUNNER
 from tlaverify.solvers.schedule.task import Task
 from tlaverify.solvers.schedule.tools import Plan
-from tlaverify.solvers.schedule.wire import Receiver, pickle_message
-from tlaverify.solvers.schedule.workers import RUNNER
+from tlaverify.solvers.schedule.wire import Receiver, Sender, pickle_message
 
 Versions = tuple[tuple[str, str], ...]
 
@@ -68,7 +68,9 @@ def prove_here(settings: bytes, message: bytes, expected: Versions) -> bytes | V
 
 def _run(task: Task | WorkerCall, pool: Pool) -> object:
     if isinstance(task, Task):
-        return run_one(Receiver().unpack(task.message), task.prior, task.plan, pool)
+        job = ObligationJob(0, Goal(Receiver().unpack(task.message), prior=task.prior), Sender(), task.plan)
+        list(pool.run([job]))
+        return job.report()
     results: list[object] = []
     list(pool.run([CallJob(task, results.append)]))
     return results

@@ -7,6 +7,8 @@ from msgspec import Struct
 REFUTER = "tlaverify.explain.refute:refute"
 """The default search for counterexamples, for callers that want one."""
 
+RUNNER = "tlaverify.solvers.schedule.task:make_runner"
+"""The factory of the function that a worker process applies to each task."""
 ENCODER = "tlaverify.encodings.encode:encode"
 """The encoder that worker processes import, as ``module:function``."""
 

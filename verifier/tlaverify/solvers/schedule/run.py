@@ -11,11 +11,11 @@ from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Error, Omitted, Unknown, Verdict, prove_trivial
 from tlaverify.solvers.pool import WorkerJob
-from tlaverify.solvers.schedule.cache import Cache
 from tlaverify.solvers.schedule.calls import CallJob, WorkerCall
 from tlaverify.solvers.schedule.job import Goal, ObligationJob
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result, RunResult, result_for
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 from tlaverify.solvers.schedule.tools import Plan, plan_of
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
@@ -32,7 +32,7 @@ def run(
     obligations: Sequence[Obligation],
     options: Options | None = None,
     on_result: Callable[[Result], None] | None = None,
-    cache: Cache | None = None,
+    cache: SqliteCache | None = None,
     expected: Mapping[str, float] | None = None,
     pool: WorkerPool | None = None,
 ) -> RunResult:
@@ -92,7 +92,7 @@ def run(
 def run_or_raise(
     obligations: Sequence[Obligation],
     options: Options,
-    cache: Cache | None = None,
+    cache: SqliteCache | None = None,
     pool: WorkerPool | None = None,
 ) -> tuple[Result, ...]:
     """Return the results of ``run``, but raise KeyboardInterrupt after Ctrl-C.
@@ -115,7 +115,7 @@ def immediate_verdict(obligation: Obligation) -> Verdict | None:
 
 
 def results(
-    goals: Iterable[Goal], pool: WorkerPool, options: Options, cache: Cache | None = None
+    goals: Iterable[Goal], pool: WorkerPool, options: Options, cache: SqliteCache | None = None
 ) -> Iterator[tuple[int, Result]]:
     """Yield each goal's index (from 0) and result as soon as it is known; the order depends on timing.
 

@@ -61,7 +61,8 @@ class SqliteCache:
     """Outcomes, and JSON documents of the caller, by key; see the module's docstring.
 
     Pickling keeps only the folder.  Each process opens the database when it first needs it.
-    ``open`` opens it at once and puts problems into ``warnings``.
+    ``open`` opens it at once and puts problems into ``warnings``.  No method raises: an entry that cannot be
+    read is a miss, and an entry that cannot be written is dropped.
     """
 
     def __init__(self, folder: Path) -> None:

@@ -13,10 +13,10 @@ from tlaverify.kernel.verdict import Query
 from tlaverify.solvers.driver import Driver
 from tlaverify.solvers.engine import Engine, make_engine
 from tlaverify.solvers.request import Request
-from tlaverify.solvers.schedule.cache import Cache
 from tlaverify.solvers.schedule.hints import Hints
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.portfolio import Pass, Portfolio, drivers_of, load_portfolio, probing, select
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 from tlaverify.solvers.worker import resolve
 
 
@@ -30,7 +30,7 @@ class Plan(Struct, frozen=True):
     options: Options
     portfolio: Portfolio
     drivers: dict[str, Driver]
-    cache: Cache | None
+    cache: SqliteCache | None
     parts: Portfolio | None
 
     def make_request(self, step: Pass, query: Query, units: int) -> Request:
@@ -44,7 +44,7 @@ class Plan(Struct, frozen=True):
         )
 
 
-def plan_of(options: Options, cache: Cache | None = None) -> Plan:
+def plan_of(options: Options, cache: SqliteCache | None = None) -> Plan:
     """The workers' settings for ``options``.  Raises PortfolioError or DriverError, which are ValueErrors."""
     portfolio = select(load_portfolio(options.portfolio), options)
     drivers, parts = drivers_of(portfolio), None

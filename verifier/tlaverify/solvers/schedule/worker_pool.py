@@ -7,13 +7,13 @@ from functools import cached_property
 from importlib import import_module
 from typing import TYPE_CHECKING, Final
 
-from tlaverify.solvers.schedule.workers import RUNNER, Workers
+from tlaverify.solvers.schedule.options import RUNNER, Options
 
 if TYPE_CHECKING:  # not imported at run time: not needed if the cache has all results
     from tlaverify.solvers.pool import Pool
-    from tlaverify.solvers.schedule.cache import Cache
     from tlaverify.solvers.schedule.cancel import Cancellation
-    from tlaverify.solvers.schedule.options import Options
+    from tlaverify.solvers.schedule.cluster import ClusterPool
+    from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
     from tlaverify.solvers.schedule.tools import Plan
     from tlaverify.solvers.schedule.wire import Sender
 
@@ -35,10 +35,10 @@ class WorkerPool:
     options, cache: as for ``schedule.run.run``.  The first use raises ValueError if they are invalid.
     """
 
-    def __init__(self, options: Options, cache: Cache | None = None) -> None:
+    def __init__(self, options: Options, cache: SqliteCache | None = None) -> None:
         self._options: Final = options
         self._cache: Final = cache
-        self._workers: Workers | None = None
+        self._workers: Pool | ClusterPool | None = None
         self._sender: Sender | None = None
         self.token: Cancellation | None = None
         """If set, cancelling this token ends all work of the pool."""
@@ -64,7 +64,7 @@ class WorkerPool:
     def __exit__(self, *_: object) -> None:
         self.close()
 
-    def workers(self) -> Workers:
+    def workers(self) -> Pool | ClusterPool:
         """The running workers, or new ones.  Raises ClusterProblem, a ValueError."""
         if self._workers is None:
             self._workers = self._created_workers()
@@ -88,7 +88,7 @@ class WorkerPool:
             self._workers = None
         self._sender = None  # new workers will have the same numbers
 
-    def _created_workers(self) -> Workers:
+    def _created_workers(self) -> Pool | ClusterPool:
         if not self._options.cluster:
             return self._local_pool()
         from tlaverify.solvers.schedule.cluster import ClusterPool

@@ -21,8 +21,8 @@ from tlaverify.solvers.schedule.result import Confirmation, Result
 if TYPE_CHECKING:
     from tlaverify.check.session.outcome.results import Run, TheoremRun
     from tlaverify.kernel.sequent import Obligation, Place
-    from tlaverify.solvers.schedule.cache import Cache
     from tlaverify.solvers.schedule.options import Options
+    from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
     from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 DISAGREE: Final = "solvers-disagree"
@@ -83,7 +83,7 @@ def confirm(
     proved: Sequence[tuple[Obligation, Result]],
     options: Options,
     pool: WorkerPool | None = None,
-    cache: Cache | None = None,
+    cache: SqliteCache | None = None,
 ) -> list[Confirmation]:
     """Try to confirm each of these proofs.  Returns one Confirmation for each, in the same order.
 
@@ -151,7 +151,7 @@ def _strategy(proved: Proved) -> str:
 
 
 def confirmed_run(
-    run: Run, obligations: Sequence[Obligation], options: Options, pool: WorkerPool, cache: Cache | None
+    run: Run, obligations: Sequence[Obligation], options: Options, pool: WorkerPool, cache: SqliteCache | None
 ) -> Run:
     """The run with a ``Confirmation`` for each proved result.  After Ctrl-C, it is marked as interrupted."""
     known = {(o.id, o.place): o for o in obligations}
