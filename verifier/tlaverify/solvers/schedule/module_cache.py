@@ -16,9 +16,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
-from typing import Any, Final
+from typing import Any, Final, TypeVar
 
-from msgspec import Struct
+from msgspec import Struct, ValidationError, convert
 
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
@@ -39,7 +39,11 @@ from tlaverify.solvers.schedule.result import Attempt, Result, result_for
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 from tlaverify.solvers.schedule.stored import structure, to_json
 
+T = TypeVar("T")
+
 _MAX_FIGURES: Final = 20_000
+_Whole = tuple[dict[str, str], dict[str, tuple[str, str, tuple[str, ...]]]]
+"""The states of a module's files, and the ``_last_verdict`` of each obligation."""
 
 
 class LastVerdict(Struct, frozen=True):
@@ -67,14 +71,10 @@ class ModuleCache:
         state = self._state(path) if self._identity else ""
         if not state:
             return None
-        listed = self._cache.get_document(_list_key(self._identity, path, roots, state))
+        listed = _load(self._cache, _list_key(self._identity, path, roots, state), list[str])
         if listed is None:
             return None
-        try:
-            states = {Path(text): self._state(Path(text)) for text in json.loads(listed)}
-        except (ValueError, TypeError):
-            return None
-        return self.find_exactly(path, roots, states)
+        return self.find_exactly(path, roots, {file: self._state(file) for file in map(Path, listed)})
 
     def find_exactly(
         self, path: Path, roots: Sequence[Path], states: Mapping[Path, str]
@@ -122,11 +122,7 @@ class ModuleCache:
 
     def advice(self, question: Sequence[str]) -> tuple[str, list[str]] | None:
         """The ``state`` and the lines that ``keep_advice`` stored last for this question."""
-        try:
-            state, lines = json.loads(self._cache.get_document(f"advice {_hash([*question])}") or "")
-            return str(state), [str(line) for line in lines]
-        except (ValueError, TypeError):
-            return None
+        return _load(self._cache, f"advice {_hash([*question])}", tuple[str, list[str]])
 
     def keep_advice(self, question: Sequence[str], state: str, lines: Sequence[str]) -> None:
         """Store a run's suggestions for its unknown steps. ``question`` identifies the run's selection."""
@@ -139,11 +135,7 @@ class ModuleCache:
 
     def seconds(self, path: Path) -> dict[str, float]:
         """The time that each obligation of the module took in its last run, by id.  For scheduling only."""
-        try:
-            stored = json.loads(self._cache.get_document(_seconds_key(path)) or "{}")
-            return {str(name): float(took) for name, took in stored.items()}
-        except (ValueError, TypeError, AttributeError):
-            return {}
+        return _load(self._cache, _seconds_key(path), dict[str, float]) or {}
 
     def keep_seconds(self, path: Path, took: Mapping[str, float]) -> None:
         """Store the times of these obligations; the stored times of the module's other obligations stay."""
@@ -198,24 +190,17 @@ class ModuleCache:
 
         This does not parse the module.  It is for a first display only: no verdict may be derived from it.
         """
-        try:
-            states, verdicts = json.loads(
-                self._cache.get_document(self._table_key("whole", path)) or "[0, 0]"
-            )
-            if not self._identity or not verdicts:
-                return {}
-            if any(files.state(Path(p)) != state for p, state in states.items()):
-                return {}
-            key = self._table_key("verdicts", path)
-            stored = self._read_table(key)
-            out = {}
-            for name, (word, digest, cited) in verdicts.items():
-                proved = restore(stored.get(name), name, key) if word == "proved" else None
-                forgotten = word == "proved" and (proved is None or proved.digest != digest)
-                out[str(name)] = LastVerdict("" if forgotten else str(word), tuple(map(str, cited)))
-            return out
-        except (ValueError, TypeError, AttributeError):
+        states, verdicts = _load(self._cache, self._table_key("whole", path), _Whole) or ({}, {})
+        if not verdicts or any(files.state(Path(p)) != state for p, state in states.items()):
             return {}
+        key = self._table_key("verdicts", path)
+        stored = self._read_table(key)
+        out = {}
+        for name, (word, digest, cited) in verdicts.items():
+            proved = restore(stored.get(name), name, key) if word == "proved" else None
+            forgotten = word == "proved" and (proved is None or proved.digest != digest)
+            out[name] = LastVerdict("" if forgotten else word, cited)
+        return out
 
     def knows(self, path: Path) -> bool:
         """Whether ``verdicts`` may have an entry for the module in ``path``."""
@@ -248,11 +233,7 @@ class ModuleCache:
 
     def _read_table(self, key: str) -> dict[str, Any]:
         if key not in self._read:
-            try:
-                stored = json.loads(self._cache.get_document(key) or "{}") if key else {}
-            except ValueError:
-                stored = {}
-            self._read[key] = stored if isinstance(stored, dict) else {}
+            self._read[key] = _load(self._cache, key, dict[str, Any]) or {}
         return self._read[key]
 
     def _write_table(self, key: str, table: Mapping[str, object]) -> None:
@@ -317,10 +298,7 @@ class TrialCache:
             self._cache.put_document(f"{key} {search} {options.budget}", "failed")
 
     def _entries(self, key: str) -> list[Any]:
-        try:
-            return list(json.loads(self._cache.get_document(key) or "[]")) if key else []
-        except (ValueError, TypeError):
-            return []
+        return _load(self._cache, key, list[Any]) or []
 
     def _key(self, obligation: Obligation, options: Options) -> str:
         """Empty if the cache must not be used.  The digest does not cover OMITTED and refusals."""
@@ -331,6 +309,14 @@ class TrialCache:
             self._identities[options] = _identity_of(options)
         identity = self._identities[options]
         return f"trial {_hash([identity, obligation_digest(obligation)])}" if identity else ""
+
+
+def _load(cache: SqliteCache, key: str, kind: type[T]) -> T | None:
+    """The JSON document with this key; None if the key is empty, or if there is none of this type."""
+    try:
+        return convert(json.loads(cache.get_document(key) or ""), kind) if key else None
+    except (ValueError, ValidationError):
+        return None
 
 
 def _identity_of(options: Options) -> str:

@@ -97,11 +97,8 @@ class SqliteCache:
         self.close()
 
     def get(self, key: str) -> Outcome | None:
-        text = self._read("outcome", key)
-        if text is None:
-            return None
         try:
-            return structure(json.loads(text), Outcome)
+            return structure(json.loads(self._read("outcome", key) or ""), Outcome)
         except (ValueError, TypeError):
             return None
 
