@@ -127,6 +127,4 @@ class CommandEngine:
         if code != 0:
             return error(self._driver, version, f"answered {output} but ended with code {code}", seconds)
         reason = "no reason given" if answer is Answer.UNKNOWN else ""
-        return Outcome(
-            answer, solver=self._driver.name, version=version, reason=reason, resources=0, seconds=seconds
-        )
+        return Outcome(answer, self._driver.name, version, reason, seconds=seconds)

@@ -18,7 +18,7 @@ from typing import Final
 from tlaverify.kernel.verdict import Answer
 from tlaverify.solvers.driver import OptionValue
 from tlaverify.solvers.request import option_text
-from tlaverify.solvers.z3_library import Refused, Z3Context, load_library
+from tlaverify.solvers.z3_library import Z3Context, load_library
 
 _ANSWERS: Final = {"sat": Answer.SAT, "unsat": Answer.UNSAT}
 _INTERRUPTED: Final = "interrupted from keyboard"
@@ -52,9 +52,8 @@ class IncrementalSolver:
 
     def add(self, text: str) -> None:
         """Add declarations and assertions."""
-        output = self._context.execute(text) if text.strip() else ""
-        if output.strip():  # Z3 skips what it cannot parse, and continues
-            raise Refused(output)
+        if text.strip():
+            self._context.execute_silently(text)
 
     def ask(self, assumed: Iterable[str] = ()) -> Answer:
         """Whether the assertions are satisfiable together with the literals ``assumed``.

@@ -117,15 +117,8 @@ def reason_text(cause: Cause, detail: str = "") -> str:
 
 def unknown(driver: Driver, version: str, cause: Cause, detail: str = "", seconds: float = 0.0) -> Outcome:
     """The Outcome of a query that was interrupted."""
-    return Outcome(
-        answer=Answer.UNKNOWN,
-        solver=driver.name,
-        version=version,
-        reason=reason_text(cause, detail),
-        resources=0,
-        seconds=seconds,
-        cause=cause,
-    )
+    reason = reason_text(cause, detail)
+    return Outcome(Answer.UNKNOWN, driver.name, version, reason, seconds=seconds, cause=cause)
 
 
 def error(
@@ -133,15 +126,7 @@ def error(
 ) -> Outcome:
     """The Outcome after an error.  It keeps the first line of ``reason``, up to 300 characters."""
     first = reason.strip().splitlines()[0] if reason.strip() else "no output"
-    return Outcome(
-        answer=Answer.ERROR,
-        solver=driver.name,
-        version=version,
-        reason=first[:300],
-        resources=0,
-        seconds=seconds,
-        cause=cause,
-    )
+    return Outcome(Answer.ERROR, driver.name, version, first[:300], seconds=seconds, cause=cause)
 
 
 def refused(driver: Driver, version: str, output: str, seconds: float = 0.0) -> Outcome:

@@ -12,10 +12,11 @@ from typing import Final
 from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.hypotheses import restate
 from tlaverify.kernel.levels import Levels
-from tlaverify.kernel.rewrite import conjuncts, subterms
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term, builtin, is_builtin
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Term, builtin, is_builtin
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.systems.actions import disjuncts
 from tlaverify.models.systems.unfold import unfold_head
@@ -95,23 +96,11 @@ def _is_case_of(fact: Term, assumed: Apply, obligation: Obligation) -> bool:
     """Whether ``fact`` restricts the next-state relation ``assumed`` to one action or to stuttering steps."""
     if is_builtin(assumed, "[]_") and fact == builtin("UNCHANGED", assumed.args[1]):
         return True
-    named = _actions_in(fact)
-    inside, todo = set[Symbol](), list(_actions_in(assumed))
-    if not named or not named.isdisjoint(todo):
+    actions = {s: d for s, d in obligation.definitions.items() if s.level is Level.ACTION}
+    named = actions.keys() & symbols_in(fact)
+    if not named or not named.isdisjoint(symbols_in(assumed)):
         return False
-    while todo:
-        symbol = todo.pop()
-        definition = obligation.definitions.get(symbol)
-        if definition is not None and symbol not in inside:
-            inside.add(symbol)
-            todo += _actions_in(definition.body)
-    return named <= inside
-
-
-def _actions_in(term: Term) -> set[Symbol]:
-    """The defined actions that occur in the term."""
-    operators = (t.op for t in subterms(term) if isinstance(t, Apply))
-    return {op for op in operators if op.kind is Kind.DEFINED and op.level is Level.ACTION}
+    return named.issubset(symbols_in(assumed, actions))
 
 
 def _with_case(obligation: Obligation, assumed: Term, case: Term) -> Obligation:

@@ -323,9 +323,7 @@ class PortfolioRun:
             answer = Answer.UNSAT
         else:
             answer = Answer.ERROR if cause is Cause.DEFECT else Answer.UNKNOWN
-        outcome = Outcome(
-            answer, solver="ptl", version="1", reason=note, resources=0, seconds=seconds, cause=cause
-        )
+        outcome = Outcome(answer, solver="ptl", version="1", reason=note, seconds=seconds, cause=cause)
         self._finish(replace(attempt, outcome=outcome))
         if queries:
             return self._check_certificates(step, queries)
