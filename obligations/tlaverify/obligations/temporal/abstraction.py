@@ -105,7 +105,7 @@ def abstract_obligation(obligation: Obligation) -> Abstraction:
     enabled = {atom(name): action for name, action in abstractor.enabled.items()}
     if "enabledaxioms" in obligation.backends:
         enabled |= dict(list(abstractor.guarded.items())[: max(0, MAX_ACTIONS - len(enabled))])
-    rules = enabled_facts(enabled, abstractor.expanded, facts, frozenset(abstractor.rigid))
+    rules = enabled_facts(enabled, abstractor.walk, facts, frozenset(abstractor.rigid))
     formula = conj((*(f.formula for f in facts), *rules, not_(goal)))
     return Abstraction(formula, frozenset(abstractor.rigid), tuple(rules.values()))
 
@@ -133,9 +133,9 @@ class Abstractor:
     def formula(self, term: Term) -> Formula:
         """The propositional temporal formula for ``term``."""
         expanded = expand_actions(self._expander.expand(term))
-        return self.expanded(distribute_prime(expanded, self._definitions))
+        return self.walk(distribute_prime(expanded, self._definitions))
 
-    def expanded(self, term: Term) -> Formula:
+    def walk(self, term: Term) -> Formula:
         """Like ``formula``, for a term whose definitions are expanded and whose primes are distributed."""
         known = self._done.get(term)
         if known is None:
@@ -154,24 +154,24 @@ class Abstractor:
             case "FALSE":
                 return FALSE
             case "~":
-                return not_(self.expanded(args[0]))
+                return not_(self.walk(args[0]))
             case "/\\":
-                return conj(self.expanded(a) for a in args)
+                return conj(self.walk(a) for a in args)
             case "\\/":
-                return disj(self.expanded(a) for a in args)
+                return disj(self.walk(a) for a in args)
             case "=>":
-                return implies(self.expanded(args[0]), self.expanded(args[1]))
+                return implies(self.walk(args[0]), self.walk(args[1]))
             case "<=>":
-                return iff(self.expanded(args[0]), self.expanded(args[1]))
+                return iff(self.walk(args[0]), self.walk(args[1]))
             case "IF":
                 test, yes, no = map(self.expanded, args)
                 return conj((implies(test, yes), disj((test, no))))
             case "[]":
-                return always(self.expanded(args[0]))
+                return always(self.walk(args[0]))
             case "<>":
-                return eventually(self.expanded(args[0]))
+                return eventually(self.walk(args[0]))
             case "~>":
-                return always(implies(self.expanded(args[0]), eventually(self.expanded(args[1]))))
+                return always(implies(self.walk(args[0]), eventually(self.walk(args[1]))))
             case "WF_" | "SF_":
                 return self._fair(term.op.name, args[0], args[1])
             case "'":
@@ -189,7 +189,7 @@ class Abstractor:
         later: list[Term] = []
         for part in conjuncts(term.args[0]):
             (now if self._levels.of(part) <= Level.STATE else later).append(part)
-        out = [self.expanded(p) for p in now]
+        out = [self.walk(p) for p in now]
         if later:
             action = conjunction(later)
             enabled = self._atom(builtin("ENABLED", action))
@@ -204,7 +204,7 @@ class Abstractor:
         """``WF_v(A)`` is ``<>[]ENABLED <<A>>_v => []<><<A>>_v``; ``SF_v(A)`` has ``[]<>`` before ENABLED."""
         still = distribute_prime(unchanged(subscript), self._definitions)
         step = builtin("/\\", action, builtin("~", still))
-        enabled, taken = self.expanded(builtin("ENABLED", step)), self.expanded(step)
+        enabled, taken = self.walk(builtin("ENABLED", step)), self.walk(step)
         if name == "WF_":  # one []<> for both disjuncts, so that the tableau does not branch
             return always(eventually(implies(enabled, taken)))
         return implies(always(eventually(enabled)), always(eventually(taken)))
@@ -212,7 +212,7 @@ class Abstractor:
     def _prime(self, term: Apply) -> Formula:
         """A primed state formula is true iff the formula is true at the next instant."""
         inner = term.args[0]
-        return next_(self.expanded(inner)) if self._levels.of(inner) <= Level.STATE else self._atom(term)
+        return next_(self.walk(inner)) if self._levels.of(inner) <= Level.STATE else self._atom(term)
 
     def _quantified(self, term: Bind) -> Formula:
         """Translate ``\\A x \\in S : P /\\ []Q`` to ``(\\A x \\in S : P) /\\ [](\\A x \\in S : Q)``.
@@ -227,17 +227,17 @@ class Abstractor:
         constant = all(b.domain is None or self._levels.of(b.domain) is Level.CONSTANT for b in term.bounds)
         junction, modality = ("/\\", "[]") if term.binder is Binder.FORALL else ("\\/", "<>")
         if is_builtin(body, junction):
-            parts = [self.expanded(bind(term.binder, bounds, a)) for a in body.args]
+            parts = [self.walk(bind(term.binder, bounds, a)) for a in body.args]
             return conj(parts) if junction == "/\\" else disj(parts)
         if constant and is_builtin(body, modality):
-            inner = self.expanded(bind(term.binder, bounds, body.args[0]))
+            inner = self.walk(bind(term.binder, bounds, body.args[0]))
             return always(inner) if modality == "[]" else eventually(inner)
         if isinstance(body, Bind) and body.binder is term.binder and len(term.bounds) == 1:
             more, inside = open_bind(body)
             if all(b.domain is None or bounds[0].symbol not in b.domain.free for b in more):
-                return self.expanded(bind(term.binder, (*bounds, *more), inside))
+                return self.walk(bind(term.binder, (*bounds, *more), inside))
         if constant and is_builtin_of(body, ("[]", "<>")):
-            inner = self.expanded(bind(term.binder, bounds, body.args[0]))
+            inner = self.walk(bind(term.binder, bounds, body.args[0]))
             if term.binder is Binder.EXISTS:
                 return conj((self._atom(term), always(inner)))
             return disj((self._atom(term), eventually(inner)))
@@ -277,7 +277,7 @@ class Abstractor:
             level = self._levels.of(normal)
             before = unprime(normal, self._definitions) if level is Level.ACTION else None
             if before is not None:
-                out = next_(self.expanded(before))
+                out = next_(self.walk(before))
             else:
                 name = f"{level.name.lower()} {len(self.atoms) + 1}"
                 self.atoms[name] = normal
