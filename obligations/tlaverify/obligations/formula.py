@@ -17,7 +17,19 @@ from msgspec import Struct
 from tlaverify.kernel.binders import forall, fresh, open_bind
 from tlaverify.kernel.rewrite import replace_terms, with_symbols
 from tlaverify.kernel.sequent import New, Sequent
-from tlaverify.kernel.term import Bind, Binder, Bound, Kind, Level, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import (
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    ref,
+)
 from tlaverify.kernel.work import at_most
 from tlaverify.obligations.replace import symbols_of
 
@@ -95,19 +107,21 @@ def _quantify(schema: Schema) -> tuple[Term, frozenset[Symbol]]:
     with at_most(_MAX_STEPS, "convert a cited ASSUME/PROVE to a formula"):
         for element in reversed(schema.elements):
             if not isinstance(element, New):
-                formula = _imply(element, formula)
+                formula = implication((element,), formula)
             elif not element.symbol.arity:
                 formula = _forall(element, formula)
     return formula, symbols_of(formula)
 
 
-def _imply(premise: Term, conclusion: Term) -> Term:
-    """``p => c``; if c is an implication, its premises are merged with p."""
-    if not is_builtin(conclusion, "=>"):
-        return builtin("=>", premise, conclusion)
-    first, last = conclusion.args
-    others = first.args if is_builtin(first, "/\\") else (first,)
-    return builtin("=>", builtin("/\\", premise, *others), last)
+def implication(premises: tuple[Term, ...], conclusion: Term) -> Term:
+    """``p1 /\\ ... => c``; if c is an implication, its premises are merged with the others."""
+    if not premises:
+        return conclusion
+    if is_builtin(conclusion, "=>"):
+        first, last = conclusion.args
+        others = first.args if is_builtin(first, "/\\") else (first,)
+        return builtin("=>", builtin("/\\", *premises, *others), last)
+    return builtin("=>", conjunction(premises), conclusion)
 
 
 def _forall(declared: New, body: Term) -> Term:
