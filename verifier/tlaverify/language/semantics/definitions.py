@@ -102,7 +102,7 @@ def _body(
     if isinstance(unit, ast.OpDef):
         inner, params = elab.parameters(unit.params, scope)
         body = elab.body(unit.body, inner)
-        return params, body, Text(unit.body, scope, tuple((p.name, p) for p in params))
+        return params, body, Text(unit.body, scope, params)
     # f[x \in S] == e means CHOOSE f : f = [x \in S |-> e]; if f does not occur in e, this is the function
     # itself.
     f = fresh(unit.name)

@@ -254,10 +254,7 @@ def resolve_fact(node: ast.Expr, scope: Scope) -> ResolvedFact:
                     scope,
                     bare.span,
                 )
-            values = {
-                p: elab.expression(a, scope) if p.arity == 0 else elab.operator(a, p.arity, scope)
-                for p, a in zip(entry.params, args, strict=True)
-            }
+            values = {p: elab.argument(a, p.arity, scope) for p, a in zip(entry.params, args, strict=True)}
             elab.check_fact_arguments(entry, tuple(values.values()), [a.span for a in args], scope)
             stated = put(stated, values)
         return NamedFact(entry, stated)

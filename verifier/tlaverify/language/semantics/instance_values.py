@@ -51,12 +51,9 @@ def substituted_values(
                     hints=(f"add `{name} <- ...` to WITH, or declare `{name}` here",),
                 )
             value = ast.OpApp((ast.Name(name, span=node.span),), span=node.span)
-        if symbol.arity:
-            term: Term = elab.operator(value, symbol.arity, scope, f"the value of `{name}`")
-        else:
-            term = elab.expression(value, scope)
-            if isinstance(term, Apply) and term.op == symbol and not term.args:
-                continue
+        term = elab.argument(value, symbol.arity, scope, f"the value of `{name}`")
+        if isinstance(term, Apply) and term.op == symbol and not term.args:
+            continue
         if symbol in module.enclosing and not _is_itself(term, symbol):
             # The module's theorems may rest on the enclosing module's facts about this parameter.
             raise refuse(

@@ -84,7 +84,11 @@ class Names(LevelChecks):
     def all(self, nodes: Sequence[ast.Expr], scope: Scope) -> tuple[Term, ...]:
         return tuple([self.expression(n, scope) for n in nodes])
 
-    def operator(self, node: ast.Expr, arity: int, scope: Scope, what: str = "this argument") -> Lambda:
+    def argument(self, node: ast.Expr, arity: int, scope: Scope, what: str = "this argument") -> Term:
+        """The value for a parameter with this arity: an expression, or an operator."""
+        return self._operator(node, arity, scope, what) if arity else self.expression(node, scope)
+
+    def _operator(self, node: ast.Expr, arity: int, scope: Scope, what: str) -> Lambda:
         """An operator with the given arity: a name, a symbol, ``LAMBDA`` or ``Op!@``."""
         while isinstance(node, ast.Paren):
             node = node.body
@@ -252,7 +256,7 @@ class Names(LevelChecks):
         args = tuple(
             self.expression(a, scope)
             if arity == 0
-            else self.operator(a, arity, scope, f"argument {i + 1} of `{name}`")
+            else self._operator(a, arity, scope, f"argument {i + 1} of `{name}`")
             for i, (a, arity) in enumerate(zip(nodes, arities, strict=True))
         )
         return self.applied(entry, args, [a.span for a in nodes], node, scope)

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 from tlaverify.language.syntax import ast
 
 Binding = ast.Quant | ast.Choose | ast.SetFilter | ast.SetMap | ast.FnCons
@@ -51,29 +49,7 @@ def operands(node: ast.Expr | ast.NewDecl) -> tuple[ast.Expr, ...] | None:
 
 def subexpressions(node: ast.Expr) -> tuple[ast.Expr, ...]:
     if isinstance(node, ast.OpApp):
-        out: list[ast.Expr] = []
-        for c in node.path:
-            if isinstance(c, (ast.Name, ast.Args)):
-                out.extend(c.args)
-        return tuple(out)
+        return tuple(a for c in node.path if not isinstance(c, ast.Select) for a in c.args)
     if isinstance(node, ast.Case):
         return tuple(e for arm in node.arms for e in arm) + ((node.other,) if node.other is not None else ())
     return operands(node) or ()
-
-
-def nodes(node: ast.Expr | ast.AssumeProve) -> Iterator[ast.Expr]:
-    """All expressions inside an expression, except in the definitions of LETs."""
-    stack: list[ast.Expr] = [node]
-    while stack:
-        n = stack.pop()
-        yield n
-        if isinstance(n, (ast.Paren, ast.Label, ast.LetIn, ast.LambdaExpr)):
-            stack.append(n.body)
-        elif isinstance(n, Binding):
-            stack.append(n.body)
-            stack.extend(b.domain for b in binds(n) if b.domain is not None)
-        elif isinstance(n, ast.AssumeProve):
-            stack.append(n.prove)
-            stack.extend(a for a in n.assumes if not isinstance(a, ast.NewDecl))
-        else:
-            stack.extend(subexpressions(n))

@@ -9,6 +9,7 @@ Source: L. Lamport, "TLA+2: A Preliminary Guide", section 6 (naming subexpressio
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING
 
@@ -23,7 +24,7 @@ from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Lambda, LetDef, Symbol, Term, builtin, ref
 from tlaverify.language.semantics.definitions import let_definitions
 from tlaverify.language.semantics.names import anonymous
-from tlaverify.language.semantics.operands import Binding, bare, binds, nodes, operands, subexpressions
+from tlaverify.language.semantics.operands import Binding, bare, binds, operands, subexpressions
 from tlaverify.language.semantics.problems import already_reported, did_you_mean, refuse
 from tlaverify.language.semantics.scope import (
     Broken,
@@ -39,6 +40,7 @@ from tlaverify.language.semantics.scope import (
 )
 from tlaverify.language.semantics.statements import assume_prove
 from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.walk import nodes
 
 if TYPE_CHECKING:
     from tlaverify.language.semantics.expressions import Elaborator
@@ -54,7 +56,6 @@ class _Position(Struct):
     params: list[Symbol] = field(default_factory=list)
     lets: list[tuple[LetDef, ...]] = field(default_factory=list)
     operands: tuple[ast.Expr, ...] = ()  # those of a step, as long as none is selected
-    operator: bool = False  # the last component was !@ : the parameters stay open
 
 
 def select(
@@ -65,21 +66,12 @@ def select(
     Returns a Lambda if parameters are left open, and a closed Sequent if the path names an ASSUME/PROVE.
     """
     text = _text(entry, node, scope)
-    rest = list(node.path[used:])
-    arities = [p.arity for p in text.prefix] + [p.arity for _, p in text.params]
-    args: list[Term] = []
-    for a, arity in zip(arg_nodes, arities, strict=False):
-        args.append(elab.expression(a, scope) if arity == 0 else elab.operator(a, arity, scope))
+    arities = [p.arity for p in (*text.prefix, *text.params)]
+    args = [elab.argument(a, arity, scope) for a, arity in zip(arg_nodes, arities, strict=False)]
     if len(arg_nodes) != len(arities) and arg_nodes:
         raise refuse("arity", f"this takes {len(arities)} arguments, not {len(arg_nodes)}", scope, node.span)
-    inner = text.scope
-    params = []
-    for name, symbol in text.params:
-        inner = inner.bind(name, Declared(symbol))
-        params.append(symbol)
-    position = _Position(text.body, inner, params, operands=text.operands)
-    walker = _Walker(elab, scope, text, args)
-    found = walker.run(position, rest, node)
+    position = _Position(text.body, text.body_scope, list(text.params), operands=text.operands)
+    found = _Walker(elab, scope, text, args).run(position, deque(node.path[used:]), node)
     if escaped := free_locals(found).difference(scope.declared):
         message = f"this is in the scope of NEW {min(s.name for s in escaped)}, but the reference is not"
         raise refuse("subexpression", message, scope, node.span)
@@ -106,43 +98,31 @@ class _Walker:
     def _refuse(self, message: str, span: ast.Span, hints: Iterable[str] = ()) -> DiagnosticError:
         return refuse("subexpression", message, self.scope, span, hints=hints)
 
-    def run(self, at: _Position, rest: list[Component], node: ast.OpApp) -> Term | Sequent:
+    def run(self, at: _Position, rest: deque[Component], node: ast.OpApp) -> Term | Sequent:
         after_name = True
-        i = 0
-        while i < len(rest):
-            part = rest[i]
-            if isinstance(part, ast.Name):
-                if after_name:
-                    at = self._label(at, part)
-                else:
-                    done = self._let_operator(at, part, rest[i + 1 :], node)
-                    if not isinstance(done, _Position):
-                        return done
-                    at = done
-                    after_name = True
-                i += 1
-                continue
-            if isinstance(part, ast.Select) and part.what == ":":
-                if not after_name or (i + 1 < len(rest) and not isinstance(rest[i + 1], ast.Name)):
+        while rest:
+            part = rest.popleft()
+            if isinstance(part, ast.Name) and after_name:
+                at = self._label(at, part)
+            elif isinstance(part, ast.Name):
+                done = self._let_operator(at, part, rest, node)
+                if not isinstance(done, _Position):
+                    return done
+                at = done
+            elif isinstance(part, ast.Select) and part.what == ":":
+                if not after_name or (rest and not isinstance(rest[0], ast.Name)):
                     raise self._refuse(
                         "`!:` is allowed only between a name and an operator of a LET", part.span
                     )
-                after_name = False
-                i += 1
-                continue
-            after_name = False
-            if at.operands:
+            elif at.operands:
                 at = self._operand(at, part)
-                i += 1
-                continue
-            at.node = bare(at.node)
-            if isinstance(at.node, ast.Case) and isinstance(part, ast.Select):
-                nxt = rest[i + 1] if i + 1 < len(rest) else None
-                at = self._case(at, at.node, part, nxt)
-                i += 2
-                continue
-            at = self._step(at, part)
-            i += 1
+            else:
+                at.node = bare(at.node)
+                if isinstance(at.node, ast.Case) and isinstance(part, ast.Select):
+                    at = self._case(at, at.node, part, rest.popleft() if rest else None)
+                else:
+                    at = self._step(at, part)
+            after_name = isinstance(part, ast.Name)
         return self._finish(at, node)
 
     def _step(self, at: _Position, part: ast.Select | ast.Args) -> _Position:
@@ -209,13 +189,8 @@ class _Walker:
                 )
             self._fill(at, symbols)
             self.args.extend(
-                self.elab.expression(a, self.scope)
-                if s.arity == 0
-                else self.elab.operator(a, s.arity, self.scope)
-                for a, s in zip(part.args, symbols, strict=True)
+                self.elab.argument(a, s.arity, self.scope) for a, s in zip(part.args, symbols, strict=True)
             )
-        else:
-            at.operator = True
         at.node = node.body
         return at
 
@@ -300,10 +275,7 @@ class _Walker:
                     part.span,
                 )
             ordered = [by_name[p] for p in label.params]
-            if part.args or not ordered:
-                self.args.extend(self.elab.expression(a, self.scope) for a in part.args)
-            else:
-                position.operator = True
+            self.args.extend(self.elab.expression(a, self.scope) for a in part.args)
             position.params = [*at.params, *ordered]
             position.node = label.body
             position.operands = ()
@@ -357,7 +329,7 @@ class _Walker:
                 yield same(child)
 
     def _let_operator(
-        self, at: _Position, part: ast.Name, rest: list[Component], node: ast.OpApp
+        self, at: _Position, part: ast.Name, rest: Sequence[Component], node: ast.OpApp
     ) -> Term | Sequent | _Position:
         """``!op(args)`` after a LET expression: the operator ``op`` that the LET defines."""
         local = bare(at.node)
@@ -374,10 +346,8 @@ class _Walker:
             )
         text = entry.text
         if text is not None and rest:
-            at.scope, at.node = text.scope, text.body
-            for name, symbol in text.params:
-                at.params.append(symbol)
-                at.scope = at.scope.bind(name, Declared(symbol))
+            at.scope, at.node = text.body_scope, text.body
+            at.params.extend(text.params)
             self.args.extend(self.elab.expression(a, self.scope) for a in part.args)
             return at
         params = anonymous(entry.arities)
@@ -385,11 +355,8 @@ class _Walker:
             entry, tuple(ref(p) for p in params), [part.span] * len(params), node, at.scope
         )
         at.params.extend(params)
-        if not part.args and params:
-            at.operator = True
         self.args.extend(
-            self.elab.expression(a, self.scope) if k == 0 else self.elab.operator(a, k, self.scope)
-            for a, k in zip(part.args, entry.arities, strict=False)
+            self.elab.argument(a, k, self.scope) for a, k in zip(part.args, entry.arities, strict=False)
         )
         return self._close(at, call, node)
 
@@ -416,7 +383,6 @@ class _Walker:
         if isinstance(body, ast.LambdaExpr):
             params, inner = open_lambda(self.elab.lambda_(body, at.scope))
             at.params.extend(params)
-            at.operator = True
             return self._close(at, inner, node)
         return self._close(at, self.elab.quoted(body, at.scope), node)
 

@@ -9,7 +9,7 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.language.semantics.expressions import Elaborator
-from tlaverify.language.semantics.scope import Declared, Defined, Entry, FactEntry, InstanceEntry, Scope, Text
+from tlaverify.language.semantics.scope import Defined, Entry, FactEntry, InstanceEntry, Scope, Text
 from tlaverify.language.semantics.translations import place_in_algorithm
 from tlaverify.language.syntax import ast
 
@@ -60,7 +60,7 @@ class Places:
         text = self._texts.get(symbol)
         if text is None:
             return {}
-        scope = text.scope.bind_all({name: Declared(s) for name, s in text.params})
+        scope = text.body_scope
         recorder = _Recorder(scope)
         try:
             recorder.body(text.body, scope)

@@ -60,7 +60,7 @@ class OperatorInfo(Struct, frozen=True):
 class Text(Struct, frozen=True, eq=False):
     """The syntax tree behind a name, for subexpression references (``Op(a)!1!2``, ``<1>2!Q``).
 
-    The body is elaborated in ``scope``, extended by ``params`` (BOUND symbols with their names).  For a name
+    The body is elaborated in ``scope``, extended by ``params`` (BOUND symbols).  For a name
     from an instance, ``transform`` applies the substitution of the INSTANCE (otherwise it is the identity).
     ``prefix`` are the parameters of the instance, which are free in the result.  ``inner`` is the scope
     inside an ASSUME/PROVE, with the symbols that its NEWs declare.  ``operands`` are the expressions that
@@ -70,11 +70,15 @@ class Text(Struct, frozen=True, eq=False):
 
     body: ast.Expr
     scope: Scope
-    params: tuple[tuple[str, Symbol], ...] = ()
+    params: tuple[Symbol, ...] = ()
     transform: Callable[[Term], Term] | None = None
     prefix: tuple[Symbol, ...] = ()
     inner: Scope | None = None
     operands: tuple[ast.Expr, ...] = ()
+
+    @property
+    def body_scope(self) -> Scope:
+        return self.scope.bind_all({p.name: Declared(p) for p in self.params})
 
 
 class Declared(Struct, frozen=True, eq=False):

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from tlaverify.kernel.declarations import close_sequent, local_symbol
 from tlaverify.kernel.sequent import New, Sequent
 from tlaverify.kernel.term import Kind, Level, Term, declared_symbol
+from tlaverify.language.semantics.operands import bare
 from tlaverify.language.semantics.problems import refuse
 from tlaverify.language.semantics.scope import Scope, Text
 from tlaverify.language.syntax import ast
@@ -77,7 +78,5 @@ def text_of(node: ast.Expr, scope: Scope, inner: Scope) -> Text:
 
 def strip_label(node: ast.Expr) -> ast.Expr:
     """The expression without labels and parentheses that only enclose an ASSUME/PROVE."""
-    bare = node
-    while isinstance(bare, (ast.Label, ast.Paren)):
-        bare = bare.body
-    return bare if isinstance(bare, ast.AssumeProve) else node
+    inner = bare(node)
+    return inner if isinstance(inner, ast.AssumeProve) else node
