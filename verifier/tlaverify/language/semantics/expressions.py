@@ -17,13 +17,6 @@ from tlaverify.language.semantics.problems import refuse
 from tlaverify.language.semantics.scope import Declared, Entry, Meaning, Scope
 from tlaverify.language.syntax import ast
 
-_QUANTIFIERS: Final = {
-    "\\A": Binder.FORALL,
-    "\\E": Binder.EXISTS,
-    "\\AA": Binder.TEMPORAL_FORALL,
-    "\\EE": Binder.TEMPORAL_EXISTS,
-}
-
 
 class Elaborator(Names):
     def __init__(self, scope: Scope) -> None:
@@ -88,7 +81,8 @@ class Elaborator(Names):
         return self.connective(node.op, self.all(node.items, scope), node, scope)
 
     def _quant(self, node: ast.Quant, scope: Scope) -> Term:
-        inner, groups = self.groups(node.binds, scope, flexible=_QUANTIFIERS[node.kind].temporal)
+        binder = Binder(node.kind)
+        inner, groups = self.groups(node.binds, scope, flexible=binder.temporal)
         body = self.expression(node.body, inner)
         if self.levels.level(body) is Level.TEMPORAL:
             for bind, group in zip(node.binds, groups, strict=True):
@@ -100,7 +94,7 @@ class Elaborator(Names):
                         scope,
                         "the set of a quantified temporal formula",
                     )
-        return binders.quantify(_QUANTIFIERS[node.kind], groups, body)
+        return binders.quantify(binder, groups, body)
 
     def _choose(self, node: ast.Choose, scope: Scope) -> Term:
         inner, groups = self.groups((node.bind,), scope)
@@ -179,10 +173,9 @@ class Elaborator(Names):
 
     def _action(self, op: str, node: ast.Box | ast.Angle, scope: Scope) -> Term:
         action, sub = self.all((node.action, node.sub), scope)
-        self.limit_argument(
-            "[A]_v" if op == "[]_" else "<<A>>_v", action, Level.ACTION, node.action.span, scope
-        )
-        self.limit_argument("[A]_v" if op == "[]_" else "<<A>>_v", sub, Level.STATE, node.sub.span, scope)
+        written = "[A]_v" if op == "[]_" else "<<A>>_v"
+        self.limit_argument(written, action, Level.ACTION, node.action.span, scope)
+        self.limit_argument(written, sub, Level.STATE, node.sub.span, scope)
         return builtin(op, action, sub)
 
     def _fairness(self, node: ast.Fairness, scope: Scope) -> Term:

@@ -50,8 +50,6 @@ def instantiate(
 
     Returns the extended scope, the added names, and the module's ASSUMEs after the substitution.
     """
-    if node.name is not None:
-        elab.check_new(node.name, scope, node.span)
     work = _Instance(elab, node, scope)
     members, assumes = work.members(), work.list_assumes()
     try:
@@ -72,8 +70,6 @@ def instantiate(
 
 def instantiate_in_let(elab: Elaborator, node: ast.InstanceDef, scope: Scope) -> Scope:
     """Elaborate an INSTANCE in a LET.  Its copies are expanded where they are used."""
-    if node.name is not None:
-        elab.check_new(node.name, scope, node.span)
     work = _Instance(elab, node, scope, in_let=True)
     elab.require_definitions(work.module.definitions, node.span, scope)
     return scope.bind_all(work.names(_Inlined(work, work.members()), scope))
@@ -155,33 +151,21 @@ class _Instance(ModuleInstance):
                 message = f"a subexpression cannot be used: {self.reason(error)}"
                 raise refuse("unsupported", message, self.scope, self.node.span) from None
 
-        return Text(
-            text.body,
-            text.scope,
-            text.params,
-            transform=work,
-            prefix=(*self.params, *text.prefix),
-            inner=text.inner,
-        )
+        return replace(text, transform=work, prefix=(*self.params, *text.prefix))
 
     def _fact(self, entry: FactEntry) -> FactEntry:
         statement = entry.statement
         if entry.theorem:
             statement = _under(tuple(a.statement for a in self.module.assumes if not a.params), statement)
         symbol = entry.symbol and (self.copy(entry.symbol) or entry.symbol)
-        return FactEntry(
-            self.prefix + entry.name,
-            entry.keyword,
-            entry.module,
-            entry.path,
+        return replace(
+            entry,
+            name=self.prefix + entry.name,
             stated=KnownStatement(map_terms(statement, self.term), self._text(entry.text)),
             symbol=symbol,
-            place=entry.place,
             params=(*self.params, *entry.params),
             limits=self.limits + entry.limits,
             assumed=False,
-            theorem=entry.theorem,
-            library=entry.library,
             in_proof="<" in self.scope.origin,
         )
 

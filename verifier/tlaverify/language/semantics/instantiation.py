@@ -50,6 +50,8 @@ class ModuleInstance:
     def __init__(
         self, elab: Elaborator, node: ast.InstanceDef, scope: Scope, *, in_let: bool = False
     ) -> None:
+        if node.name is not None:
+            elab.check_new(node.name, scope, node.span)
         self.in_let = in_let
         self.node = node
         self.scope = scope

@@ -112,19 +112,12 @@ class LevelChecks:
         level = self.levels.level(arg)
         if level <= limit:
             return
-        if op == "'":
-            message = (
-                "only a state function can be primed, but this has a prime already"
-                if (level is Level.ACTION)
-                else "a temporal formula cannot be primed"
-            )
+        if op == "'" and level is Level.ACTION:
+            message = "only a state function can be primed, but this has a prime already"
             raise refuse("level", message, scope, span)
-        raise refuse(
-            "level",
-            f"an argument of `{op}` may be at most {LEVEL_WORDS[limit]}, this is {LEVEL_WORDS[level]}",
-            scope,
-            span,
-        )
+        if op == "'":
+            raise refuse("level", "a temporal formula cannot be primed", scope, span)
+        self.require(arg, limit, span, scope, f"an argument of `{op}`")
 
     def check_temporal(self, op: str, args: Sequence[Term], node: ast.Expr, scope: Scope) -> None:
         if op in ("/\\", "\\/", "=>", "<=>"):

@@ -169,14 +169,9 @@ class _Loader:
             return self._file(path)
         if text in self._library:
             return self._library_module(text)
-        raise DiagnosticError(
-            [
-                _nowhere(
-                    f"there is no module {text} in the roots or the library",
-                    did_you_mean(text, self._library),
-                )
-            ]
-        )
+        message = f"there is no module {text} in the roots or the library"
+        hints = did_you_mean(text, self._library)
+        raise error_at("missing-module", message, Place("", 1, 1, 1, 1), hints=hints)
 
     def with_appended(self, main: ModuleInfo) -> ModuleInfo:
         """The main module with the later modules of its file: those that it uses or that have theorems."""
@@ -390,7 +385,3 @@ def _two_modules(name: str, first: Place | None, second: Place | None, note: str
     marks = tuple(map(Annotation, filter(None, (first, second)), ("this one", "and this one")))
     message = f"two different modules are called {name}"
     return DiagnosticError([Diagnostic("module-name", message, marks, notes=(note,), hints=_RENAME)])
-
-
-def _nowhere(message: str, hints: tuple[str, ...]) -> Diagnostic:
-    return Diagnostic("missing-module", message, (Annotation(Place("", 1, 1, 1, 1)),), hints=hints)

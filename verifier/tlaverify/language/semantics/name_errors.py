@@ -47,10 +47,9 @@ def ambiguous_name(entry: Ambiguous, place: Place) -> DiagnosticError:
 
 def redefinition(name: str, old: Entry | None, scope: Scope, span: ast.Span) -> DiagnosticError:
     """The error for a name that is declared or defined again; ``old`` is its first meaning."""
-    place = place_of(old)
-    first = None if place is None else (place, "its first meaning")
-    message = f"`{name}` is already defined here"
-    return refuse("redefinition", message, scope, span, "declared again", other=first)
+    places = filter(None, (scope.place(span), place_of(old)))
+    marks = tuple(map(Annotation, places, ("declared again", "its first meaning")))
+    return DiagnosticError([Diagnostic("redefinition", f"`{name}` is already defined here", marks)])
 
 
 def written_name(node: ast.Expr) -> str:

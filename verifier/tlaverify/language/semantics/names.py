@@ -11,7 +11,7 @@ from tlaverify.kernel.operators import OPERATORS
 from tlaverify.kernel.rewrite import beta, expand_call
 from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Apply, Lambda, Level, Symbol, Term, builtin, ref
-from tlaverify.language.semantics.level_checks import LEVEL_WORDS, LevelChecks
+from tlaverify.language.semantics.level_checks import LevelChecks
 from tlaverify.language.semantics.levels import ARGUMENT_LIMITS, TEMPORAL_ARGUMENTS
 from tlaverify.language.semantics.name_errors import (
     ambiguous_name,
@@ -270,13 +270,8 @@ class Names(LevelChecks):
                 self.require_known_levels(entry, args, node.span, scope)
             for i, limit in enumerate(entry.info.limits):
                 if limit is not Level.TEMPORAL and self.levels.level(args[i]) > limit:
-                    raise refuse(
-                        "level",
-                        f"argument {i + 1} of `{written_name(node)}` may be at most {LEVEL_WORDS[limit]}, "
-                        f"this is {LEVEL_WORDS[self.levels.level(args[i])]}",
-                        scope,
-                        spans[i],
-                    )
+                    what = f"argument {i + 1} of `{written_name(node)}`"
+                    self.require(args[i], limit, spans[i], scope, what)
             if (
                 isinstance(entry, Defined)
                 and any(isinstance(a, Lambda) and self.levels.limited(a) for a in args)

@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
-from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
-from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 
 if TYPE_CHECKING:
     from tlaverify.language.semantics.scope import Scope
@@ -14,22 +13,10 @@ if TYPE_CHECKING:
 
 
 def refuse(
-    code: str,
-    message: str,
-    scope: Scope,
-    span: ast.Span,
-    label: str = "",
-    hints: Iterable[str] = (),
-    other: tuple[Place, str] | None = None,
+    code: str, message: str, scope: Scope, span: ast.Span, label: str = "", hints: Iterable[str] = ()
 ) -> DiagnosticError:
-    """Create a DiagnosticError for a span of the text of ``scope``; the caller raises it.
-
-    ``other`` is a second place with a text, such as the earlier definition of a name.
-    """
-    marks = [Annotation(scope.place(span), label)]
-    if other is not None:
-        marks.append(Annotation(*other))
-    return DiagnosticError([Diagnostic(code, message, tuple(marks), hints=tuple(hints))])
+    """Create a DiagnosticError for a span of the text of ``scope``; the caller raises it."""
+    return error_at(code, message, scope.place(span), label, tuple(hints))
 
 
 def already_reported() -> DiagnosticError:
