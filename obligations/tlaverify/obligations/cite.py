@@ -11,8 +11,8 @@ from tlaverify.kernel.sequent import Cited, Place, Sequent
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.language.semantics import elaborate
-from tlaverify.language.semantics.elaborate import BackendFact, FormulaFact, ModuleFact, NamedFact, StepFact
-from tlaverify.language.semantics.scope import Backend, FactEntry, Scope
+from tlaverify.language.semantics.elaborate import FormulaFact, ModuleFact, NamedFact
+from tlaverify.language.semantics.scope import Backend, FactEntry, Scope, StepEntry
 from tlaverify.language.syntax import ast
 from tlaverify.obligations.context import Context, ContextFact, assumptions
 from tlaverify.obligations.emit import Emitter
@@ -47,9 +47,9 @@ def _cite_one(context: Context, fact: ast.Expr, number: int, step: str, emitter:
     place = context.scope.place(fact.span)
     _refuse_own_theorem(context.scope, fact, place)
     match elaborate.resolve_fact(fact, context.scope):
-        case BackendFact(backend=backend):
+        case Backend() as backend:
             return replace(context, backends=context.backends | _pragmas(backend))
-        case StepFact(entry=entry):
+        case StepEntry() as entry:
             facts = _cited(entry.data, entry.name, place)
             return context.with_facts(_recall(context, f, place) for f in facts)
         case NamedFact(entry=named, statement=statement):
@@ -165,9 +165,9 @@ def hide(context: Context, node: ast.UseHide) -> Context:
     for fact in node.facts:
         place = context.scope.place(fact.span)
         match elaborate.resolve_fact(fact, context.scope):
-            case BackendFact(backend=backend):
+            case Backend() as backend:
                 context = replace(context, backends=context.backends - _pragmas(backend))
-            case StepFact(entry=entry):
+            case StepEntry() as entry:
                 facts = _cited(entry.data, entry.name, place)
                 context = context.hide(f.hypothesis.statement for f in facts)
             case NamedFact(statement=statement):

@@ -11,10 +11,10 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import New, Sequent
 from tlaverify.kernel.term import Kind, Level, Term
 from tlaverify.language.semantics import elaborate
-from tlaverify.language.semantics.elaborate import BackendFact, FormulaFact, ModuleFact, NamedFact, StepFact
+from tlaverify.language.semantics.elaborate import FormulaFact, ModuleFact, NamedFact
 from tlaverify.language.semantics.printing import show
 from tlaverify.language.semantics.program import Program, TheoremUnit
-from tlaverify.language.semantics.scope import Scope
+from tlaverify.language.semantics.scope import Backend, Scope, StepEntry
 from tlaverify.language.syntax import ast
 from tlaverify.obligations.visibility import resolve_definition
 
@@ -95,9 +95,9 @@ def test_the_theorem_itself_is_no_fact_in_its_proof(proof: Make) -> None:
 
 def test_pragmas_and_modules(proof: Make) -> None:
     smt, timed, ptl, module = proof("<1>1. TRUE BY SMT, SMTT(60), PTL, MODULE M").facts(0)
-    assert isinstance(smt, BackendFact) and smt.backend.provers == ("smt",)
-    assert isinstance(timed, BackendFact) and timed.backend.name == "SMTT"
-    assert isinstance(ptl, BackendFact) and ptl.backend.provers == ("ptl",)
+    assert isinstance(smt, Backend) and smt.provers == ("smt",)
+    assert isinstance(timed, Backend) and timed.name == "SMTT"
+    assert isinstance(ptl, Backend) and ptl.provers == ("ptl",)
     assert isinstance(module, ModuleFact)
     assert [e.name for e in module.entries] == ["Named", "Lemma", "Seq"]
 
@@ -159,7 +159,7 @@ def test_steps_and_their_parts(proof: Make) -> None:
     entry = elaborate.step_entry("<1>1", body, before, inner=inner, stated=sequent)
     inside = Proof(inner.bind_step(entry), made.steps)
     whole, second, first = inside.facts(1)
-    assert isinstance(whole, StepFact) and whole.entry.statement == sequent
+    assert isinstance(whole, StepEntry) and whole.statement == sequent
     assert isinstance(second, FormulaFact) and isinstance(second.formula, Term)
     assert show(second.formula) == "z = 2"
     assert isinstance(first, FormulaFact) and isinstance(first.formula, Term)

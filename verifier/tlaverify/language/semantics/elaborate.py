@@ -58,18 +58,6 @@ class NamedFact(Struct, frozen=True):
     statement: Term | Sequent
 
 
-class StepFact(Struct, frozen=True):
-    """The name of a step."""
-
-    entry: StepEntry
-
-
-class BackendFact(Struct, frozen=True):
-    """A TLAPS pragma: ``SMT``, ``SMTT(60)``, ``PTL``, ..."""
-
-    backend: Backend
-
-
 class ModuleFact(Struct, frozen=True):
     """``MODULE M``: all theorems and assumptions of M that are in scope."""
 
@@ -82,7 +70,7 @@ class FormulaFact(Struct, frozen=True):
     formula: Term | Sequent
 
 
-ResolvedFact = NamedFact | StepFact | BackendFact | ModuleFact | FormulaFact
+ResolvedFact = NamedFact | StepEntry | Backend | ModuleFact | FormulaFact
 
 
 def expression(node: ast.Expr, scope: Scope) -> Term:
@@ -243,7 +231,7 @@ def resolve_fact(node: ast.Expr, scope: Scope) -> ResolvedFact:
             raise refuse("not-a-formula", "this names an operator; give it its arguments", scope, bare.span)
         return FormulaFact(found)
     if isinstance(entry, StepEntry):
-        return StepFact(entry)
+        return entry
     if isinstance(entry, FactEntry) and (entry.theorem or entry.assumed):
         stated = entry.statement
         if entry.params or args:
@@ -260,7 +248,7 @@ def resolve_fact(node: ast.Expr, scope: Scope) -> ResolvedFact:
         return NamedFact(entry, stated)
     if isinstance(entry, Defined) and entry.backend is not None:
         elab.apply(entry, args, bare, scope)  # refuses wrong arguments
-        return BackendFact(entry.backend)
+        return entry.backend
     return FormulaFact(elab.apply(entry, args, bare, scope))
 
 
