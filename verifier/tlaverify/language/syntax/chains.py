@@ -5,6 +5,7 @@ from __future__ import annotations
 from abc import abstractmethod
 from collections.abc import Callable
 from contextlib import suppress
+from functools import partial
 from typing import Final, NoReturn
 
 from tree_sitter import Node
@@ -86,7 +87,7 @@ class Chains(Reader):
         except Conflict:
             without = None
         bare = [
-            OpenConstruct(lambda body: body, element.span) if element in labels else element
+            OpenConstruct(lambda body, span: body, element.span) if element in labels else element
             for element in elements
         ]
         if nest(bare) != without:
@@ -151,26 +152,19 @@ class Chains(Reader):
         quantifier, *middle, body = node.named_children
         text = self.text(quantifier)
         kind = {"\\AA": "\\AA", "\\EE": "\\EE", "\\E": "\\E", "\\exists": "\\E", "∃": "\\E"}.get(text, "\\A")
-        binds = self.binds(middle)
-        start = self.span(quantifier)
-        return [OpenConstruct(lambda e: ast.Quant(kind, binds, e, span=join(start, e.span)), start), body]
+        return [OpenConstruct(partial(ast.Quant, kind, self.binds(middle)), self.span(quantifier)), body]
 
     def _choose(self, node: Node) -> list[Node | Element]:
         children = [child for child in node.named_children if child.type != "set_in"]
         intro, body = children[0], children[-1]
         domain = self.expression(children[1]) if len(children) == 3 else None
         bind = self._bind_group([intro], domain, self.span(intro))
-        start = self.span(node.children[0])
-        return [OpenConstruct(lambda e: ast.Choose(bind, e, span=join(start, e.span)), start), body]
+        return [OpenConstruct(partial(ast.Choose, bind), self.span(node.children[0])), body]
 
     def _if(self, node: Node) -> list[Node | Element]:
         test, then, other = node.named_children
-        test_expr, then_expr = self._inner(test), self._inner(then)
-        start = self.span(node.children[0])
-        return [
-            OpenConstruct(lambda e: ast.If(test_expr, then_expr, e, span=join(start, e.span)), start),
-            other,
-        ]
+        build = partial(ast.If, self._inner(test), self._inner(then))
+        return [OpenConstruct(build, self.span(node.children[0])), other]
 
     def _case(self, node: Node) -> list[Node | Element]:
         arms = [child for child in node.named_children if child.type != "case_box"]
@@ -182,11 +176,11 @@ class Chains(Reader):
         last = arms[-1]
         body = last.named_children[-1]
         if last.type == "other_arm":
-            return [OpenConstruct(lambda e: ast.Case(tuple(done), e, span=join(start, e.span)), start), body]
+            return [OpenConstruct(partial(ast.Case, tuple(done)), start), body]
         last_test = self._inner(last.named_children[0])
 
-        def build(value: Expr) -> Expr:
-            return ast.Case((*done, (last_test, value)), None, span=join(start, value.span))
+        def build(value: Expr, span: Span) -> Expr:
+            return ast.Case((*done, (last_test, value)), None, span=span)
 
         return [OpenConstruct(build, start), body]
 
@@ -195,19 +189,14 @@ class Chains(Reader):
         self.enter(node)
         units = tuple(self.unit(unit) for unit in definitions)
         self.leave()
-        start = self.span(node.children[0])
-        return [OpenConstruct(lambda e: ast.LetIn(units, e, span=join(start, e.span)), start), body]
+        return [OpenConstruct(partial(ast.LetIn, units), self.span(node.children[0])), body]
 
     def _label(self, node: Node) -> list[Node | Element]:
         children = [child for child in node.named_children if child.type != "label_as"]
         name, *params, body = children
         label = self.identifier(name)
         names = tuple(self.identifier(param) for param in params)
-        start = self.span(name)
-        return [
-            OpenConstruct(lambda e: ast.Label(label, names, e, span=join(start, e.span)), start, True),
-            body,
-        ]
+        return [OpenConstruct(partial(ast.Label, label, names), self.span(name), label=True), body]
 
     def _inner(self, node: Node) -> Expr:
         self.enter(node)

@@ -40,23 +40,14 @@ class Expressions(Chains):
         span = self.span(node)
         return OpApp((Name(self.text(node), span=span),), span=span)
 
-    def _bound_op(self, node: Node) -> OpApp:
-        return OpApp((self._bound_op_name(node),), span=self.span(node))
-
-    def _bound_op_name(self, node: Node) -> Name:
-        name, *args = node.named_children
-        return Name(self.identifier(name), tuple(self.argument(arg) for arg in args), span=self.span(node))
+    def _one_component(self, node: Node) -> OpApp:
+        """An application or a reference without ``!``."""
+        name = self._component(node)
+        return OpApp((name,), span=name.span)
 
     def nonfix_application(self, node: Node) -> OpApp:
         self.check_minus(node.named_children[0])
-        span = self.span(node)
-        return OpApp((self._nonfix_name(node),), span=span)
-
-    def _nonfix_name(self, node: Node) -> Name:
-        symbol, *args = node.named_children
-        return Name(
-            self.operator_name(symbol), tuple(self.expression(arg) for arg in args), span=self.span(node)
-        )
+        return self._one_component(node)
 
     def check_minus(self, symbol: Node) -> None:
         """Refuse a ``-`` that is used as an operator's name."""
@@ -66,10 +57,7 @@ class Expressions(Chains):
 
     def argument(self, node: Node) -> Expr:
         """An argument of an operator: an expression, or an operator's name, or a LAMBDA."""
-        if node.type in _OPERATOR_SYMBOLS:
-            span = self.span(node)
-            return OpApp((Name(self.operator_name(node), span=span),), span=span)
-        return self.expression(node)
+        return self._one_component(node) if node.type in _OPERATOR_SYMBOLS else self.expression(node)
 
     def _subexpression(self, node: Node) -> OpApp:
         prefix, last = node.named_children
@@ -93,9 +81,11 @@ class Expressions(Chains):
             text = {"langle_bracket": "<<", "rangle_bracket": ">>"}.get(inner.type) or self.text(inner)
             return Select(text, span=span)
         if kind == "bound_op":
-            return self._bound_op_name(node)
+            name, *args = node.named_children
+            return Name(self.identifier(name), tuple(map(self.argument, args)), span=self.span(node))
         if kind == "bound_nonfix_op":
-            return self._nonfix_name(node)
+            symbol, *args = node.named_children
+            return Name(self.operator_name(symbol), tuple(map(self.expression, args)), span=self.span(node))
         if kind == "proof_step_ref":
             return Name(self.step_reference(node), span=self.span(node))
         if kind in _OPERATOR_SYMBOLS:
@@ -105,10 +95,6 @@ class Expressions(Chains):
     @abstractmethod
     def step_reference(self, node: Node) -> str:
         """The name of the step that ``<1>2`` or ``<*>2`` references."""
-
-    def _step_reference(self, node: Node) -> OpApp:
-        span = self.span(node)
-        return OpApp((Name(self.step_reference(node), span=span),), span=span)
 
     def _number(self, node: Node) -> Expr:
         text = self.text(node)
@@ -287,8 +273,8 @@ _PRIMARIES: Final[dict[str, Callable[[Expressions, Node], Expr]]] = {
     "parentheses": Expressions._parentheses,
     "subexpression": Expressions._subexpression,
     "prefixed_op": Expressions._subexpression,
-    "proof_step_ref": Expressions._step_reference,
-    "bound_op": Expressions._bound_op,
+    "proof_step_ref": Expressions._one_component,
+    "bound_op": Expressions._one_component,
     "finite_set_literal": Expressions._set_enum,
     "set_filter": Expressions._set_filter,
     "set_map": Expressions._set_map,

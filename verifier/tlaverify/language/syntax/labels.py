@@ -11,18 +11,16 @@ from __future__ import annotations
 from tlaverify.kernel.diagnostic import error_at
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.source import Source
+from tlaverify.language.syntax.walk import children
 
 
 def check_labels(module: ast.Module, source: Source) -> None:
     """Raises DiagnosticError (code ``label``) for a label in something unnamed, and for a repeated one."""
     # A node, and the labels seen so far in its enclosing named unit or label (None if there is none).
-    stack: list[tuple[object, dict[str, ast.Span] | None]] = [(module, None)]
+    stack: list[tuple[ast.Node | None, dict[str, ast.Span] | None]] = [(module, None)]
     while stack:
         node, seen = stack.pop()
-        if isinstance(node, tuple):
-            stack.extend((item, seen) for item in reversed(node))
-            continue
-        if not isinstance(node, ast.Node):
+        if node is None:
             continue
         if isinstance(node, ast.Label):
             _note(node, seen, source)
@@ -36,9 +34,9 @@ def check_labels(module: ast.Module, source: Source) -> None:
         elif isinstance(node, ast.Step):
             stack += [(node.proof, None), (node.body, None if node.id.label is None else {})]
         elif isinstance(node, ast.By | ast.InstanceDef):
-            stack += [(part, None) for part in reversed(node.list_parts())]
+            stack += [(part, None) for part in reversed([*children(node)])]
         else:
-            stack += [(part, seen) for part in reversed(node.list_parts())]
+            stack += [(part, seen) for part in reversed([*children(node)])]
 
 
 def _note(label: ast.Label, seen: dict[str, ast.Span] | None, source: Source) -> None:

@@ -44,10 +44,10 @@ class OpenConstruct(Struct, frozen=True):
     """The first part of a construct whose last part extends to the right as far as possible.
 
     Examples are ``\\A x \\in S :``, ``IF p THEN e ELSE``, ``LET ... IN`` and ``lab ::``.  ``build`` creates
-    the node from the last part.
+    the node from the last part and the keyword argument ``span``.
     """
 
-    build: Callable[[Expr], Expr]
+    build: Callable[..., Expr]
     span: Span
     label: bool = False
 
@@ -81,7 +81,8 @@ def nest(chain: Chain, *, like_tlapm: bool = False) -> Expr:
     rest = list(chain)
     for index in range(len(chain) - 1, -1, -1):
         if isinstance(element := chain[index], OpenConstruct):
-            rest[index:] = [element.build(_nest_closed(rest[index + 1 :], like_tlapm))]
+            last = _nest_closed(rest[index + 1 :], like_tlapm)
+            rest[index:] = [element.build(last, span=join(element.span, last.span))]
     return _nest_closed(rest, like_tlapm)
 
 
