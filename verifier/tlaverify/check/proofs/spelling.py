@@ -94,7 +94,7 @@ class Spelling:
         for symbol in symbols_in(conjunction([*formulas]), scope.definitions):
             entry = scope.lookup(symbol.name)
             if symbol.level is Level.TEMPORAL and isinstance(entry, Defined) and entry.text is not None:
-                inner = _with_variables(scope, (name for name, _ in entry.text.params))
+                inner = _with_variables(scope, (p.name for p in entry.text.params))
                 body, editor = _written(entry.text.body, entry.text.scope.source)
                 self._phrases += _phrases(body, inner, editor)
 
