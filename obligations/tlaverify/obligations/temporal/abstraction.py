@@ -164,7 +164,7 @@ class Abstractor:
             case "<=>":
                 return iff(self.walk(args[0]), self.walk(args[1]))
             case "IF":
-                test, yes, no = map(self.expanded, args)
+                test, yes, no = map(self.walk, args)
                 return conj((implies(test, yes), disj((test, no))))
             case "[]":
                 return always(self.walk(args[0]))

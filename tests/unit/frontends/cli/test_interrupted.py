@@ -46,7 +46,7 @@ def settings(folder: Path) -> Settings:
 
 
 def stopped(pool: WorkerPool, runs: int) -> WorkerPool:
-    pool._workers = Stopped(pool, runs)
+    pool._workers = Stopped(pool, runs)  # type: ignore[assignment]
     return pool
 
 

@@ -42,8 +42,6 @@ from tlaverify.solvers.schedule.stored import structure, to_json
 T = TypeVar("T")
 
 _MAX_FIGURES: Final = 20_000
-_Whole = tuple[dict[str, str], dict[str, tuple[str, str, tuple[str, ...]]]]
-"""The states of a module's files, and the ``_last_verdict`` of each obligation."""
 
 
 class LastVerdict(Struct, frozen=True):
@@ -190,7 +188,9 @@ class ModuleCache:
 
         This does not parse the module.  It is for a first display only: no verdict may be derived from it.
         """
-        states, verdicts = _load(self._cache, self._table_key("whole", path), _Whole) or ({}, {})
+        # The states of the module's files, and the ``_last_verdict`` of each obligation.
+        kind = tuple[dict[str, str], dict[str, tuple[str, str, tuple[str, ...]]]]
+        states, verdicts = _load(self._cache, self._table_key("whole", path), kind) or ({}, {})
         if not verdicts or any(files.state(Path(p)) != state for p, state in states.items()):
             return {}
         key = self._table_key("verdicts", path)
