@@ -16,7 +16,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
-from typing import Any, Final, TypeVar
+from typing import Any, Final, NamedTuple, TypeVar
 
 from msgspec import Struct, ValidationError, convert
 
@@ -42,6 +42,13 @@ from tlaverify.solvers.schedule.stored import structure, to_json
 T = TypeVar("T")
 
 _MAX_FIGURES: Final = 20_000
+
+
+class _Whole(NamedTuple):
+    """The states of a module's files, and the ``_last_verdict`` of each obligation."""
+
+    states: dict[str, str]
+    verdicts: dict[str, tuple[str, str, tuple[str, ...]]]
 
 
 class LastVerdict(Struct, frozen=True):
@@ -188,9 +195,7 @@ class ModuleCache:
 
         This does not parse the module.  It is for a first display only: no verdict may be derived from it.
         """
-        # The states of the module's files, and the ``_last_verdict`` of each obligation.
-        kind = tuple[dict[str, str], dict[str, tuple[str, str, tuple[str, ...]]]]
-        states, verdicts = _load(self._cache, self._table_key("whole", path), kind) or ({}, {})
+        states, verdicts = _load(self._cache, self._table_key("whole", path), _Whole) or _Whole({}, {})
         if not verdicts or any(files.state(Path(p)) != state for p, state in states.items()):
             return {}
         key = self._table_key("verdicts", path)
