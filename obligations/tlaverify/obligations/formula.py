@@ -118,10 +118,9 @@ def implication(premises: tuple[Term, ...], conclusion: Term) -> Term:
     if not premises:
         return conclusion
     if is_builtin(conclusion, "=>"):
-        first = conclusion.args[0]
-        if is_builtin(first, "/\\"):
-            return builtin("=>", builtin("/\\", *premises, *first.args), conclusion.args[1])
-        return builtin("=>", builtin("/\\", *premises, first), conclusion.args[1])
+        first, last = conclusion.args
+        others = first.args if is_builtin(first, "/\\") else (first,)
+        return builtin("=>", builtin("/\\", *premises, *others), last)
     return builtin("=>", conjunction(premises), conclusion)
 
 

@@ -11,7 +11,7 @@ from tlaverify.kernel.operators import OPERATORS
 from tlaverify.kernel.rewrite import beta, expand_call
 from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Apply, Lambda, Level, Symbol, Term, builtin, ref
-from tlaverify.language.semantics.level_checks import LEVEL_WORDS, LevelChecks
+from tlaverify.language.semantics.level_checks import LevelChecks
 from tlaverify.language.semantics.levels import ARGUMENT_LIMITS, TEMPORAL_ARGUMENTS
 from tlaverify.language.semantics.name_errors import (
     ambiguous_name,
@@ -84,7 +84,11 @@ class Names(LevelChecks):
     def all(self, nodes: Sequence[ast.Expr], scope: Scope) -> tuple[Term, ...]:
         return tuple([self.expression(n, scope) for n in nodes])
 
-    def operator(self, node: ast.Expr, arity: int, scope: Scope, what: str = "this argument") -> Lambda:
+    def argument(self, node: ast.Expr, arity: int, scope: Scope, what: str = "this argument") -> Term:
+        """The value for a parameter with this arity: an expression, or an operator."""
+        return self._operator(node, arity, scope, what) if arity else self.expression(node, scope)
+
+    def _operator(self, node: ast.Expr, arity: int, scope: Scope, what: str) -> Lambda:
         """An operator with the given arity: a name, a symbol, ``LAMBDA`` or ``Op!@``."""
         while isinstance(node, ast.Paren):
             node = node.body
@@ -252,7 +256,7 @@ class Names(LevelChecks):
         args = tuple(
             self.expression(a, scope)
             if arity == 0
-            else self.operator(a, arity, scope, f"argument {i + 1} of `{name}`")
+            else self._operator(a, arity, scope, f"argument {i + 1} of `{name}`")
             for i, (a, arity) in enumerate(zip(nodes, arities, strict=True))
         )
         return self.applied(entry, args, [a.span for a in nodes], node, scope)
@@ -266,13 +270,8 @@ class Names(LevelChecks):
                 self.require_known_levels(entry, args, node.span, scope)
             for i, limit in enumerate(entry.info.limits):
                 if limit is not Level.TEMPORAL and self.levels.level(args[i]) > limit:
-                    raise refuse(
-                        "level",
-                        f"argument {i + 1} of `{written_name(node)}` may be at most {LEVEL_WORDS[limit]}, "
-                        f"this is {LEVEL_WORDS[self.levels.level(args[i])]}",
-                        scope,
-                        spans[i],
-                    )
+                    what = f"argument {i + 1} of `{written_name(node)}`"
+                    self.require(args[i], limit, spans[i], scope, what)
             if (
                 isinstance(entry, Defined)
                 and any(isinstance(a, Lambda) and self.levels.limited(a) for a in args)
