@@ -5,12 +5,6 @@ EXTENDS ReliableBroadcast, TLAPS, Integers, FiniteSets
 \*     --invariant Integrity --invariant Relay --invariant Inv --write ReliableBroadcastProof.tla
 \* Digests of the question: Init=ddd8708e, Next=61141a6a, assumption=05d7a13d, Agreement=18742397,
 \* Digests of the question: Integrity=03c26dec, Inv=52c7a945, Relay=d56f5be6
-\* Generated theorems: RelayForm, SentOnceForm, AgreementForm, SizedLaw, InhabitedLaw, IncludedLaw,
-\* Generated theorems: CoveredLaw, OverlappingLaw, EchoProposedForm, ReadyEchoedForm, IntegrityForm,
-\* Generated theorems: SetSize, EchoForm, RelayAfterEcho, ReadyForm, RelayAfterReady, DeliverForm,
-\* Generated theorems: LieForm, RelayAfterLie, ReadyEchoedAfterEcho, ReadyEchoedAfterReady,
-\* Generated theorems: ReadyEchoedAfterLie, AgreementAfterDeliver, IntegrityAfterDeliver,
-\* Generated theorems: RelayAfterDeliver, Initially, Inductive, Safe
 
 Counted(v, sent_1) ==
   {p \in Proc : [type |-> "ready", from |-> p, value |-> v] \in sent_1} \ Faulty
@@ -624,8 +618,7 @@ THEOREM Safe == Spec => [](Agreement /\ Integrity /\ Relay /\ Inv)
   BY Initially, Inductive, <1>1, PTL DEF Spec
 ====================================================================================================
 \* verify rewrites only the parts with these digests:
-\* 663138b2d5e5 b011cbaf6c7e 0a3465ebeae7 de1458443d9d 170b4af3d483 d4e4071c6fa0 6c149b04e69e
-\* 42767de66ef9 f3d0ac107c8a aad19ff05675 fbc657a87f8d bf83b91e6cd0 596b483b9c43
+\* 663138b2d5e5 b011cbaf6c7e 0a3465ebeae7 de1458443d9d 170b4af3d483 bf83b91e6cd0 596b483b9c43
 \* 7e9627fd537c fac507da3f83 ffea31307d5b ac5d26aa462e b15faf376170 9f660d6ed2b1 b4392b69999c
 \* af4056af8905 1f9cf634b7b3 ecb233c2f6ff 00b991d70672 54c168fec0d1 73897eaef792 a11c14b43db4
 \* 6142925d7bb2 001232614ada 6bb35cdcc9ee 13f800db9c8e a39ec9f1dfa3 116b4282ce23 8e32fbd915df

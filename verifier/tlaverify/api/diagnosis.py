@@ -20,7 +20,7 @@ from tlaverify.check.ledger.causes import Causes, find_causes
 from tlaverify.check.ledger.coverage import CheckOutcome
 from tlaverify.check.ledger.record import find_ledger, name_theorems
 from tlaverify.check.ledger.violations import first_line, is_refutation, mark_change, violation_diagnostic
-from tlaverify.check.proofs.recipe import auxiliary_theorems
+from tlaverify.check.proofs.digests import find_generated
 from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.outcome.results import Run, covers
 from tlaverify.explain.layout import enumerated
@@ -156,7 +156,7 @@ def list_proved(run: Run) -> set[str]:
 
 def list_claims(module: ModuleInfo, theorems: Iterable[TheoremUnit]) -> list[Claim]:
     """The invariants that the theorems claim for the first specification.  Generated lemmas claim none."""
-    auxiliary = auxiliary_theorems(module.node, module.source.text)
+    auxiliary = find_generated(module.node, module.source.text).auxiliary
     claims = [*filter(None, (read_claim(module, t) for t in theorems if t.name not in auxiliary))]
     return [claim for claim in claims if claim.specification == claims[0].specification]
 
@@ -209,7 +209,7 @@ def diagnose(
         return Unexplained(theorem.place)
     rows = [part for step in steps if step.after for part in (*step.before, *step.after)]
     changed = [o for o in obligations if obligation_digest(o) not in causes.proved]
-    auxiliary = auxiliary_theorems(module.node, module.source.text)
+    auxiliary = find_generated(module.node, module.source.text).auxiliary
     # The table assumes all its rows, so it does not decide a lemma that assumes fewer.
     decided = [s for s in steps if not s.after or s.id.count("!") > 1 or {*rows} <= {*s.before}]
     outside = [o for o in changed if not any(covers(step.id, o.step) for step in decided)]

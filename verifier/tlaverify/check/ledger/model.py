@@ -31,7 +31,7 @@ class DefinitionRecord(Struct, frozen=True):
 class TheoremLine(Struct, frozen=True):
     """A theorem with the digest of its statement and its dependencies, as ``kind name``, sorted.
 
-    role  in a module that ``verify infer`` has written, "generated" for the theorem of a check and
+    role  in a module that ``--write`` has written, "generated" for the theorem of a check and
           "auxiliary" for a lemma.  Otherwise empty, and not in the file.
     """
 

@@ -20,7 +20,7 @@ from tlaverify.check.ledger.model import (
     Recorded,
     TheoremLine,
 )
-from tlaverify.check.proofs.recipe import THEOREMS, auxiliary_theorems, listed_after
+from tlaverify.check.proofs.digests import find_generated
 from tlaverify.check.session.outcome.results import ModuleRun, rank, reason
 from tlaverify.check.session.outcome.transcribe import checked, provenance
 from tlaverify.kernel.sequent import Obligation, Place
@@ -109,9 +109,8 @@ def record(
 
 def _roles(info: ModuleInfo) -> dict[str, str]:
     """The roles of the generated theorems, by id.  A person's theorem has none."""
-    auxiliary = auxiliary_theorems(info.node, info.source.text)
-    generated = listed_after(THEOREMS, info.source.text)
-    return {f"{info.name}!{name}": "auxiliary" if name in auxiliary else "generated" for name in generated}
+    generated = find_generated(info.node, info.source.text)
+    return {f"{info.name}!{n}": "auxiliary" if n in generated.cited else "generated" for n in generated.names}
 
 
 def relative_path(file: Path, folder: Path) -> str:

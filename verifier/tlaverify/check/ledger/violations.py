@@ -10,7 +10,8 @@ from typing import Final
 
 from tlaverify.check.ledger.causes import Causes
 from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel
-from tlaverify.check.proofs.recipe import auxiliary_theorems, is_from_table
+from tlaverify.check.proofs.digests import find_generated
+from tlaverify.check.proofs.recipe import is_from_table
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.selection.folders import is_inside
 from tlaverify.explain.layout import Layout
@@ -62,7 +63,7 @@ def find_violation(
 
     A generated lemma is not a property.  If it is false, its proof needs repair, so the result is None.
     """
-    auxiliary = theorem.name in auxiliary_theorems(module.node, module.source.text)
+    auxiliary = theorem.name in find_generated(module.node, module.source.text).auxiliary
     if auxiliary or (sides := implication(theorem.statement)) is None:
         return None
     claim, names = read_claim(module, theorem), NamesAt(module.scope)
@@ -87,7 +88,7 @@ def is_refutation(outcome: CheckOutcome) -> bool:
 def describe_false_lemmas(module: ModuleInfo, models: Iterable[ConfiguredModel]) -> list[str]:
     """A sentence for each conjunct that a person gave to ``verify inductive``, and that is false now."""
     text, names = module.source.text, NamesAt(module.scope)
-    auxiliary = auxiliary_theorems(module.node, text)
+    auxiliary = find_generated(module.node, text).auxiliary
     whole = [claim.theorem for claim in claims(module) if claim.theorem.name in auxiliary]
     if not whole or not is_from_table(text):
         return []

@@ -12,9 +12,9 @@ from pathlib import Path
 from typing import Final
 
 from tlaverify.check.ledger.model import QuestionPart
+from tlaverify.check.proofs.digests import find_generated
 from tlaverify.check.proofs.edit import ModuleEditor
-from tlaverify.check.proofs.recipe import THEOREMS as GENERATED_THEOREMS
-from tlaverify.check.proofs.recipe import auxiliary_theorems, listed_after, recipe_of
+from tlaverify.check.proofs.recipe import recipe_of
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.induction.graph.outline import THEOREMS
 from tlaverify.induction.table.table import InvarianceClaim
@@ -76,10 +76,13 @@ def _squeeze(formula: str) -> str:
 
 
 def list_properties(text: str) -> dict[str, str]:
-    """The statements of the generated theorems that no other cites, by their names."""
+    """The statements of the THEOREMs that no generated theorem cites, by their names.
+
+    The user's are among them, because the theorem of a property is the user's once its proof is edited.
+    """
     module = text.partition("\n====")[0]
-    own = listed_after(GENERATED_THEOREMS, text) - auxiliary_theorems(ModuleEditor(text).tree, text)
-    return {name: " ".join(stated.split()) for name, stated in _THEOREM.findall(module) if name in own}
+    cited = find_generated(ModuleEditor(text).tree, text).cited
+    return {name: " ".join(stated.split()) for name, stated in _THEOREM.findall(module) if name not in cited}
 
 
 def find_lost_property(earlier: str, new: str, claim: InvarianceClaim | None) -> str:

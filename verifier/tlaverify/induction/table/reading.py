@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
+from tlaverify.check.proofs.digests import is_proof_file
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
 from tlaverify.induction.assumptions.free_choices import HOISTING_HINT, hoist_free_choices
@@ -23,7 +24,7 @@ from tlaverify.induction.question.subject import (
 from tlaverify.induction.table.lemmas import require_new_names, split_lemma
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.start import with_own_init
-from tlaverify.induction.table.written.proof_file import ProofFile, is_proof_file, read_proof_file
+from tlaverify.induction.table.written.proof_file import ProofFile, read_proof_file
 from tlaverify.kernel.binders import eta
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.mentions import symbols_in

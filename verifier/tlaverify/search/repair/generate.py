@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 import re
-import textwrap
-from collections.abc import Iterable, Mapping, Sequence, Set
+from collections.abc import Mapping, Sequence, Set
 from pathlib import Path
 
 from msgspec import Struct
 
 from tlaverify.check.proofs.edit import Edit
-from tlaverify.check.proofs.recipe import CONTINUED, GENERATED, THEOREMS, UNPROVED, Recipe, listed_after
-from tlaverify.check.proofs.wrap import WIDTH
+from tlaverify.check.proofs.recipe import Recipe
 from tlaverify.check.session.certificate import Conjecture, certify_module, mismatch
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
@@ -97,9 +95,7 @@ def generate_module(bench: Workbench, report: InferReport, recipe: Recipe) -> Ge
 def _add_header(bench: Workbench, version: Version, recipe: Recipe) -> Version:
     """It follows the EXTENDS, because the user may edit what precedes that."""
     line = version.editor.offset(version.editor.tree.extends[-1][1].end_line + 1)
-    version = bench.edit(version, [Edit(line, line, f"\n{recipe.comment()}\n")])
-    version = _list_in_header(bench, version, UNPROVED, sorted(recipe.unproved))
-    return _list_in_header(bench, version, THEOREMS, _list_theorem_names(version))
+    return bench.edit(version, [Edit(line, line, f"\n{recipe.comment()}\n")])
 
 
 def write_single_proof(
@@ -219,23 +215,8 @@ def _proves_all(
     return any(certificate.objection is None for certificate in certificates)
 
 
-def _list_theorem_names(version: Version) -> list[str]:
-    return [u.name for u in version.editor.tree.units if isinstance(u, ast.Theorem) and u.name]
-
-
-def add_theorem(
-    bench: Workbench, version: Version, name: str, proof: str, protected: Set[str] = frozenset()
-) -> Version:
+def add_theorem(bench: Workbench, version: Version, name: str, proof: str, protected: Set[str]) -> Version:
     """Add the last theorem of the module ``proof`` to a generated module, under this name."""
-    larger, before = _insert_theorem(bench, version, name, proof, protected), _list_theorem_names(version)
-    return _list_in_header(
-        bench, larger, THEOREMS, [n for n in _list_theorem_names(larger) if n not in before]
-    )
-
-
-def _insert_theorem(
-    bench: Workbench, version: Version, name: str, proof: str, protected: Set[str]
-) -> Version:
     text, added = merge_theorem(version, proof, name, protected)
     changes = [f"added the theorem {name}"]
     lemmas = (f"auxiliary invariant: added {lemma}" for lemma in added if name_theorem(lemma) != name)
@@ -244,7 +225,7 @@ def _insert_theorem(
         mended = expand_new_definitions(bench, shared, added)
         mended = add_citations(bench, mended) if bench.list_suspects(mended) else mended
         if len(bench.list_failures(mended)) <= len(bench.list_failures(version)):
-            return Version(mended.text, mended.snapshot, shared.changes)
+            return replace(mended, changes=shared.changes)
     return bench.read(append_units(version, proof, name), (*version.changes, *changes))
 
 
@@ -253,16 +234,3 @@ def find_theorem(version: Version, report: InferReport, name: str) -> ast.Theore
     asked, bare = _state_conjecture(report, name), replace(version.module, assumes=())
     likely_first = sorted(bare.theorems, key=lambda theorem: theorem.id != name_theorem(name))
     return next((t.node for t in likely_first if mismatch(asked, bare, t.statement) is None), None)
-
-
-def _list_in_header(bench: Workbench, version: Version, mark: str, names: Iterable[str]) -> Version:
-    """List the names that are not listed yet, in comments with this mark below the command."""
-    known = listed_after(mark, version.text)
-    new = ", ".join(name for name in names if name not in known)
-    if not new or not version.readable:
-        return version
-    lines = textwrap.wrap(new, WIDTH, initial_indent=mark, subsequent_indent=mark, break_long_words=False)
-    at = version.text.index("\n", version.text.index(f"\n{GENERATED}") + 1)
-    while version.text.startswith(CONTINUED, at - 2):
-        at = version.text.index("\n", at + 1)
-    return bench.edit(version, [Edit(at, at, "".join(f"\n{line}" for line in lines))])

@@ -11,8 +11,9 @@ from typing import Final
 
 from msgspec import Struct
 
+from tlaverify.check.proofs.digests import is_proof_file
 from tlaverify.check.proofs.edit import ModuleEditor
-from tlaverify.induction.table.written.proof_file import is_proof_file, read_proof_file
+from tlaverify.induction.table.written.proof_file import read_proof_file
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Term

@@ -32,7 +32,6 @@ from tlaverify.check.session.selection.cited import add_cited
 from tlaverify.check.session.selection.find_modules import ModuleFile, ModuleFiles
 from tlaverify.check.session.selection.project import open_files
 from tlaverify.induction.table.table import CellStatus
-from tlaverify.induction.table.written.proof_file import is_proof_file, mark_generated
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
@@ -40,7 +39,6 @@ from tlaverify.kernel.term import Term
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.extends import extending
-from tlaverify.language.syntax.source import source_of
 from tlaverify.models.modelcheck.exploration import MAX_STATES
 from tlaverify.models.modelcheck.results import CheckKind, Status
 from tlaverify.models.states.tlc.find import toolbox_specification
@@ -148,7 +146,7 @@ class Repairer(Struct, frozen=True, eq=False):
     def repair(self, path: Path, text: str, roots: Sequence[Path] = ()) -> ModuleRepair:
         """Repair the module with this text.  Raises KeyboardInterrupt."""
         stored = self.caches.modules if self.caches else None
-        bench = Workbench(path, roots, self.workspace, self.prover, stored, status=self.status)
+        bench = Workbench(path, roots, self.workspace, self.prover, stored, original=text, status=self.status)
         try:
             result = _ModuleRepairer(self, bench, bench.read(text)).run()
         except FalseProperty as false:
@@ -189,10 +187,8 @@ class _ModuleRepairer:
             self._note("if a name was changed, say how: verify repair --rename OLD=NEW")
             self._test_models(self._open_models(original), ())
             return replace(unchanged, notes=(*self._notes,))
-        if is_proof_file(version.text) and version.text != original.text:
-            sources = (source_of(self._bench.path, one.text) for one in (original, version))
-            with suppress(DiagnosticError):
-                version = self._bench.read(mark_generated(*sources), version.changes)
+        if version.marked != version.text:
+            version = self._bench.read(version.marked, version.changes)
         run, theorems = self._check_whole_text(version)
         errors = tuple(d for d in run.diagnostics if d.severity == "error")
         if (run.contradictory or run.vacuous) and version.text != original.text:

@@ -5,6 +5,7 @@ The cache has the cells that an edit has not changed.  The result is the file th
 
 from __future__ import annotations
 
+from tlaverify.check.proofs.digests import is_proof_file
 from tlaverify.check.proofs.recipe import Recipe, is_from_table, read_digests, recipe_of
 from tlaverify.check.session.caching import Caches
 from tlaverify.check.session.usage import UsageProblem
@@ -12,7 +13,7 @@ from tlaverify.induction.graph.attempts import MOST_PASSES
 from tlaverify.induction.question.subject import Question
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.table import InductionTable
-from tlaverify.induction.table.written.proof_file import is_proof_file, read_proof_file
+from tlaverify.induction.table.written.proof_file import read_proof_file
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import replace
 from tlaverify.language.syntax.source import source_of

@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
 from typing import Final
 
 from msgspec import Struct
 
+from tlaverify.check.proofs.digests import GeneratedTheorems, find_generated, is_proof_file
 from tlaverify.check.proofs.edit import Edit, ModuleEditor
-from tlaverify.check.proofs.recipe import THEOREMS, auxiliary_theorems, is_generated, listed_after
+from tlaverify.check.proofs.recipe import is_generated
 from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.outcome.results import covers
@@ -18,10 +20,12 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.engine.effort import FIRST_PASSES
 from tlaverify.induction.graph.trials import CellTrials
-from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.induction.table.written.proof_file import mark_generated
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.language.syntax.source import source_of
 from tlaverify.obligations.outline import walk_steps
 from tlaverify.search.repair.statements import Provable
 from tlaverify.solvers.schedule.module_cache import ModuleCache
@@ -30,11 +34,12 @@ from tlaverify.solvers.schedule.result import Result
 
 
 class Version(Struct, frozen=True, dict=True):
-    """One text of the module.  ``changes`` says in words how it differs from the file."""
+    """One text of the module.  ``changes`` says in words how it differs from the ``original`` file."""
 
     text: str
     snapshot: Snapshot
-    changes: tuple[str, ...] = ()
+    changes: tuple[str, ...]
+    original: str
 
     @property
     def module(self) -> ModuleInfo:
@@ -62,14 +67,27 @@ class Version(Struct, frozen=True, dict=True):
         return is_generated(self.text)
 
     @cached_property
-    def written(self) -> frozenset[str]:
-        """The names of the theorems that ``verify`` has written."""
-        return listed_after(THEOREMS, self.text)
+    def marked(self) -> str:
+        """The text with digests also for the generated parts that the repairs have edited or added."""
+        if is_proof_file(self.original) and self.text != self.original:
+            with suppress(DiagnosticError):
+                return mark_generated(*(source_of(self.snapshot.path, t) for t in (self.original, self.text)))
+        return self.text
 
     @cached_property
+    def _theorems(self) -> GeneratedTheorems:
+        editor = self.editor if self.marked == self.text else ModuleEditor(self.marked)
+        return find_generated(editor.tree, editor.text)
+
+    @property
+    def written(self) -> frozenset[str]:
+        """The names of the theorems that ``verify`` has written."""
+        return self._theorems.names
+
+    @property
     def auxiliary(self) -> frozenset[str]:
         """Those of the written theorems that only serve others."""
-        return auxiliary_theorems(self.editor.tree, self.text)
+        return self._theorems.auxiliary
 
     @cached_property
     def editor(self) -> ModuleEditor:
@@ -96,8 +114,9 @@ class Version(Struct, frozen=True, dict=True):
 class Workbench:
     """Reads versions of the module in ``path``, and proves each obligation at most once with each effort.
 
-    stored  the results of earlier runs; None for no cache.
-    status  is called with a line about the progress.  It may raise KeyboardInterrupt.
+    stored    the results of earlier runs; None for no cache.
+    original  the text before the repair; empty for a new module.
+    status    is called with a line about the progress.  It may raise KeyboardInterrupt.
     """
 
     def __init__(
@@ -107,6 +126,8 @@ class Workbench:
         workspace: Workspace,
         prover: Prover,
         stored: ModuleCache | None = None,
+        *,
+        original: str = "",
         status: Callable[[str], None] = lambda _: None,
     ) -> None:
         self.path: Final = path
@@ -115,13 +136,16 @@ class Workbench:
         self.prover: Final = prover
         self.status: Final = status
         self._stored: Final = stored
+        self._original: Final = original
         self._full: Final = replace(prover.options, refuter=REFUTER, fail_fast=False, parts=False)
         self._quick: Final = FIRST_PASSES.apply(prover.options)
         self._checker: Final = Checker(prover)
         self.trials: Final = CellTrials(self._checker, workspace, path, self.roots, status)
 
     def read(self, text: str, changes: Iterable[str] = ()) -> Version:
-        return Version(text, self.workspace.change(self.path, text, self.roots), tuple(changes))
+        return Version(
+            text, self.workspace.change(self.path, text, self.roots), tuple(changes), self._original
+        )
 
     def edit(self, version: Version, edits: Iterable[Edit], *changes: str) -> Version:
         return self.read(version.editor.apply(edits), (*version.changes, *changes))

@@ -10,6 +10,7 @@ from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeGuard
 
+from tlaverify.check.proofs.digests import collect_generated, is_proof_file
 from tlaverify.check.proofs.recipe import Recipe, is_from_table, is_generated, recipe_of, with_question
 from tlaverify.check.session.module_files import write_generated
 from tlaverify.check.session.modules.workspace import Workspace
@@ -126,15 +127,16 @@ def prepare_proofs(
 
 
 def _list_question(report: InferReport, version: Version) -> Iterator[QuestionPart]:
-    """What the module's generated theorems answer."""
+    """What the theorems answer in a module that has just been generated."""
     from tlaverify.check.ledger.model import QuestionPart
     from tlaverify.induction.question.record import record_question
 
     module = version.module
     assumed = {fact.statement: "" for fact in module.assumes if isinstance(fact.statement, Term)}
+    cited = collect_generated(theorem.node for theorem in module.theorems).cited
     for theorem in module.theorems:
         sides = implication(theorem.statement)
-        if sides and theorem.name in version.written and theorem.name not in version.auxiliary:
+        if sides and theorem.name and theorem.name not in cited:
             with suppress(DiagnosticError):  # it is about no specification
                 system, name = read_system(module, theorem.id), theorem.id.removesuffix("Holds")
                 claim, properties = read_claim(module, theorem), [(name, sides[1])]
@@ -163,7 +165,7 @@ def write_proofs(
     console: Console,
 ) -> str | None:
     """Write the text from ``prepare_proofs``.  Returns the file's path, or None.  Raises UsageProblem."""
-    from tlaverify.induction.table.written.proof_file import ProofFile, is_proof_file, read_proof_file
+    from tlaverify.induction.table.written.proof_file import ProofFile, read_proof_file
     from tlaverify.search.repair.workbench import Workbench
 
     proofs, file = report.proofs, target.path

@@ -6,15 +6,14 @@ each generated piece.  Every other piece is the user's, and appears again in the
 
 from __future__ import annotations
 
-import hashlib
 import re
 from collections.abc import Container, Iterable, Sequence
 from itertools import pairwise, takewhile
-from textwrap import wrap
 from typing import Final
 
 from msgspec import Struct
 
+from tlaverify.check.proofs.digests import digest_part, read_listed_digests, remove_digests, write_digests
 from tlaverify.check.proofs.module import ProofModule
 from tlaverify.check.proofs.rename import words_in
 from tlaverify.check.proofs.wrap import WIDTH
@@ -26,12 +25,6 @@ from tlaverify.language.syntax.blank import blank
 from tlaverify.language.syntax.parse import parse_module
 from tlaverify.language.syntax.source import Source
 
-_MARK: Final = "\\* verify rewrites only the parts with these digests:"
-_END: Final = "\\* (end of the digests)"
-"""Without it, a comment of the user with a commit's hash would look like one more line of digests."""
-_DIGESTS: Final = re.compile(
-    rf"{re.escape(_MARK)} *$((?:\n\\\*(?: [0-9a-f]{{12}})+ *$)*)(?:\n{re.escape(_END)} *$)?\n?", re.MULTILINE
-)
 _RETIRED: Final = "\\* No longer part of the proof:"
 
 
@@ -118,7 +111,7 @@ class ProofFile(Struct, frozen=True):
                 unit.start() if unit else 0,
             )
             body = body[:at] + "\n".join([*remarks, body[at:]])
-        return f"{head}\n\n{body}\n{tail}" + _write_digests(generated)
+        return f"{head}\n\n{body}\n{tail}" + write_digests(generated)
 
 
 def select_kept(pieces: Sequence[Piece], reserved: Container[str]) -> list[Piece]:
@@ -162,24 +155,12 @@ def mark_generated(before: Source, after: Source) -> str:
         is_ours = (piece.name or piece.text) not in own and (are_new_ours or piece.name in earlier)
         if piece.is_generated or is_ours:
             generated.append(piece.text)
-    return _DIGESTS.sub("", after.text).rstrip("\n") + "\n" + _write_digests(generated)
-
-
-def _write_digests(generated: Iterable[str]) -> str:
-    digests = " ".join(dict.fromkeys(map(_digest, filter(None, generated))))
-    return "\n".join(
-        [_MARK, *wrap(digests, WIDTH, initial_indent="\\* ", subsequent_indent="\\* "), _END, ""]
-    )
-
-
-def is_proof_file(text: str) -> bool:
-    """Whether ``--write`` has written the text, even if it has been edited since."""
-    return f"\n{_MARK}" in text
+    return remove_digests(after.text) + write_digests(generated)
 
 
 def read_proof_file(source: Source) -> ProofFile:
     """Raises DiagnosticError for a syntax error."""
-    digests = {digest for found in _DIGESTS.findall(source.text) for digest in found.split()}
+    digests = read_listed_digests(source.text)
     tree, blanked = parse_module(source), blank(source)
     lines, code = source.text.split("\n"), [line.rstrip() for line in blanked.text.split("\n")]
     head_end = max([tree.span.line, *(span.end_line for _, span in tree.extends)])
@@ -192,7 +173,7 @@ def read_proof_file(source: Source) -> ProofFile:
     pieces = []
     for first, last in pairwise(number for number in range(end) if number not in continued):
         text, own = "\n".join(lines[first:last]), "\n".join(code[first:last])
-        piece = Piece(text, own, own, is_generated=_digest(text) in digests)
+        piece = Piece(text, own, own, is_generated=digest_part(text) in digests)
         units = [unit for unit in tree.units if first < unit.span.line <= last]
         if len(units) == 1:
             piece = replace(
@@ -211,9 +192,5 @@ def read_proof_file(source: Source) -> ProofFile:
             following = piece.name if piece.is_generated else ""
         elif not piece.is_generated:
             pieces[number] = replace(piece, above=following)
-    tail = _DIGESTS.sub("", "\n".join(lines[end - 1 :])).rstrip("\n") + "\n"
+    tail = remove_digests("\n".join(lines[end - 1 :]))
     return ProofFile(pieces[0], tuple(name for name, _ in tree.extends), tuple(pieces[1:]), tail)
-
-
-def _digest(text: str) -> str:
-    return hashlib.sha256("\n".join(map(str.rstrip, text.split("\n"))).encode()).hexdigest()[:12]

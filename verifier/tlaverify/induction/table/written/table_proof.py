@@ -4,14 +4,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
-from textwrap import wrap
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, DraftStep
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
-from tlaverify.check.proofs.recipe import THEOREMS, Recipe, recipe_of
+from tlaverify.check.proofs.recipe import Recipe, recipe_of
 from tlaverify.check.proofs.rename import words_in
-from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import CellKey, CellPlan, deduplicate, join_steps
 from tlaverify.induction.graph.trials import CellTrials
@@ -100,9 +98,7 @@ class TableProof:
         """The text of the file, with all that the user has written."""
         own = [*self._outline.own, *self._late]
         module = self.write_needed(omitted, [word for unit in own for word in (unit.name, *list_words(unit))])
-        theorems = [u.name for u in module.units if u.keyword in ("LEMMA", "THEOREM") and u.proof is not None]
-        listed = wrap(", ".join(theorems), WIDTH, initial_indent=THEOREMS, subsequent_indent=THEOREMS)
-        header = ModuleUnit("", "", "", verbatim="\n".join([recipe.comment(), *listed]))
+        header = ModuleUnit("", "", "", verbatim=recipe.comment())
         module = replace(module, units=(header, *module.units, *self._late))
         earlier = recipe_of("\n".join(piece.text for piece in (self._file.head, *self._file.pieces)))
         # No other file has a formula from --assume.

@@ -8,7 +8,8 @@ from pathlib import Path
 from msgspec import Struct
 
 from tlaverify.check.proofs.comments import Comment
-from tlaverify.check.proofs.recipe import auxiliary_theorems, describe_changed_question
+from tlaverify.check.proofs.digests import find_generated, is_proof_file
+from tlaverify.check.proofs.recipe import describe_changed_question
 from tlaverify.check.session.module_files import create_file, edited, replace_file, require_generated
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.usage import UsageProblem
@@ -20,7 +21,7 @@ from tlaverify.induction.table.earlier_proof import (
     require_same_assumptions,
 )
 from tlaverify.induction.table.table import InductionTable
-from tlaverify.induction.table.written.proof_file import is_proof_file, list_changed_meanings
+from tlaverify.induction.table.written.proof_file import list_changed_meanings
 from tlaverify.language.syntax.source import source_of
 from tlaverify.models.systems.read import claims
 
@@ -96,7 +97,7 @@ class ProofTarget(Struct, frozen=True):
         if (program := workspace.snapshot(self.path, roots).program) is None:
             return True
         module = program.main
-        auxiliary = auxiliary_theorems(module.node, module.source.text)
-        if not any(claim.theorem.name in auxiliary for claim in claims(module)):
+        cited = find_generated(module.node, module.source.text).cited
+        if not any(claim.theorem.name in cited for claim in claims(module)):
             return is_proof_file(module.source.text)  # a repair has removed the theorem that states them
         return bool(describe_false_lemmas(module, models_of(program, workspace, roots)[0].values()))
