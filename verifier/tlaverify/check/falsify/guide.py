@@ -22,9 +22,8 @@ from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.enabled import open_root
 from tlaverify.models.evaluate.frames import Env, Frame, Thunk
 from tlaverify.models.evaluate.lazy import Powerset
-from tlaverify.models.evaluate.machine import Result
 from tlaverify.models.evaluate.sorts import Sorts
-from tlaverify.models.evaluate.values import Function, Undefined, Value
+from tlaverify.models.evaluate.values import Function, Result, Undefined, Value
 from tlaverify.models.evaluate.work import Work
 
 _MAX_DEAD_ENDS: Final = 150

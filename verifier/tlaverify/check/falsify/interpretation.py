@@ -15,8 +15,7 @@ from tlaverify.models.evaluate.evaluate import Interpretation
 from tlaverify.models.evaluate.frames import Env, Frame
 from tlaverify.models.evaluate.kleene import any_of, negate
 from tlaverify.models.evaluate.lasso import LassoMachine, always
-from tlaverify.models.evaluate.machine import Result
-from tlaverify.models.evaluate.values import FALSE, Truth, Undefined, Value, to_text
+from tlaverify.models.evaluate.values import FALSE, Result, Truth, Undefined, Value, to_text
 from tlaverify.models.evaluate.work import Work
 
 DISABLED: Final = 0

@@ -16,12 +16,10 @@ from tlaverify.models.evaluate.kleene import negate
 from tlaverify.models.evaluate.lazy import Product
 from tlaverify.models.evaluate.parts import Filter, Image
 from tlaverify.models.evaluate.rules import from_truth
-from tlaverify.models.evaluate.values import LazyFunction, Truth, Undefined, Value, function, to_text
+from tlaverify.models.evaluate.values import LazyFunction, Result, Truth, Undefined, Value, function, to_text
 
 if TYPE_CHECKING:
     from tlaverify.models.evaluate.machine import Machine
-
-Result = Value | Undefined
 
 
 def bind(machine: Machine, term: Bind, env: Env, frame: Frame) -> Result:

@@ -26,6 +26,7 @@ from tlaverify.models.evaluate.values import (
     LazyFunction,
     LazySet,
     Model,
+    Result,
     Truth,
     Undefined,
     Value,
@@ -36,7 +37,6 @@ from tlaverify.models.evaluate.values import (
 if TYPE_CHECKING:
     from tlaverify.models.evaluate.machine import Machine
 
-Result = Value | Undefined
 RESERVED: Final = tuple(Model(f"choice!{i}") for i in range(6))
 """The first values in the order of CHOOSE. They belong to no set that the evaluation uses."""
 

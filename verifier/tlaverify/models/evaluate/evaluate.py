@@ -102,18 +102,18 @@ def truth(term: Term, interpretation: Interpretation) -> bool | Undefined:
     return as_truth(evaluate(term, interpretation))
 
 
-def _atoms(value: Value, out: dict[Value, None], depth: int = 0) -> None:
+def _atoms(value: Value, out: dict[Value, None]) -> None:
     """Collect the value and all values inside it."""
     if len(out) > 400:
         return
     out[value] = None
     if isinstance(value, frozenset):
         for e in ORDER.sorted(value):
-            _atoms(e, out, depth + 1)
+            _atoms(e, out)
     elif isinstance(value, FiniteFunction):
         for k, v in pairs(value).items():
-            _atoms(k, out, depth + 1)
-            _atoms(v, out, depth + 1)
+            _atoms(k, out)
+            _atoms(v, out)
 
 
 def _candidate_values(interpretation: Interpretation) -> tuple[Value, ...]:

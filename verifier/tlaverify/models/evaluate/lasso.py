@@ -12,9 +12,9 @@ from typing import Final
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin
 from tlaverify.models.evaluate.frames import Env, Frame
 from tlaverify.models.evaluate.kleene import all_of, any_of, negate
-from tlaverify.models.evaluate.machine import Machine, Result
+from tlaverify.models.evaluate.machine import Machine
 from tlaverify.models.evaluate.rules import from_truth
-from tlaverify.models.evaluate.values import Truth, Undefined, Value
+from tlaverify.models.evaluate.values import Result, Truth, Undefined, Value
 
 _Test = Callable[[Frame], Truth]
 _ENDLESS: Final = Undefined("the rest of the behaviour is not known")

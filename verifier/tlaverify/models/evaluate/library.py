@@ -10,10 +10,8 @@ from typing import Final
 
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.lazy import INT, NAT, REAL, STRING
-from tlaverify.models.evaluate.values import Undefined, Value, boolean, to_text
+from tlaverify.models.evaluate.values import Result, Undefined, Value, boolean, to_text
 from tlaverify.models.evaluate.work import Work
-
-Result = Value | Undefined
 
 
 def _is_finite(args: tuple[Value, ...], work: Work) -> Result:

@@ -19,6 +19,7 @@ from tlaverify.models.evaluate.values import (
     Boolean,
     FiniteFunction,
     LazyFunction,
+    Result,
     Truth,
     Undefined,
     Value,
@@ -31,7 +32,6 @@ from tlaverify.models.evaluate.work import Work
 if TYPE_CHECKING:
     from tlaverify.models.evaluate.evaluate import Interpretation
 
-Result = Value | Undefined
 Argument = Callable[..., Result]
 """Computes an argument.  For an operator, it takes the values to which that is applied."""
 Implementation = Callable[[Sequence[Argument]], Result]

@@ -31,6 +31,7 @@ from tlaverify.models.evaluate.values import (
     TRUE,
     FiniteFunction,
     LazyFunction,
+    Result,
     Truth,
     Undefined,
     Value,
@@ -41,7 +42,6 @@ from tlaverify.models.evaluate.values import (
 )
 from tlaverify.models.evaluate.work import Work
 
-Result = Value | Undefined
 Rule = Callable[[tuple[Value, ...], Work], Result]
 
 _EAGER_INTERVAL = 1_000
@@ -126,10 +126,6 @@ def _domain(args: tuple[Value, ...], work: Work) -> Result:
     if isinstance(f, LazyFunction):
         return f.domain
     return Undefined(f"{to_text(f)} is not known to be a function")
-
-
-def _function_set(args: tuple[Value, ...], work: Work) -> Result:
-    return FunctionSet(*args)
 
 
 def _numbers(name: str, compute: Callable[[int, int], int | None]) -> Rule:
@@ -225,10 +221,6 @@ def _subseq(s: _Items, m: Value, n: Value) -> Result:
     return s[m - 1 : n]
 
 
-def _seq(args: tuple[Value, ...], work: Work) -> Result:
-    return Sequences(args[0])
-
-
 STRICT: Final[dict[str, Rule]] = {
     "TRUE": lambda a, w: TRUE,
     "FALSE": lambda a, w: FALSE,
@@ -247,7 +239,7 @@ STRICT: Final[dict[str, Rule]] = {
     "APPLY": lambda a, w: compare.apply_function(a[0], a[1], w),
     "UNSPECIFIED": lambda a, w: Undefined(f"{to_text(a[0])} does not match the function's tuple pattern"),
     "DOMAIN": _domain,
-    "[->]": _function_set,
+    "[->]": lambda a, w: FunctionSet(*a),
     "<<>>": lambda a, w: a,
     "REC": _record,
     "RECSET": _record_set,
@@ -266,7 +258,7 @@ STRICT: Final[dict[str, Rule]] = {
     "..": _interval,
     "<": _less,
     "<=": _at_most,
-    "Seq": _seq,
+    "Seq": lambda a, w: Sequences(a[0]),
     "Len": _on_sequences(1, len),
     "Append": _on_sequences(1, lambda s, e: (*s, e)),
     "Head": _on_sequences(1, _head),

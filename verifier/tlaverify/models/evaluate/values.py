@@ -248,6 +248,7 @@ if TYPE_CHECKING:
 else:  # the same for ``isinstance``
     FiniteFunction = tuple | Function
     Value = int | str | Boolean | Model | frozenset | FiniteFunction | LazySet | LazyFunction | Symbolic
+Result: TypeAlias = Value | Undefined
 
 
 def function(items: Mapping[Any, Value] | Iterable[tuple[Value, Value]]) -> FiniteFunction:

@@ -40,7 +40,7 @@ class Work(Struct):
             self.witnesses = (*self.witnesses, value)
 
     def spend(self, steps: int = 1) -> None:
-        """Use up ``steps``.  Raises OutOfWork if none are left."""
+        """Use up ``steps``.  Raises OutOfFuel if none are left."""
         self.steps -= steps
         if self.steps < 0:
             raise OutOfFuel

@@ -347,7 +347,6 @@ def not_checked(coverage: Coverage, error: NotExplored) -> Finding:
     return Finding(
         status=Status.NOT_CHECKED,
         coverage=coverage,
-        violation=None,
         reason=error.reason,
         place=error.place,
         hints=error.hints,

@@ -17,9 +17,9 @@ from tlaverify.kernel.term import Apply, Kind, Term, is_builtin
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.evaluate.enabled import FalseConjunct, false_conjuncts
 from tlaverify.models.evaluate.frames import Env, Frame
-from tlaverify.models.evaluate.machine import Machine, Result
+from tlaverify.models.evaluate.machine import Machine
 from tlaverify.models.evaluate.show import show_value
-from tlaverify.models.evaluate.values import Function, Undefined
+from tlaverify.models.evaluate.values import Function, Result, Undefined
 from tlaverify.models.evaluate.work import OutOfFuel, Work
 from tlaverify.models.states.compile.facts import NOTHING
 from tlaverify.models.states.explore import State

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from tlaverify.models.evaluate.machine import Argument, Implementation, Result, as_truth
+from tlaverify.models.evaluate.machine import Argument, Implementation, as_truth
 from tlaverify.models.evaluate.show import explicit
-from tlaverify.models.evaluate.values import Undefined, Unlisted, Value, boolean
+from tlaverify.models.evaluate.values import Result, Undefined, Unlisted, Value, boolean
 from tlaverify.models.states.overrides.run import TlcRun
 from tlaverify.models.states.overrides.table import CHECKS, Effect, Override
 from tlaverify.models.states.problems import FAILURES
