@@ -67,10 +67,8 @@ class Job(Struct, frozen=True):
         """Return the module's path, and a workspace with all texts."""
         from tlaverify.check.session.modules.workspace import Workspace
 
-        workspace = Workspace()
-        for given in (*self.texts, module):
-            if isinstance(given, ModuleText):
-                workspace.edit(Path(given.path), given.text)
+        texts = (given for given in (*self.texts, module) if isinstance(given, ModuleText))
+        workspace = Workspace((Path(given.path), given.text) for given in texts)
         return Path(module.path if isinstance(module, ModuleText) else module), workspace
 
     def project(self, module: Module, selector: str) -> Project:

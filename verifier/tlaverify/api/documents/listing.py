@@ -12,6 +12,7 @@ from msgspec import Struct
 from tlaverify.api.documents.project import list_unread
 from tlaverify.check.session.exits import exit_for
 from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.outcome.results import list_enclosing
 from tlaverify.check.session.selection.project import Project, SelectedModule, SelectedTheorem
 from tlaverify.report.document import Document
 from tlaverify.report.serialise import if_unanswered
@@ -79,15 +80,7 @@ def list_document(project: Project) -> Document:
 
 def count_obligations(theorem: SelectedTheorem) -> Counter[str]:
     """The number of selected obligations of each step, including the steps below it."""
-    counts = Counter[str]()
-    for obligation in theorem.obligations:
-        name = obligation.step
-        while name.startswith(theorem.outline.id):
-            counts[name] += 1
-            if name == theorem.outline.id:
-                break
-            name = name.rpartition("!")[0]
-    return counts
+    return Counter(name for o in theorem.obligations for name in list_enclosing(o.step, theorem.outline.id))
 
 
 def _describe_module(module: SelectedModule) -> ListedModule:

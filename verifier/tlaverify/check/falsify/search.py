@@ -14,9 +14,8 @@ from tlaverify.check.falsify.claim import TheoremClaim
 from tlaverify.check.falsify.draw import Values
 from tlaverify.check.falsify.guide import Guide
 from tlaverify.check.falsify.interpretation import ClaimMachine, SmallInterpretation
-from tlaverify.kernel.mentions import reached
+from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.operators import OPERATOR_LEVEL
-from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Level, Num, Str, Symbol, Term, builtin
 from tlaverify.models.evaluate.lasso import link_lasso
@@ -127,10 +126,9 @@ def _vocabulary(claim: TheoremClaim) -> tuple[set[Symbol], list[Value]]:
     """The symbols, and the numbers and strings, that the claim mentions directly or through definitions."""
     symbols: set[Symbol] = set()
     literals: dict[Value, None] = {}
-    for whole in reached(claim.terms, claim.definitions):
-        for term in subterms(whole):
-            if isinstance(term, Apply):
-                symbols.add(term.op)
-            elif isinstance(term, (Num, Str)):
-                literals[term.value] = None
+    for term in reached_subterms(claim.terms, claim.definitions):
+        if isinstance(term, Apply):
+            symbols.add(term.op)
+        elif isinstance(term, (Num, Str)):
+            literals[term.value] = None
     return symbols, list(literals)

@@ -10,6 +10,7 @@ from msgspec import Struct
 from tlaverify.check.ledger.model import Ledger, ModelLedger, ObligationLine, Recorded
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
+from tlaverify.kernel.words import plural
 
 MAX_NAMED: Final = 6
 
@@ -349,5 +350,4 @@ def _group_changes(what: str, names: Iterable[str]) -> Iterator[Change]:
     affected = list(names)
     if affected:
         first = ", ".join(affected[:3]) + (" ..." if len(affected) > 3 else "")
-        count = f"{len(affected)} obligation{'s' if len(affected) > 1 else ''}"
-        yield Change("", affected[0], f"{count} {what}: {first}")
+        yield Change("", affected[0], f"{plural(len(affected), 'obligation')} {what}: {first}")

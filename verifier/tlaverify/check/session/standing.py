@@ -58,10 +58,8 @@ class Standing:
         self._citations.add(outline, obligations, module.meanings)
         self._states[str(module.path), theorem] = state
 
-    def _state_of(self, stated: Stated | None) -> str:
-        """The state of a theorem or step; empty for library facts and for assumptions of the proof."""
-        if stated is None:
-            return ""
+    def _state_of(self, stated: Stated) -> str:
+        """The state of a theorem or step; empty if it is proved."""
         key = str(stated.module.path), stated.outline.id
         if key not in self._states:
             self._states[key] = self._proved(stated.module, stated.outline, stated.obligations)

@@ -44,6 +44,15 @@ def covers(step: str, item: str) -> bool:
     return item.startswith(step) and (len(item) == len(step) or item[len(step)] in "!/")
 
 
+def list_enclosing(step: str, theorem: str) -> Iterator[str]:
+    """The step, its enclosing steps, and its theorem, from the inside out."""
+    while covers(theorem, step):
+        yield step
+        if step == theorem:
+            return
+        step = step.rpartition("!")[0]
+
+
 class StepFigures(Struct, frozen=True):
     """The combined result of a step and everything below it.
 
@@ -104,18 +113,10 @@ class TheoremRun(Struct, frozen=True, dict=True):
         """The combined results of the theorem and of each checked step, by id."""
         by_step: dict[str, list[Result]] = {}
         for result in self.results:
-            for name in self._around(result.step):
+            for name in list_enclosing(result.step, self.outline.id):
                 by_step.setdefault(name, []).append(result)
-        cut = {name for step in self.left_out for name in self._around(step)}
+        cut = {name for step in self.left_out for name in list_enclosing(step, self.outline.id)}
         return {name: _figures(results, name in cut) for name, results in by_step.items()}
-
-    def _around(self, step: str) -> Iterator[str]:
-        """The step, its enclosing steps, and the theorem, from the inside out."""
-        while covers(self.outline.id, step):
-            yield step
-            if step == self.outline.id:
-                return
-            step = step.rpartition("!")[0]
 
 
 def _figures(results: list[Result], partial: bool) -> StepFigures:

@@ -29,8 +29,7 @@ from tlaverify.explain.vacuity.contradiction import context_of_assumptions
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.identity import identity_of
-from tlaverify.kernel.mentions import reached
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Num, Symbol, Term, builtin, conjunction, negation, ref
@@ -105,7 +104,7 @@ def _find_example(claim: TheoremClaim) -> SearchOutcome:
     outcome = falsify_claim(claim, _STEPS, _ATOMS)
     if outcome.counterexample or outcome.possible:
         return outcome
-    terms = [term for whole in reached(claim.premises, claim.definitions) for term in subterms(whole)]
+    terms = list(reached_subterms(claim.premises, claim.definitions))
     if not any(isinstance(term, Apply) and term.op.name == "Cardinality" for term in terms):
         return outcome
     largest = max((t.value for t in terms if isinstance(t, Num) and t.value < _MAX_ATOMS), default=0)
