@@ -257,6 +257,12 @@ def run_command(command: Callable[[Sequence[str], Any], int], selectors: Sequenc
     return command(tuple(selectors), flags)
 
 
+def require_format(formats: Sequence[str], chosen: str) -> None:
+    """Raise UsageProblem for a format that the command does not support."""
+    if chosen not in formats:
+        raise UsageProblem(f"this command cannot print {chosen}", f"formats: {', '.join(formats)}")
+
+
 def _refuse_idle_flags(flags: Flags) -> None:
     for flag in fields(flags):
         if flag.name in flags.UNLISTED and getattr(flags, flag.name) not in (None, False):

@@ -10,8 +10,7 @@ from typing import TYPE_CHECKING
 
 from tlaverify.check.session.exits import Exit, exit_code, first_of
 from tlaverify.check.session.usage import UsageProblem
-from tlaverify.frontends.cli.flags import ProofFlags, option
-from tlaverify.frontends.cli.ledger.flags import require_format
+from tlaverify.frontends.cli.flags import ProofFlags, option, require_format
 from tlaverify.frontends.cli.output.reply import asked_for, reply
 from tlaverify.kernel.structs import replace
 

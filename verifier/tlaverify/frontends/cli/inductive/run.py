@@ -13,6 +13,7 @@ from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.module_files import check_module_name
 from tlaverify.check.session.usage import UsageProblem, usage_problems
 from tlaverify.frontends.cli.config import Settings, find_configuration, read_settings
+from tlaverify.frontends.cli.flags import require_format
 from tlaverify.frontends.cli.output.console import Console, make_console
 from tlaverify.frontends.cli.output.reply import reply
 from tlaverify.frontends.cli.signals import final_exit, reporting
@@ -115,10 +116,7 @@ def _checked_files(
         raise UsageProblem(f"{file}: no such file")
     if flags.fixed_constants and target is not None:
         raise UsageProblem("--fixed-constants gives no proof to write", "leave it out, or leave out --write")
-    if settings.output_format not in ("text", "json"):
-        raise UsageProblem(
-            f"verify inductive has no output format {settings.output_format}", "use text or json"
-        )
+    require_format(("text", "json"), settings.output_format)
     for report in flags.reports or ():
         if report.suffix.lower() not in _REPORTS:
             raise UsageProblem(

@@ -6,7 +6,8 @@ from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.session.exits import Exit
-from tlaverify.frontends.cli.ledger.flags import CheckFlags, LedgerFlags, gate_settings, require_format
+from tlaverify.frontends.cli.flags import require_format
+from tlaverify.frontends.cli.ledger.flags import CheckFlags, LedgerFlags, gate_settings
 from tlaverify.frontends.cli.output.reply import reply
 from tlaverify.frontends.cli.signals import final_exit, reporting
 from tlaverify.kernel.structs import replace

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -44,12 +43,6 @@ class UpdateFlags(LedgerFlags):
     """The flags of ``update``."""
 
     accept_regressions: bool = switch("Also record lost proofs, removed theorems and new assumptions.")
-
-
-def require_format(formats: Sequence[str], chosen: str) -> None:
-    """Raise UsageProblem for a format that the command does not support."""
-    if chosen not in formats:
-        raise UsageProblem(f"this command cannot print {chosen}", f"formats: {', '.join(formats)}")
 
 
 def gate_settings(flags: LedgerFlags) -> Settings:

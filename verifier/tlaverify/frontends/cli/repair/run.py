@@ -28,6 +28,7 @@ from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.check.run import caches_of
 from tlaverify.frontends.cli.config import Settings, read_settings
 from tlaverify.frontends.cli.diagnoses import list_diagnoses
+from tlaverify.frontends.cli.flags import require_format
 from tlaverify.frontends.cli.output.console import Console, make_console
 from tlaverify.frontends.cli.output.reply import asked_for, reply
 from tlaverify.frontends.cli.solver_options import options_of
@@ -52,8 +53,7 @@ _THEOREM: Final = re.compile(r"\b(?:THEOREM|LEMMA|PROPOSITION|COROLLARY)\b")
 def repair_paths(selectors: Sequence[str], flags: RepairFlags) -> int:
     """Repair the selected modules and those that extend them.  Raises UsageProblem."""
     settings = read_settings(flags.settings())
-    if settings.output_format not in ("text", "json"):
-        raise UsageProblem("verify repair prints only text or json")
+    require_format(("text", "json"), settings.output_format)
     if bad := [pair for pair in flags.rename or () if not re.fullmatch(r"\w+=\w+", pair)]:
         raise UsageProblem(f"--rename {bad[0]}: expected two names", "--rename OLD=NEW")
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)
