@@ -14,7 +14,7 @@ from tlaverify.induction.problem.finiteness import IS_FINITE, find_cardinality, 
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.binders import forall, fresh, instantiate
 from tlaverify.kernel.mentions import symbols_in, variables_in
-from tlaverify.kernel.rewrite import beta, expand_call, replace_terms
+from tlaverify.kernel.rewrite import beta, expand_call, replace_terms, subterms
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -81,6 +81,8 @@ def _prove_by_extremum(
     are_numbers = rf"{t} # {{}} /\ \A {i} \in {t} : {write(beta(order[0], (each,)))} \in Int"
     is_witness, has_witness = (replace_terms(choice.accepts(e), named) for e in (best, choice.site.term))
     unfolding = (writer.names["Facts"], *(writer.list_definitions([choice.site.term]) or helpers))
+    if choice.candidates not in subterms(choice.site.term):  # the operator builds the set in its own body
+        unfolding += (t,)
     return [
         DraftStep("", f"DEFINE {t} == {write(choice.candidates)}"),
         DraftStep("", f"DEFINE {x} == {write(extremum)}"),
