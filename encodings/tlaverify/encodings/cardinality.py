@@ -10,8 +10,8 @@ inside a value, then also for the sets that an equation stores.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import combinations, islice, permutations
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from itertools import combinations, islice, permutations, product
 from typing import Final
 
 from tlaverify.encodings.binder_names import spell_like
@@ -278,14 +278,18 @@ def _size_of_list(elements: tuple[Term, ...], lemmas: Lemmas) -> Fact:
     return fact
 
 
-def _changed_filters(measured: Iterable[Term], statements: Sequence[Term], lemmas: Lemmas) -> Iterator[Fact]:
+def _changed_filters(
+    measured: Collection[Term], statements: Sequence[Term], lemmas: Lemmas
+) -> Iterator[Fact]:
     """Relate the sizes of two sets ``{x \\in S : P(x)}`` that may differ in one element.
 
     Candidates for this element are the index of an EXCEPT, an element added to or removed from a set, and the
     last index of a sequence.
     """
     filters = [s for s in measured if isinstance(s, Bind) and s.binder is Binder.FILTER]
-    if len(filters) < 2:
+    # A filter may also lack just one element of its domain.
+    wholes = [(s, whole) for s in filters if (whole := s.bounds[0].domain) in measured]
+    if len(filters) < 2 and not wholes:
         return
     parts = (t for whole in statements for t in subterms(whole))
     places = dict.fromkeys(e for t in parts for e in _updated_elements(t) if not e.free)
@@ -293,6 +297,8 @@ def _changed_filters(measured: Iterable[Term], statements: Sequence[Term], lemma
         last = dict.fromkeys(t for s in (a, b) for t in _last_of(s.bounds[0].domain))
         for element in (*(last if len(last) > 1 else ()), *places):
             yield lemmas.instance("DifferByOne", a, b, element)
+    for (part, whole), element in product(wholes, places):
+        yield lemmas.instance("DifferByOne", part, whole, element)
 
 
 def _updated_elements(t: Term) -> Iterator[Term]:
