@@ -8,7 +8,7 @@ from functools import cached_property, lru_cache
 
 from tlaverify.kernel.term import Symbol
 from tlaverify.models.evaluate.sorts import Sort, Sorts
-from tlaverify.models.evaluate.values import ORDER, Boolean, Model, Value, boolean
+from tlaverify.models.evaluate.values import ORDER, Boolean, Model, Value, boolean, is_lazy
 from tlaverify.models.states.constants.assumed import AssumedConstraints, Constants
 from tlaverify.models.states.constants.modelled import with_examples
 from tlaverify.models.states.constants.samples import Samples
@@ -136,7 +136,7 @@ class Candidates:
                 yield from self._by_use(symbol, chosen)  # an empty set says nothing about its elements
             if symbol in self._computed:
                 found = self._assumed.value(self._computed[symbol], chosen)
-                if found is not None:
+                if found is not None and not is_lazy(found):  # a table in it may lack the new elements
                     yield found
             yield from self._rotated(symbol, [example, *(self._assumed.among(symbol, chosen) or ())])
             if not isinstance(example, str):
