@@ -7,6 +7,7 @@ from functools import partial
 from typing import Final
 
 from tlaverify.kernel.binders import bind, fresh, instantiate
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import (
     Apply,
@@ -50,6 +51,13 @@ def is_known_finite(sort: Term, system: TransitionSystem) -> bool:
     if is_builtin(whole, "\\cup"):
         return all(is_known_finite(part, system) for part in whole.args)
     return is_builtin_of(whole, ("..", "{}")) or not find_finite_sets(system).isdisjoint((sort, whole))
+
+
+def may_count_processes(system: TransitionSystem) -> bool:
+    """Whether processes in ``1..N`` add to a number.  A bound on it may need the count of those that have."""
+    domains = (bound.domain for action in system.actions for bound in action.parameters if bound.domain)
+    are_numbered = any(is_builtin(unfold_head(domain, system.own), "..") for domain in domains)
+    return are_numbered and any(symbol.name == "+" for symbol in symbols_in(system.next, system.own))
 
 
 def list_finiteness_premises(shown: Term, wanted: Term, finite: Callable[[Term], Term]) -> tuple[Term, ...]:

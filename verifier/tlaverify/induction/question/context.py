@@ -19,7 +19,7 @@ from tlaverify.induction.assumptions.model_assumptions import locate_instantiate
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.problem.additions import IMPLIED, Additions, add_assumptions, open_module
-from tlaverify.induction.problem.finiteness import IS_FINITE
+from tlaverify.induction.problem.finiteness import IS_FINITE, may_count_processes
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import Typing
 from tlaverify.induction.question.goals import SafetyGoal, choose_typing, make_goal, make_problem
@@ -28,7 +28,7 @@ from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Term, builtin, conjunction
+from tlaverify.kernel.term import Apply, Term, builtin, conjunction
 from tlaverify.language.semantics.load import own_folders
 from tlaverify.models.modelcheck.results import CheckKind
 from tlaverify.models.states.problems import NotExplored
@@ -153,8 +153,9 @@ class QuestionContext:
         """The problem for a goal, with these assumptions from the TLC model."""
         from_model = tuple(dict.fromkeys(from_model))  # a second search may propose a switch again
         system, additions = self.open_system(from_model)
-        if IS_FINITE in symbols_in(goal.term) and IS_FINITE not in system.definitions:
-            system, additions = self.open_system(from_model, (goal.term,))
+        may_count = IS_FINITE in symbols_in(goal.term) or may_count_processes(system)
+        if may_count and IS_FINITE not in system.definitions:
+            system, additions = self.open_system(from_model, (Apply(IS_FINITE, (builtin("{}"),)),))
         if self._typing is None:  # all properties share it
             self._typing = choose_typing(system, self.question.typing, additions, partial=True)
         goals = (make_problem(system, g, self._typing) for g in dict.fromkeys((*self._goals, goal)))

@@ -63,7 +63,7 @@ class Conjectures:
 
     def __init__(self, tables: ScopeTables, goals: Sequence[Term]) -> None:
         self._evidence, self._goals, self._paths = tables.evidence, goals, tables.paths.every
-        self._system = tables.evidence[0].instance.system
+        self._tables, self._system = tables, tables.evidence[0].instance.system
         self.shifted: Final = [term for term in tables.written if is_builtin(term, "+")]
         """The numbers of the state, each plus a constant such as a timeout."""
         scopes = dict.fromkeys(path.scope for path in self._paths if len(path.scope) <= _MAX_VARIABLES)
@@ -82,8 +82,9 @@ class Conjectures:
     def variables(self) -> dict[Term, set[Symbol]]:
         """All conjectures, each with the variables that it reads."""
         choices = find_choices((*self._goals, self._system.next), self._system)
+        counts = list(self._tables[()].list_counts())
         found = [*self.laws, *(choice.site.close(choice.has_candidate) for choice in choices)]
-        found += (formula for scope in self._scopes for formula in scope.list_unguarded())
+        found += (formula for scope in self._scopes for formula in scope.list_unguarded(counts))
         found += (formula for goal in self._goals for formula in self._widen_labels(goal))
         found += (formula for scope in self._scopes for formula in scope.list_guarded())
         return {formula: set(variables_in(formula, self._system.definitions)) for formula in found}
@@ -174,16 +175,17 @@ class _ScopeConjectures:
         shares = (builtin("IF", t, n, Num(0)) for t in filter(table.find_true_rows, tests) for n in amounts)
         return [share for share in shares if table.is_total(share)][:_MAX_OPERANDS]
 
-    def list_unguarded(self) -> Iterator[Term]:
+    def list_unguarded(self, counts: Sequence[Term]) -> Iterator[Term]:
+        """``counts`` are the sizes of sets without bound variables."""
         table = self._table
         for atom in self._atoms:
             if atom.rows == table.every and table.is_own(atom.formula):
                 yield close(table.scope, atom.formula)
         yield from self._list_unique_keys()
+        counters = [n for n in self._counters if table.is_total(n) and table.is_own(n)][:_MAX_OPERANDS]
         if not table.scope:
-            counters = list(filter(table.is_total, self._counters))[:_MAX_OPERANDS]
             yield from self._list_leads(counters)
-            yield from self._list_counted_bounds(counters)
+        yield from self._list_counted_bounds(counters, counts)
 
     def _list_leads(self, counters: Sequence[Term]) -> Iterator[Term]:
         """``version <= updates + 30``: one counter never grows faster than another."""
@@ -194,11 +196,11 @@ class _ScopeConjectures:
             if self._compare("<=", slow, limit)[0] == self._table.every:
                 yield builtin("<=", slow, limit)
 
-    def _list_counted_bounds(self, counters: Sequence[Term]) -> Iterator[Term]:
-        """A counter to which each process adds at most once stays below the number of those that have."""
-        for counter, count in product(counters, self._table.list_counts()):
+    def _list_counted_bounds(self, counters: Sequence[Term], counts: Sequence[Term]) -> Iterator[Term]:
+        """If each process adds at most once, a counter and its copies stay below the number that have."""
+        for counter, count in product(counters, counts):
             if self._compare("<=", counter, count)[0] == self._table.every:
-                yield builtin("<=", counter, count)
+                yield close(self._table.scope, builtin("<=", counter, count))
 
     def list_guarded(self) -> Iterator[Term]:
         table = self._table
