@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from functools import cached_property, partial
 from typing import Final, TypeAlias
 
@@ -18,6 +19,8 @@ from tlaverify.check.proofs.draft import Draft
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.prove import Prover
+from tlaverify.explain.counterexample.finite_search import Counterexample, find_counterexample
+from tlaverify.explain.refute import QUICK
 from tlaverify.induction.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
 from tlaverify.induction.engine.turns import note_progress
 from tlaverify.induction.graph.attempts import (
@@ -77,6 +80,7 @@ class CellProver(Struct, dict=True):
     with_operators: dict[int, CellPlan] = field(default_factory=dict)
     has_slow_rows: bool = False
     _facts: dict[ModuleUnit, bool] = field(default_factory=dict)
+    _searched: set[CellProof] = field(default_factory=set)
 
     @cached_property
     def operators(self) -> OperatorTheorems:
@@ -109,6 +113,18 @@ class CellProver(Struct, dict=True):
 
     def find_failure(self, builder: CellBuilder, key: CellKey, plan: CellPlan) -> CellFailure | None:
         return self.failures.get((builder.build_cell(key, plan), plan.effort))
+
+    def refute_cell(self, builder: CellBuilder, key: CellKey) -> Counterexample | None:
+        """A counterexample with any small constants that the assumptions allow.  Each cell is tried once."""
+        plan = replace(builder.graph.plans[key], assumptions=frozenset(builder.scope.optional), draft=None)
+        if (cell := builder.build_cell(key, plan)) in self._searched:
+            return None
+        self._searched.add(cell)
+        with suppress(DiagnosticError):
+            lemmas = _build_cells(builder, {key: plan})
+            for obligation in self.trials.elaborate_cells(builder.graph, builder.outline, lemmas)[key][:1]:
+                return find_counterexample(obligation, QUICK)
+        return None
 
     def search_plans(self, builder: CellBuilder, key: CellKey, prove_steps: StepSearch) -> Iterator[CellPlan]:
         """Let a search find a proof for a cell that has failed.  It sees no other cell, so it cites none."""

@@ -28,15 +28,16 @@ WALK_SHARE: Final = 0.3
 class Mine:
     """What the searches for all goals of a system share.
 
-    goals    the properties of the model.
-    written  candidates from the user: hints, the other invariants, and the module's predicates.
+    evidence  the walks in several instances.  A failed proof may add another.
+    goals     the properties of the model.
+    written   candidates from the user: hints, the other invariants, and the module's predicates.
     """
 
     def __init__(self, evidence: Sequence[Walks], goals: Sequence[Term], written: Sequence[Term]) -> None:
-        self.evidence: Final = evidence
+        self.evidence: Final = list(evidence)
         self.system: Final = evidence[0].instance.system
         self.paths: Final = Paths(evidence)
-        self.splicer: Final = Splicer(evidence, list_numerals(goals, self.system))
+        self.splicer: Final = Splicer(self.evidence, list_numerals(goals, self.system))
         self._goals, self._written = goals, written
         self._find_counterexample = cache(Walks.find_counterexample)  # the same candidates come up again
 

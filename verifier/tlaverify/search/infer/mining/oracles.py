@@ -72,14 +72,15 @@ class CircuitOracle:
 
     def __init__(self, mine: Mine, types: Mapping[Symbol, Term]) -> None:
         self._mine, self.types = mine, types
-        self._unused = list(mine.evidence)
+        self._used = 0
         self.circuits: Final[list[_Circuit]] = []
 
     def add_instance(self) -> bool:
         """Also decide the rows for other constants.  Returns False if none are left."""
-        if not self._unused:
+        if self._used == len(self._mine.evidence):
             return False
-        walks, size = self._unused.pop(0), 3 if self.circuits else 2
+        walks, size = self._mine.evidence[self._used], 3 if self.circuits else 2
+        self._used += 1
         system, fixed = walks.instance.system, FixedSystem.for_guesses(walks.instance, _MEMORY)
         steps = StepSolver(fixed, Precision.INTEGERS, replace(_LIMITS, length=size), is_brief=True)
         steps.grounder.work.apart = True

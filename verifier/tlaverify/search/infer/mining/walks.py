@@ -9,6 +9,7 @@ from itertools import cycle, product
 from typing import Final
 
 from tlaverify.check.session.prove import Prover
+from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.induction.engine.turns import BudgetSpent, get_seconds_spent, limit_seconds
 from tlaverify.induction.evidence.instances import is_flat, make_instance, resize_instance
 from tlaverify.induction.finite.problem import FixedSystem
@@ -72,11 +73,12 @@ def walk_corner_cases(problem: Problem) -> Iterator[Walks]:
         elif isinstance(value, int):
             for small in range(min(value - 1, 1), -2, -1):  # the assumptions usually exclude 0 and -1
                 yield from _walk_changed_model(problem, {constant: small})
-        elif isinstance(value, frozenset) and len(value) > 1 and is_flat(value):
+        elif isinstance(value, frozenset) and value and is_flat(value):
             least, *others = ORDER.sorted(value)  # a set of numbers often needs its 0 or 1
-            yield from _walk_changed_model(
-                problem, {constant: frozenset(others if isinstance(least, int) else [least])}
-            )
+            fewer = frozenset(others if isinstance(least, int) else [least])
+            for smaller in dict.fromkeys([fewer, frozenset[Value]()]):
+                if smaller != value:
+                    yield from _walk_changed_model(problem, {constant: smaller})
 
 
 def walk_uneven_instances(problem: Problem) -> Iterator[Walks]:
@@ -103,6 +105,17 @@ def _walk_changed_model(problem: Problem, changes: Mapping[Symbol, Value]) -> It
         walks = Walks(_make_allowed_instance(problem, {**problem.model.constants, **changes}))
         walks.walk(WALK_STATES, BRIEF_SHARE * WALK_SECONDS)
         yield walks
+
+
+def walk_like(problem: Problem, counterexample: Counterexample) -> Iterator[Walks]:
+    """Short walks with the constants of a counterexample to a cell, if they reach a state."""
+    given = {c: value for c, value in counterexample.constants.items() if c in problem.system.constants}
+    with suppress(*FAILURES):
+        constants = small_instances(problem.system, 2, given, explores=False)[0].constants
+        walks = Walks(_make_allowed_instance(problem, constants))
+        walks.walk(WALK_STATES, BRIEF_SHARE * WALK_SECONDS)
+        if walks.states:
+            yield walks
 
 
 def _make_allowed_instance(problem: Problem, constants: Mapping[Symbol, Value]) -> Instance:

@@ -239,6 +239,10 @@ def _propose(
     if _fails_in_further_instance(search, support):
         run.holding = earlier
         return None
+    if run.add_refuting_instance(feedback, search.mine):
+        run.holding = earlier
+        search.oracle.add_instance()
+        return None
     return rejected
 
 

@@ -236,6 +236,7 @@ class _Revision:
         target = feedback.rejected[-1] if feedback.rejected else goal
         # The cheap remedies come together, because each further failure ends the turn.
         has_changed, self._depth = self._depth is not Depth.PATIENT, Depth.PATIENT
+        has_changed |= self._run.add_refuting_instance(feedback, self._mine)
         # Without a failed cell, a QED step or an auxiliary theorem is open.  No lemma helps, as for Init.
         if feedback.failed is not None and feedback.failed.column != INIT:
             self._postponed.clear()

@@ -38,9 +38,10 @@ from tlaverify.search.infer.learn.written import list_written_predicates
 from tlaverify.search.infer.mining.mine import WALK_SHARE, Mine
 from tlaverify.search.infer.mining.oracles import CircuitOracle, SplicingOracle
 from tlaverify.search.infer.mining.support import SupportSearch
+from tlaverify.search.infer.mining.walks import walk_like
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
 from tlaverify.search.invariance.proof import GraphView
-from tlaverify.search.invariance.proposal import Proposal
+from tlaverify.search.invariance.proposal import Feedback, Proposal
 from tlaverify.search.invariance.types import SharedTypes
 
 LEARNER: Final = "general"
@@ -249,6 +250,22 @@ class InferenceRun(Struct, dict=True):
         if name not in self.shared.walks:
             self.shared.walks[name] = []
             self.shared.walks[name] += walk(self)
+
+    def add_refuting_instance(self, feedback: Feedback, mine: Mine) -> bool:
+        """Add to the evidence the constants for which the failed cell is false; False if none are new.
+
+        Lemmas may suffice by an accident of all instances, such as a null value above every other number.
+        Raises Violated.
+        """
+        proof = feedback.proof
+        found = feedback.failed and proof.prover.refute_cell(proof, feedback.failed)
+        walks = next(walk_like(self.problem, found), None) if found else None
+        if walks is None or any(walks.instance.constants == w.instance.constants for w in mine.evidence):
+            return False
+        mine.evidence.append(walks)
+        self.shared.walks.setdefault("failed cells", []).append(walks)
+        self.check_walks()
+        return True
 
     def check_walks(self) -> None:
         """Raise Violated if the goal is false in a state that any goal's walks have reached since."""
