@@ -10,7 +10,7 @@ from typing import Final
 
 from tlaverify.check.session.prove import Prover
 from tlaverify.explain.counterexample.finite_search import Counterexample
-from tlaverify.induction.engine.turns import BudgetSpent, get_seconds_spent, limit_seconds
+from tlaverify.induction.engine.turns import get_seconds_spent
 from tlaverify.induction.evidence.instances import is_flat, make_instance, resize_instance
 from tlaverify.induction.finite.problem import FixedSystem
 from tlaverify.induction.finite.unroll import ShortestViolation, UnrollTask, unroll
@@ -177,13 +177,15 @@ def walk_to_numerals(problem: Problem, budget: float) -> Iterator[Walks]:
     numerals = [numeral for numeral in list_numerals(texts, system) if numeral in _NUMERALS]
     if not numerals:
         return
-    # This limit ends only the walks.  If the whole budget is spent, the next pause says so again.
-    with suppress(BudgetSpent, *FAILURES), limit_seconds(budget * _NUMERAL_SECONDS):
+    end = get_seconds_spent() + budget * _NUMERAL_SECONDS
+    with suppress(*FAILURES):
         small = small_instances(system, 2)[0].constants
         numbers = [constant for constant, value in small.items() if isinstance(value, int)]
         # One at a time comes first, because another number may be that of the processes.
         groups = dict.fromkeys([*((constant,) for constant in numbers), tuple(numbers)] if numbers else [])
         for numeral, group, beyond in product(numerals, groups, (0, 1)):
+            if get_seconds_spent() > end:
+                return
             if numeral ** _count_dimensions(system, group) >= _NUMERALS.stop:
                 continue  # no budget can interrupt the building of a single value
             with suppress(*FAILURES):
