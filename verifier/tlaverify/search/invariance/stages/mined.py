@@ -192,6 +192,10 @@ class _Revision:
         self._search = SupportSearch(mine, run.shared.splicing, self._list_extra)
         self._depth = Depth.BRIEF
         unseen = [*_list_witnesses(run.problem, mine), *list_finite_sets(run.problem, mine)]
+        # A choice that cannot influence the goal would only add rows, and these may be false.
+        causes = mine.splicer.find_causes(goal, mine.splicer.list_actions_on(goal))
+        read = get_dependencies(mine.system).reach(causes)
+        unseen = [claim for claim in unseen if read.issuperset(variables_in(claim, mine.system.definitions))]
         self._extra = {goal: [*mine.list_stronger_forms(goal), *unseen]}
         self._postponed = {
             variable
