@@ -105,6 +105,11 @@ def test_a_failed_cell_gives_the_constants_of_a_violation(tmp_path: Path, capsys
     assert "Inv is false in a reachable state" in capsys.readouterr().out
 
 
+def test_a_module_may_have_its_own_cardinality(tmp_path: Path) -> None:
+    text = TURNSTILE.replace("total <= N", "0 <= total").replace("total", "Cardinality")
+    assert infer(tmp_path, text, "N = 2") == 0
+
+
 def test_a_computed_constant_may_have_no_value_for_other_sizes(tmp_path: Path) -> None:
     text = r"""EXTENDS TLC
 CONSTANTS Key, Held, k1, k2

@@ -57,7 +57,8 @@ def may_count_processes(system: TransitionSystem) -> bool:
     """Whether processes in ``1..N`` add to a number.  A bound on it may need the count of those that have."""
     domains = (bound.domain for action in system.actions for bound in action.parameters if bound.domain)
     are_numbered = any(is_builtin(unfold_head(domain, system.own), "..") for domain in domains)
-    return are_numbered and any(symbol.name == "+" for symbol in symbols_in(system.next, system.own))
+    adds = any(symbol.name == "+" for symbol in symbols_in(system.next, system.own))
+    return are_numbered and adds and find_cardinality(system) is not None
 
 
 def list_finiteness_premises(shown: Term, wanted: Term, finite: Callable[[Term], Term]) -> tuple[Term, ...]:
