@@ -165,6 +165,19 @@ def test_only_the_digests_make_a_theorem_generated() -> None:
     assert set(read_roles().values()) == {""}
 
 
+@pytest.mark.parametrize("command", ["infer", "inductive"])
+def test_lemmas_stay_auxiliary_if_the_theorem_of_their_property_is_edited(command: str) -> None:
+    Path("P.tla").unlink()
+    lemma = ["--lemma", "Extra == TRUE"] if command == "inductive" else []
+    words = [command, "C.tla", *lemma, "--write", "CProof.tla"]
+    assert run(words) == 0
+    before = read_roles()
+    write("CProof.tla", read("CProof.tla").replace("[]Bounded\n", "[]Bounded \\* reviewed\n"))
+    assert read_roles() == {**before, "BoundedHolds": ""}
+    assert run(words) == 0
+    assert "reviewed" in read("CProof.tla")
+
+
 def test_a_property_is_not_lost_after_its_proof_was_edited() -> None:
     write("C.cfg", MODEL.format("TypeOK Bounded"))
     assert run(["infer", "C.tla", "--write"]) == 0

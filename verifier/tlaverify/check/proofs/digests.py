@@ -13,6 +13,7 @@ from typing import Final
 
 from msgspec import Struct
 
+from tlaverify.check.proofs.recipe import read_digests
 from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import nodes
@@ -40,10 +41,15 @@ class GeneratedTheorems(Struct, frozen=True):
 def find_generated(module: ast.Module, text: str) -> GeneratedTheorems:
     """The theorems whose lines have a listed digest.  A lemma without a proof is left to the user."""
     digests, lines = read_listed_digests(text), text.split("\n")
-    proved = (unit for unit in module.units if isinstance(unit, ast.Theorem) and unit.proof is not None)
-    return collect_generated(
-        t for t in proved if digest_part("\n".join(lines[t.span.line - 1 : t.span.end_line])) in digests
-    )
+    proved = [unit for unit in module.units if isinstance(unit, ast.Theorem) and unit.proof is not None]
+    own = [t for t in proved if digest_part("\n".join(lines[t.span.line - 1 : t.span.end_line])) in digests]
+    # An edit makes the theorem of a check the user's, but what it cites still only serves it.
+    # Other citations by the user must not count, or a check could pass for a lemma.
+    checks = {f"{name}Holds" for name, _ in read_digests(text)}
+    serving = collect_generated([*own, *(t for t in proved if t.name in checks)]).cited
+    lemmas = {t.name for t in own if t.name and t.keyword == "LEMMA"}
+    serving |= lemmas & collect_generated(proved).cited
+    return GeneratedTheorems(collect_generated(own).names, serving)
 
 
 def collect_generated(theorems: Iterable[ast.Theorem]) -> GeneratedTheorems:

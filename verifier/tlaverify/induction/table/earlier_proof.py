@@ -80,7 +80,7 @@ def list_properties(text: str) -> dict[str, str]:
 
     The user's are among them, because the theorem of a property is the user's once its proof is edited.
     """
-    module = text.partition("\n====")[0]
+    module = re.sub(r" *\\\*.*", "", text.partition("\n====")[0])  # a comment is no part of a statement
     cited = find_generated(ModuleEditor(text).tree, text).cited
     return {name: " ".join(stated.split()) for name, stated in _THEOREM.findall(module) if name not in cited}
 
