@@ -257,8 +257,10 @@ class InferenceRun(Struct, dict=True):
         Lemmas may suffice by an accident of all instances, such as a null value above every other number.
         Raises Violated.
         """
-        proof = feedback.proof
-        found = feedback.failed and proof.prover.refute_cell(proof, feedback.failed)
+        proof, failed = feedback.proof, feedback.failed
+        if failed is None or failed.conjunct == proof.types.name:  # weaker types are the cheaper remedy
+            return False
+        found = proof.prover.refute_cell(proof, failed)
         walks = next(walk_like(self.problem, found), None) if found else None
         if walks is None or any(walks.instance.constants == w.instance.constants for w in mine.evidence):
             return False
