@@ -178,6 +178,17 @@ def test_lemmas_stay_auxiliary_if_the_theorem_of_their_property_is_edited(comman
     assert "reviewed" in read("CProof.tla")
 
 
+def test_a_check_does_not_become_a_lemma_if_an_edited_check_cites_it() -> None:
+    Path("P.tla").unlink()
+    write("C.cfg", MODEL.format("TypeOK Bounded"))
+    assert run(["infer", "C.tla", "--write"]) == 0
+    before, last = read("CProof.tla").rsplit("THEOREM", 1)
+    (earlier,) = (name for name in ("TypeOKHolds", "BoundedHolds") if name in before)
+    write("CProof.tla", f"{before}THEOREM{last.replace(', PTL', f', {earlier}, PTL', 1)}")
+    roles = read_roles()
+    assert roles[earlier] == "generated" and "" in roles.values()
+
+
 def test_a_property_is_not_lost_after_its_proof_was_edited() -> None:
     write("C.cfg", MODEL.format("TypeOK Bounded"))
     assert run(["infer", "C.tla", "--write"]) == 0

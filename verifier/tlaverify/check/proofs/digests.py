@@ -46,10 +46,11 @@ def find_generated(module: ast.Module, text: str) -> GeneratedTheorems:
     # An edit makes the theorem of a check the user's, but what it cites still only serves it.
     # Other citations by the user must not count, or a check could pass for a lemma.
     checks = {f"{name}Holds" for name, _ in read_digests(text)}
-    serving = collect_generated([*own, *(t for t in proved if t.name in checks)]).cited
+    serving = collect_generated(t for t in proved if t.name in checks).cited - checks
     lemmas = {t.name for t in own if t.name and t.keyword == "LEMMA"}
     serving |= lemmas & collect_generated(proved).cited
-    return GeneratedTheorems(collect_generated(own).names, serving)
+    generated = collect_generated(own)
+    return GeneratedTheorems(generated.names, generated.cited | serving)
 
 
 def collect_generated(theorems: Iterable[ast.Theorem]) -> GeneratedTheorems:
