@@ -83,4 +83,19 @@ THEOREM Crd24 == ASSUME NEW old \in SUBSET S, NEW new, NEW out \in SUBSET S, NEW
     Cardinality(in) <= Cardinality(out), new = ((old \ out) \cup {x \in in : x \notin T}) \ {a}
   PROVE Cardinality(new) <= Cardinality(old)
 BY SFinite
+\* a filtered set and its domain: the last element may be the changed one
+THEOREM CrdDomain1 ==
+  ASSUME NEW f \in [S -> BOOLEAN], NEW e \in S, Cardinality({x \in S : f[x]}) < Cardinality(S)
+  PROVE  \E x \in S : ~[f EXCEPT ![e] = TRUE][x]
+BY SFinite
+\* S may be infinite, so its size says nothing
+THEOREM CrdDomain2 ==
+  ASSUME NEW f \in [S -> BOOLEAN], NEW e \in S, Cardinality({x \in S : f[x]}) < Cardinality(S) - 1
+  PROVE  \E x \in S : ~[f EXCEPT ![e] = TRUE][x]
+OBVIOUS
+\* they may differ in more than the changed element
+THEOREM CrdDomain3 ==
+  ASSUME NEW f \in [S -> BOOLEAN], NEW e \in S, [f EXCEPT ![e] = TRUE][e]
+  PROVE  Cardinality(S) <= Cardinality({x \in S : f[x]}) + 1
+BY SFinite
 ====
