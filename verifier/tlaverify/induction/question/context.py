@@ -153,8 +153,10 @@ class QuestionContext:
         """The problem for a goal, with these assumptions from the TLC model."""
         from_model = tuple(dict.fromkeys(from_model))  # a second search may propose a switch again
         system, additions = self.open_system(from_model)
-        may_count = IS_FINITE in symbols_in(goal.term) or may_count_processes(system)
-        if may_count and IS_FINITE not in system.definitions:
+        if IS_FINITE in symbols_in(goal.term) and IS_FINITE not in system.definitions:
+            system, additions = self.open_system(from_model, (goal.term,))
+        elif may_count_processes(system) and IS_FINITE not in system.definitions:
+            # Any formula of FiniteSets brings Cardinality into scope.  All goals use the same one.
             system, additions = self.open_system(from_model, (Apply(IS_FINITE, (builtin("{}"),)),))
         if self._typing is None:  # all properties share it
             self._typing = choose_typing(system, self.question.typing, additions, partial=True)
