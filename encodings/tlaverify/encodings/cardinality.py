@@ -19,7 +19,7 @@ from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import bind, instantiate, lambda_, open_bind
 from tlaverify.kernel.operators import SET_OPERATIONS
-from tlaverify.kernel.rewrite import children, subterms
+from tlaverify.kernel.rewrite import children, map_children, subterms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import (
     Apply,
@@ -129,6 +129,21 @@ def _sizes_by_equations(
             new = h.args[1]
             facts = _size_from_operands(new, finite, lemmas) if _is_small(new) else _size(new, lemmas)
             yield from (rules.rewrite(fact, [equation]) for fact in facts)
+        elif is_builtin(h, "=") and (domain := builtin("DOMAIN", h.args[0])) in sets:
+            new = _simplify_domains(builtin("DOMAIN", h.args[1]))
+            yield from derive_size(new, lemmas)
+            yield lemmas.instance("SizeOfSubset", domain, new)
+            yield lemmas.instance("SizeOfSubset", new, domain)
+
+
+def _simplify_domains(s: Term) -> Term:
+    r"""The set with S in place of ``DOMAIN [x \in S |-> e]``, which is how ``f @@ (k :> v)`` unfolds."""
+    f = s.args[0] if is_builtin(s, "DOMAIN") else None
+    if is_builtin(f, "EXCEPT"):
+        return _simplify_domains(builtin("DOMAIN", f.args[0]))
+    if isinstance(f, Bind) and f.binder is Binder.FUNCTION and len(f.bounds) == 1 and f.bounds[0].domain:
+        return _simplify_domains(f.bounds[0].domain)
+    return map_children(s, _simplify_domains) if _is_combination(s) else s
 
 
 def _size_from_operands(s: Term, finite: Sequence[Term], lemmas: Lemmas) -> Iterator[Fact]:

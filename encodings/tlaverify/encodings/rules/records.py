@@ -5,10 +5,10 @@ from __future__ import annotations
 from tlaverify.encodings import smt
 from tlaverify.encodings.encoder import Encoder, Env, Rule, Unencodable
 from tlaverify.encodings.forms import match
-from tlaverify.encodings.rules.by_form import by_cases
+from tlaverify.encodings.rules.by_form import by_cases, has_parts
 from tlaverify.encodings.smt import FALSE, Expr
 from tlaverify.encodings.types import ANY, RecT, SeqT, Type, combine, flat, merge
-from tlaverify.encodings.values import RecVal, SetVal, TupVal, UVal, Value
+from tlaverify.encodings.values import FunVal, RecVal, SetVal, StrVal, TupVal, UVal, Value
 from tlaverify.kernel.term import Apply, Str
 
 
@@ -41,6 +41,8 @@ def _record_set(enc: Encoder, t: Apply, env: Env) -> Value:
             if tuple(f for f, _ in x.fields) != names:
                 return FALSE
             return smt.conj(enc.member(v, s) for (_, v), (_, s) in zip(x.fields, sets, strict=True))
+        if isinstance(x, FunVal):
+            return has_parts(enc, x, [(StrVal(f), s) for f, s in sets])
         guard, leaves = match(enc, RecT(tuple((f, ANY) for f in names)), x)
         if guard == FALSE:
             return FALSE

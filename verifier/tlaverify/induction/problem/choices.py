@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache
-from typing import Final
 
 from msgspec import Struct
 
@@ -29,9 +28,6 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.models.systems.system import TransitionSystem
-
-_MAX_LIMITS: Final = 2
-"""Each wrong limit costs a failed query."""
 
 
 def choose_extremum(candidates: Term, measure: Lambda, least: bool) -> Bind:
@@ -81,7 +77,7 @@ class ChoiceOperator(Struct, frozen=True):
         """Possible upper bounds of the candidates, from their filters and from the intervals of the types."""
         parts = walk([self.candidates, *types], definitions, lambda _: True, lambda _: True, domains=True)
         limits = (term.args[1] for term, _ in parts if is_builtin_of(term, ("<", "<=", "..")))
-        return list(dict.fromkeys(limit for limit in limits if limit.free <= self.choose.free))[:_MAX_LIMITS]
+        return list(dict.fromkeys(limit for limit in limits if limit.free <= self.choose.free))
 
     def list_orders(self, definitions: Mapping[Symbol, Definition]) -> Iterator[tuple[Lambda, bool]]:
         """The last two arguments of ``choose_extremum``, for each number that the CHOOSE compares."""

@@ -37,9 +37,9 @@ class Typing(Struct, frozen=True):
     r"""A type invariant.
 
     types    a constant set for each typed variable.
-    formula  the conjunction of ``v \in S`` for these variables, and of the facts about frozen variables.
+    formula  the conjunction of ``v \in S`` for these variables, and of the further facts.
     name     the name of its definition in the module; empty if there is none.
-    frozen   formulas about frozen variables, which always hold.
+    facts    further conjuncts: formulas about frozen variables, and that sets are finite.
     missing  the error to raise if a search is needed, because some variables have no type; else None.
     open     whether the types may need lemmas, because the prover did not find them inductive.
     """
@@ -47,7 +47,7 @@ class Typing(Struct, frozen=True):
     types: Mapping[Symbol, Term]
     formula: Term
     name: str = ""
-    frozen: tuple[Term, ...] = ()
+    facts: tuple[Term, ...] = ()
     missing: DiagnosticError | None = None
     open: bool = False
 
@@ -56,15 +56,15 @@ class Typing(Struct, frozen=True):
         r"""The conjunction of ``v \in S`` alone."""
         return make_typing(self.types).formula
 
-    def with_frozen(self, facts: tuple[Term, ...]) -> Typing:
-        """The type invariant together with facts about frozen variables; this formula has no name."""
+    def with_facts(self, facts: tuple[Term, ...]) -> Typing:
+        """The type invariant together with further facts; this formula has no name."""
         if not facts:
             return self
-        known = (*self.frozen, *facts)
-        return replace(self, formula=builtin("/\\", self.formula, *facts), name="", frozen=known)
+        known = (*self.facts, *facts)
+        return replace(self, formula=builtin("/\\", self.formula, *facts), name="", facts=known)
 
     def restrict(self, variables: Container[Symbol]) -> Typing:
-        """The type invariant for these variables only, without facts about frozen variables."""
+        """The type invariant for these variables only, without further facts."""
         return make_typing({v: t for v, t in self.types.items() if v in variables})
 
     def widen(
@@ -81,11 +81,11 @@ class Typing(Struct, frozen=True):
         return self.with_types({v: widen(t, definitions, below, sets) for v, t in self.types.items()})
 
     def with_types(self, types: Mapping[Symbol, Term]) -> Typing:
-        """The type invariant with other types, and with the same facts about frozen variables."""
+        """The type invariant with other types, and with the same further facts."""
         return (
             self
             if types == self.types
-            else replace(make_typing(types).with_frozen(self.frozen), open=self.open)
+            else replace(make_typing(types).with_facts(self.facts), open=self.open)
         )
 
 

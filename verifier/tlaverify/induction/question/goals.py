@@ -74,7 +74,7 @@ def choose_typing(
         if name or not partial:
             raise error
         found = replace(found or Typing({}, builtin("TRUE")), missing=error)
-    return found.with_frozen(list_frozen_facts(system))
+    return found.with_facts(list_frozen_facts(system))
 
 
 def make_goal(module: ModuleInfo, formula: Term) -> SafetyGoal:

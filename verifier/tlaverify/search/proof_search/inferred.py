@@ -88,7 +88,7 @@ class InferredInvariants:
         if self.system is None or self._typing is None:
             return ()
         candidates = TypeCandidates(self.system, self._typing.formula, seen={})
-        return (*chain(*map(candidates.list_formulas, self._typing.types)), *self._typing.frozen)
+        return (*chain(*map(candidates.list_formulas, self._typing.types)), *self._typing.facts)
 
     def offer_types(self, formulas: Sequence[Term]) -> tuple[Term, ...]:
         """The types and domains that a proof of the formulas may assume, if it proves them afterwards."""

@@ -4,16 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from tlaverify.check.proofs.draft import ByProof, DraftStep
 from tlaverify.induction.graph.cells import deduplicate
 from tlaverify.induction.graph.facts.writer import FactWriter, OperatorFacts
 from tlaverify.induction.problem.choices import ChoiceOperator, choose_extremum
-from tlaverify.induction.problem.finiteness import IS_FINITE, find_cardinality, is_known_finite
-from tlaverify.induction.problem.problem import Problem
+from tlaverify.induction.problem.finiteness import IS_FINITE, find_cardinality
 from tlaverify.kernel.binders import forall, fresh, instantiate
-from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.rewrite import beta, expand_call, replace_terms, subterms
 from tlaverify.kernel.term import (
     Apply,
@@ -26,29 +24,36 @@ from tlaverify.kernel.term import (
     Term,
     builtin,
     conjunction,
+    disjunction,
     is_builtin,
     is_builtin_of,
     ref,
 )
 from tlaverify.models.systems.unfold import unfold_head
 
+_MAX_LIMITS: Final = 3
+"""Each limit is a further case for the cells."""
 
-class _Reason(NamedTuple):
-    """Why the set T has an extremum: ``given`` implies the ``step``, which implies the ``conclusion``.
 
-    definitions  those that the step expands; by default, all.
+class _Finiteness(NamedTuple):
+    """If ``given`` is true, then so is each of the ``claims``.  The first is about the candidates.
+
+    definitions  those that lead from one set to the next.
     """
 
-    given: list[Term]
-    step: str
-    conclusion: Term
-    definitions: tuple[str, ...] = ()
+    given: Term
+    claims: list[Term]
+    definitions: tuple[str, ...]
 
 
 def guess_choice_facts(
     writer: FactWriter, choice: ChoiceOperator, holds: Callable[[Term], bool]
 ) -> Iterator[OperatorFacts]:
-    """That the CHOOSE has a witness if it has a candidate, because the least or the greatest one is."""
+    """That the CHOOSE has a witness if it has a candidate, because the least or the greatest one is.
+
+    The candidates must be finite or bounded.  Only a cell knows which follows from its premises, so the
+    theorem has all these conditions as alternatives, and assumes no types.
+    """
     system = writer.problem.system
     for measure, least in choice.list_orders(system.definitions):
         extremum = choose_extremum(choice.candidates, measure, least)
@@ -59,92 +64,95 @@ def guess_choice_facts(
     # Nothing would say that a folded operator of the state keeps its value in a step.
     operator = writer.operator
     folded = operator if operator is not None and operator.level is Level.CONSTANT else None
-    for name in "Txin":
+    for name in "Txn":
         writer.refer(name)
-    for reason in _list_reasons(writer, choice, measure, least, holds):
-        prove = partial(_prove_by_extremum, writer, choice, (measure, least), reason)
-        given = [*reason.given, choice.has_candidate]
+    finiteness = _derive_finiteness(writer, choice, holds) if find_cardinality(system) else None
+    limits = {} if least else _find_limits(writer, choice, measure, holds)
+    conditions = [*limits.values(), *([finiteness.given] if finiteness else [])]
+    if least:
+        conditions.append(_compare_all(choice.candidates, measure, "\\in", builtin("Nat")))
+    if conditions:
+        are_numbers = _compare_all(choice.candidates, measure, "\\in", builtin("Int"))
+        given = [are_numbers, disjunction(conditions), choice.has_candidate]
+        prove = partial(
+            _prove_by_extremum, writer, choice, (measure, least), limits=limits, finiteness=finiteness
+        )
         yield writer.write(given, choice.accepts(choice.site.term), prove, rules={}, folded=folded)
+
+
+def _compare_all(candidates: Term, measure: Lambda, relation: str, other: Term) -> Term:
+    element = fresh("e")
+    return forall([Bound(element, candidates)], builtin(relation, beta(measure, (ref(element),)), other))
+
+
+def _find_limits(
+    writer: FactWriter, choice: ChoiceOperator, measure: Lambda, holds: Callable[[Term], bool]
+) -> dict[Term, Term]:
+    """Terms that no candidate exceeds in the walks, each with the formula that says so."""
+    system, types = writer.problem.system, writer.list_hypotheses([choice.site.term])
+    limits: dict[Term, Term] = {}
+    for limit in (*choice.list_limits(system.definitions, types), *map(ref, system.variables)):
+        is_limit = conjunction(
+            [builtin("\\in", limit, builtin("Int")), _compare_all(choice.candidates, measure, "<=", limit)]
+        )
+        if len(limits) < _MAX_LIMITS and holds(is_limit):
+            limits[limit] = is_limit
+    return limits
 
 
 def _prove_by_extremum(
     writer: FactWriter,
     choice: ChoiceOperator,
     order: tuple[Lambda, bool],
-    reason: _Reason,
     helpers: tuple[str, ...],
+    *,
+    limits: dict[Term, Term],
+    finiteness: _Finiteness | None,
 ) -> list[DraftStep]:
     """The extremum x of the candidates T is a witness.  It needs no law: the encoder knows that it exists."""
-    (candidates, best, each), write = map(writer.refer, "Txi"), writer.print
-    extremum, named = choose_extremum(candidates, *order), {choice.candidates: candidates}
-    t, x, i = map(write, (candidates, best, each))
-    are_numbers = rf"{t} # {{}} /\ \A {i} \in {t} : {write(beta(order[0], (each,)))} \in Int"
+    (candidates, best, bound), write = map(writer.refer, "Txn"), writer.print
+    (measure, least), named = order, {choice.candidates: candidates}
+    extremum = choose_extremum(candidates, *order)
+    t, x, n = map(write, (candidates, best, bound))
+    steps = [DraftStep("", f"DEFINE {t} == {write(choice.candidates)}")]
+    steps.append(DraftStep("", f"DEFINE {x} == {write(extremum)}"))
+
+    reasons = [_compare_all(candidates, measure, "\\in", builtin("Nat"))] if least else []
+    if limits:  # a solver would not find the limit as the witness of a quantifier
+        first: Term = Num(0)
+        for limit, is_limit in reversed(limits.items()):
+            first = builtin("IF", is_limit, limit, first)
+        steps.append(DraftStep("1", rf"PICK {n} \in Int : {n} = {write(first)}", ByProof((), helpers)))
+        reasons.append(_compare_all(candidates, measure, "<=", bound))
+    if finiteness:
+        claim = builtin("=>", finiteness.given, conjunction(finiteness.claims))
+        steps.append(DraftStep("2", write(claim), ByProof((), finiteness.definitions)))
+        reasons.append(Apply(IS_FINITE, (candidates,)))
+    shown = tuple(f"<1>{step.label}" for step in steps if step.label)
+
+    are_numbers = write(_compare_all(candidates, measure, "\\in", builtin("Int")))
     is_witness, has_witness = (replace_terms(choice.accepts(e), named) for e in (best, choice.site.term))
     unfolding = (writer.names["Facts"], *(writer.list_definitions([choice.site.term]) or helpers))
     if choice.candidates not in subterms(choice.site.term):  # the operator builds the set in its own body
         unfolding += (t,)
     return [
-        DraftStep("", f"DEFINE {t} == {write(choice.candidates)}"),
-        DraftStep("", f"DEFINE {x} == {write(extremum)}"),
-        DraftStep("1", reason.step, ByProof((), reason.definitions or helpers)),
-        DraftStep("2", write(reason.conclusion), ByProof(("<1>1",), helpers)),
-        DraftStep("3", are_numbers, ByProof((), helpers)),
+        *steps,
+        DraftStep("3", write(disjunction(reasons)), ByProof(shown, helpers)),
+        DraftStep("4", rf"{t} # {{}} /\ {are_numbers}", ByProof((), helpers)),
         DraftStep("", f"HIDE DEF {t}"),
-        DraftStep("4", rf"{x} \in {t} /\ {write(instantiate(extremum, [best]))}", ByProof(("<1>2", "<1>3"))),
+        DraftStep("5", rf"{x} \in {t} /\ {write(instantiate(extremum, [best]))}", ByProof(("<1>3", "<1>4"))),
         DraftStep("", f"HIDE DEF {x}"),
-        DraftStep("5", write(is_witness), ByProof(("<1>3", "<1>4"), (t, *helpers))),
-        DraftStep("6", write(has_witness), ByProof(("<1>5",), deduplicate(unfolding))),
-        DraftStep("", "QED", ByProof(("<1>6",), (t,))),
+        DraftStep("6", write(is_witness), ByProof(("<1>4", "<1>5"), (t, *helpers))),
+        DraftStep("7", write(has_witness), ByProof(("<1>6",), deduplicate(unfolding))),
+        DraftStep("", "QED", ByProof(("<1>7",), (t,))),
     ]
 
 
-def _list_reasons(
-    writer: FactWriter, choice: ChoiceOperator, measure: Lambda, least: bool, holds: Callable[[Term], bool]
-) -> Iterator[_Reason]:
-    """The reasons whose hypotheses a cell is most likely to have come first."""
-    candidates, element, limit = writer.refer("T"), fresh("e"), writer.refer("n")
-    each, number = [Bound(element, candidates)], beta(measure, (ref(element),))
-    types, system = writer.list_hypotheses([choice.site.term]), writer.problem.system
-    every = [Bound(element, choice.candidates)]
-    are_numbers = forall(every, builtin("\\in", number, builtin("Int")))
-
-    def bound_by(upper: Term, given: list[Term]) -> _Reason:
-        step = f"PICK {writer.print(limit)} \\in Int : {writer.print(builtin('=', limit, upper))}"
-        return _Reason(given, step, forall(each, builtin("<=", number, limit)))
-
-    finite, unknown = _derive_finiteness(writer, choice, are_numbers, holds)
-    has_finite_sets = find_cardinality(system) is not None
-    limits = [bound_by(upper, types) for upper in choice.list_limits(system.definitions, types)]
-    if has_finite_sets and not unknown:
-        yield finite  # it needs no types, so it also serves the proof of the types themselves
-    if not least and choice.list_limits(system.definitions, ()):
-        yield limits.pop(0)
-    if has_finite_sets and unknown and not _has_infinite_types(writer.problem, unknown):
-        given = writer.list_hypotheses(unknown, finite=True)
-        yield finite._replace(given=[*given, are_numbers], definitions=())
-    if least:
-        yield _Reason(types, "TRUE", forall(each, builtin("\\in", number, builtin("Nat"))))
-    else:
-        yield from limits
-        for counter in map(ref, system.variables):
-            given = [builtin("\\in", counter, builtin("Int")), forall(every, builtin("<=", number, counter))]
-            if holds(conjunction(given)):
-                yield bound_by(counter, [*given, are_numbers])
-    if has_finite_sets and unknown:
-        yield finite
-
-
-def _has_infinite_types(problem: Problem, sets: Sequence[Term]) -> bool:
-    read = variables_in(conjunction(sets), problem.system.definitions)
-    types = conjunction([type_ for variable, type_ in problem.typing.types.items() if variable in read])
-    return any(symbol.name in ("Nat", "Int") for symbol in symbols_in(types, problem.system.own))
-
-
 def _derive_finiteness(
-    writer: FactWriter, choice: ChoiceOperator, are_numbers: Term, holds: Callable[[Term], bool]
-) -> tuple[_Reason, list[Term]]:
-    """That the candidates are computed from finite sets.  Also returns those that need a lemma for that."""
-    system, given, unknown = writer.problem.system, [are_numbers], list[Term]()
+    writer: FactWriter, choice: ChoiceOperator, holds: Callable[[Term], bool]
+) -> _Finiteness:
+    """That the candidates are finite if the sets from which they are computed are."""
+    system, given = writer.problem.system, list[Term]()
     sets, claims, names = [choice.candidates], list[Term](), [writer.names["Facts"]]
     for written in sets:  # grows during the iteration
         whole = unfold_head(written, {})
@@ -156,10 +164,7 @@ def _derive_finiteness(
         sets += _list_operands(whole)
         if not _list_operands(whole):
             given += _state_finite(whole, holds)
-            if claims[-1] in given and not is_known_finite(whole, system):
-                unknown.append(whole)
-    is_finite = Apply(IS_FINITE, (writer.refer("T"),))
-    return _Reason(given, writer.print(conjunction(claims)), is_finite, deduplicate(names)), unknown
+    return _Finiteness(conjunction(given), claims, deduplicate(names))
 
 
 def _list_operands(whole: Term) -> Sequence[Term]:

@@ -102,17 +102,16 @@ class FactWriter:
         used = (symbol for term in terms for symbol in symbols_in(term, usable) if symbol in usable)
         return list(dict.fromkeys(name for symbol in used if (name := called(symbol, self._scope_names))))
 
-    def list_hypotheses(self, terms: Sequence[Term], finite: bool = False) -> list[Term]:
-        """The types of the variables and of the constants in the terms.  ``finite`` adds that sets are."""
+    def list_hypotheses(self, terms: Sequence[Term]) -> list[Term]:
+        """The types of the variables and of the constants in the terms."""
         system, types = self.problem.system, self.problem.typing.types
         terms = [*terms, *(bound.domain for bound in self.site.scope if bound.domain)]
         read = variables_in(conjunction(terms), system.definitions)
         found: list[Term] = [builtin("\\in", ref(v), types[v]) for v in read if v in types]
         constants = set(map(ref, symbols_in(conjunction([*terms, *found]), system.definitions)))
         for part in (part for assumed in system.assumed for part in all_conjuncts(assumed, system.own)):
-            if isinstance(part, Apply) and part.args and part.args[0] in constants:
-                is_finite = finite and part.op.name == "IsFiniteSet"
-                found += [part] if is_finite or is_builtin_of(part, ("\\in", "\\subseteq")) else []
+            if is_builtin_of(part, ("\\in", "\\subseteq")) and part.args[0] in constants:
+                found.append(part)
         return list(dict.fromkeys(found))
 
     def write(

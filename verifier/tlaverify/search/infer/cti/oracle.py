@@ -111,7 +111,7 @@ class CtiOracle:
         }
         actions: dict[Term | None, Lit] = {a: g.possible for a, g in self._ground_actions({}).items()}
         actions[None] = self._step.circuit.or_(actions.values())
-        self._step.solver.require(*(-self._step.ground(fact).fails for fact in problem.typing.frozen))
+        self._step.solver.require(*(-self._step.ground(fact).fails for fact in problem.typing.facts))
         self._literals: Final[dict[tuple[int, bool], Lit]] = {}
         self._assume: Final[dict[Lemma, Lit]] = {}
         self._fails: Final[dict[Lemma, Lit]] = {}

@@ -50,6 +50,7 @@ class Path(Struct, eq=False):
     guards  the conditions under which it has a value.
     values  its values in the walks.
     shape   what kind of value it has, whatever the values of its parts are.
+    elements  the set whose size varies: the path itself, or the domain of a partial function.
     """
 
     term: Term
@@ -59,6 +60,7 @@ class Path(Struct, eq=False):
     types: tuple[Term, ...] = ()
     shape: Term | None = None
     parts: list[Path] = field(default_factory=list)
+    elements: Term | None = None
 
     def quantify(self, formula: Term) -> Term:
         """The claim that the formula holds wherever the path has a value."""
@@ -140,7 +142,7 @@ class Paths:
             return path
         inner = Path(term, scope, (*guards, *absent), [])
         if sets:
-            element = self.make_variable("e", term)
+            element, path.elements = self.make_variable("e", term), None if absent else term
             elements = ((n, e) for n, whole in sets for e in ORDER.sorted(whole))
             path.parts = [
                 self._build_path(ref(element.symbol), (*scope, element), inner.guards, elements, depth + 1)
@@ -148,6 +150,7 @@ class Paths:
         else:
             shape, path.parts = self._split_function(inner, tables, depth + 1)
             path.shape = None if shape is None else inner.quantify(shape)
+            path.elements = None if absent else inner.elements
         return path
 
     def _exclude_absent(self, term: Term, others: Sequence[Seen]) -> list[Term] | None:
@@ -194,7 +197,7 @@ class Paths:
             elements = bind(Binder.MAP, (index,), builtin("APPLY", term, ref(index.symbol)))
             shape = builtin("\\in", term, builtin("Seq", elements))
             return shape, [descend(ref(index.symbol), values, index)]
-        key = self.make_variable("k", domain)
+        key, path.elements = self.make_variable("k", domain), domain
         keys = ((n, k) for n, table in tables for k in ORDER.sorted(frozenset(table)))
         own = self._build_path(ref(key.symbol), (*path.scope, key), path.guards, keys, depth)
         return None, [own, descend(ref(key.symbol), values, key)]

@@ -204,7 +204,7 @@ def _prefer_written_types(typing: Typing, mine: Mine) -> Typing:
     }
     if not written:
         return typing
-    return replace(typing, formula=conjunction([*(facts | written).values(), *typing.frozen]), name="")
+    return replace(typing, formula=conjunction([*(facts | written).values(), *typing.facts]), name="")
 
 
 def _propose(

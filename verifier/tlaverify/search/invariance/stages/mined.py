@@ -17,6 +17,7 @@ from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import Typing
+from tlaverify.induction.question.types import TypeFact
 from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Symbol, Term, is_builtin
@@ -159,7 +160,11 @@ def _find_shared_types(run: InferenceRun, mine: Mine, read: set[Symbol]) -> Shar
     usable = (s for s in shared.shapes if read <= s.read and (s.proved or len(s.read) <= len(read) + 2))
     if known := max(usable, key=lambda types: types.proved is not None, default=None):
         return known
-    shared.shapes.append(SharedTypes(read, begin_with_types(mine, read), mine, shared.unproved))
+    choice = begin_with_types(mine, read)
+    for finite in list_finite_sets(run.problem, mine):
+        (variable,) = variables_in(finite, mine.system.definitions)
+        choice.facts += [TypeFact(variable, finite)] if variable in read else []
+    shared.shapes.append(SharedTypes(read, choice, mine, shared.unproved))
     return shared.shapes[-1]
 
 

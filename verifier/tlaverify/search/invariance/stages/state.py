@@ -111,7 +111,7 @@ class SharedState(Struct, dict=True):
             return SynthesisSpace(problem, strategy)
         typing = problem.typing
         goals = (*problem.related, *problem.steps)
-        key = id(strategy), problem.system, tuple(typing.types.items()), typing.frozen, goals
+        key = id(strategy), problem.system, tuple(typing.types.items()), typing.facts, goals
         if key not in self._spaces:
             self._spaces[key] = SynthesisSpace(problem, strategy)
         return self._spaces[key]
@@ -127,9 +127,9 @@ class SharedState(Struct, dict=True):
             types = typing.restrict(read).types
             if not typing.name and (sampled := read_typing(system, types)):  # unread variables hid states
                 types = {**sampled.types, **{v: t for v, t in types.items() if v not in sampled.types}}
-            frozen = tuple(f for f in typing.frozen if read.issuperset(variables_in(f, system.definitions)))
+            facts = tuple(f for f in typing.facts if read.issuperset(variables_in(f, system.definitions)))
             missing = None if read <= types.keys() else typing.missing
-            reduced = typing.restrict(()).with_types(types).with_frozen(frozen)
+            reduced = typing.restrict(()).with_types(types).with_facts(facts)
             self._cones[key] = system, replace(reduced, missing=missing)
         system, reduced = self._cones[key]
         related = tuple(g for g in problem.related if read.issuperset(variables_in(g, system.definitions)))

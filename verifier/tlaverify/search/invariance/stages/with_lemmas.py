@@ -335,11 +335,11 @@ def _make_trial(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal) -
 def _choose_types(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal) -> Typing:
     """Proved types if they suffice.  Of open types, only those on which the invariant depends."""
     typing, system, proved = synthesis.problem.typing, run.problem.system, run.shared.typing
-    if proved and typing.types.items() <= proved.types.items() and set(typing.frozen) <= set(proved.frozen):
+    if proved and typing.types.items() <= proved.types.items() and set(typing.facts) <= set(proved.facts):
         return proved
     if not typing.open:
         return typing
-    stated = conjunction([synthesis.problem.stated, *typing.frozen, *map(state_lemma, graph.lemmas)])
+    stated = conjunction([synthesis.problem.stated, *typing.facts, *map(state_lemma, graph.lemmas)])
     needed = get_dependencies(system).reach(variables_in(stated, system.definitions))
     candidates = TypeCandidates(system, typing.plain, seen={})
     shown = TypeChoice.begin_with(typing.restrict(synthesis.state.types), candidates)

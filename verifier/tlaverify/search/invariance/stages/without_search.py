@@ -9,7 +9,7 @@ from typing import Final
 from tlaverify.induction.assumptions.shapes import list_typed
 from tlaverify.induction.engine.turns import Cost, get_seconds_spent, pause, suspend_checkpoints
 from tlaverify.induction.graph.attempts import Depth
-from tlaverify.induction.graph.cells import INIT, CellKey
+from tlaverify.induction.graph.facts.operators import find_uses
 from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.problem import NotSearched, Problem
 from tlaverify.induction.problem.types import Typing, extract_typing
@@ -25,7 +25,11 @@ from tlaverify.search.invariance.candidates import select_predicates
 from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
 from tlaverify.search.invariance.stages.state import InferenceRun
 from tlaverify.search.invariance.stages.with_lemmas import propose_learned, propose_search
-from tlaverify.search.invariance.stages.without_types import propose_own_types, propose_with_domains
+from tlaverify.search.invariance.stages.without_types import (
+    list_finite_sets,
+    propose_own_types,
+    propose_with_domains,
+)
 
 _TABLE_SECONDS: Final = 1.0
 """Each dropped row costs a new table.  After so many nominal seconds, a circuit finds the others sooner."""
@@ -33,7 +37,7 @@ _TABLE_SECONDS: Final = 1.0
 
 def propose_no_lemmas(run: InferenceRun) -> Proposals[None]:
     """The property with its types alone, which suffices for a third of all properties."""
-    shared = run.shared
+    shared, system = run.shared, run.problem.system
     problem = run.problem = replace(run.problem, typing=shared.typing or run.problem.typing)
     if run.has_costly_goal:
         return
@@ -42,15 +46,35 @@ def propose_no_lemmas(run: InferenceRun) -> Proposals[None]:
     if is_doubted and run.has_cti(None):
         return
     if not run.has_open_types:
-        proof = (yield Proposal(problem, depth=Depth.GLANCE)).proof
-        if proof.loses_types or CellKey(proof.types.name, INIT) in proof.graph.failures:
+        glance = yield Proposal(problem, depth=Depth.GLANCE)
+        if glance.failed and glance.failed.conjunct == glance.proof.types.name:
             shared.open_types.add(problem.typing.formula)
+            if find_uses(system.next, system):
+                yield from _propose_types_for_operators(run)
     if not run.has_open_types or problem.searched == problem.typing.formula:
         return
     if problem.steps:  # an invariant first gets the other sources
         yield from propose_own_types(run)
-    elif not run.is_large and list_typed(problem.system, problem.searched) and (mine := run.find_mine()):
+    elif not run.is_large and list_typed(system, problem.searched) and (mine := run.find_mine()):
         yield from propose_with_domains(run, mine, [], Depth.GLANCE)  # it may have better types than ours
+
+
+def _propose_types_for_operators(run: InferenceRun) -> Proposals[None]:
+    """A CHOOSE or a fold has a value only if its set is bounded or finite, so the types must say that.
+
+    Other sources weaken the types after a failure, which only makes this harder.
+    """
+    mine = run.find_mine()
+    finite = tuple(list_finite_sets(run.problem, mine)) if mine else ()
+    if not (finite or run.is_large):  # only in a large system does a glance lack the facts about operators
+        return
+    problem = replace(run.problem, typing=run.problem.typing.with_facts(finite))
+    with suspend_checkpoints():
+        feedback = yield Proposal(problem, (), Depth.BRIEF, Aim.TABLE, locate=True)
+    if feedback.holds and feedback.result:
+        run.shared.add(feedback.result)
+        run.problem = problem
+        yield Proposal(problem, depth=Depth.GLANCE)
 
 
 def propose_table(run: InferenceRun) -> Proposals[None]:

@@ -90,9 +90,5 @@ def list_finite_sets(problem: Problem, mine: Mine) -> list[Term]:
     sets = [fold.range for _, fold in find_folds(texts, system) if fold.over == "set"]
     sets += (c.source for c in find_choices(texts, system) if not c.list_limits(system.definitions, ()))
     roots = (mine.paths.roots[variable] for variable in variables_in(conjunction(sets), system.definitions))
-    paths = (path for root in roots for path in root.list_descendants() if path.values)
-    return [
-        p.quantify(Apply(IS_FINITE, (p.term,)))
-        for p in paths
-        if all(isinstance(v, frozenset) for _, v in p.values)
-    ]
+    paths = (path for root in roots for path in root.list_descendants())
+    return [path.quantify(Apply(IS_FINITE, (path.elements,))) for path in paths if path.elements]
