@@ -131,13 +131,14 @@ def _sizes_by_equations(
             yield from (rules.rewrite(fact, [equation]) for fact in facts)
         elif is_builtin(h, "=") and (domain := builtin("DOMAIN", h.args[0])) in sets:
             new = _simplify_domains(builtin("DOMAIN", h.args[1]))
-            yield from derive_size(new, lemmas)
-            yield lemmas.instance("SizeOfSubset", domain, new)
-            yield lemmas.instance("SizeOfSubset", new, domain)
+            if _is_small(new):
+                yield from derive_size(new, lemmas)
+                yield lemmas.instance("SizeOfSubset", domain, new)
+                yield lemmas.instance("SizeOfSubset", new, domain)
 
 
 def _simplify_domains(s: Term) -> Term:
-    r"""The set with S in place of ``DOMAIN [x \in S |-> e]``, which is how ``f @@ (k :> v)`` unfolds."""
+    r"""Put S for ``DOMAIN [x \in S |-> e]``, as in ``f @@ g``, and the domain of f for that of an EXCEPT."""
     f = s.args[0] if is_builtin(s, "DOMAIN") else None
     if is_builtin(f, "EXCEPT"):
         return _simplify_domains(builtin("DOMAIN", f.args[0]))

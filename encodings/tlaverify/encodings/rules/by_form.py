@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable
 from functools import partial
 
 from tlaverify.encodings import smt
@@ -176,19 +176,6 @@ def is_function(enc: Encoder, f: Value) -> Expr:
         case RecVal() | TupVal() | SeqVal() | FunVal():
             return TRUE
     return enc.is_fcn_u(enc.to_u(f))
-
-
-def has_parts(enc: Encoder, f: FunVal, parts: Sequence[tuple[Value, Value]]) -> Expr:
-    """Whether the function has exactly these keys, and each of its values is in the set beside the key.
-
-    An EXCEPT of a record or tuple without a form is such a function.  An equation between it and a record
-    would need extensionality.
-    """
-    shape = equal(enc, f.domain, enumeration(enc, tuple(key for key, _ in parts)))
-    if shape == FALSE:
-        return FALSE
-    with enc.assuming(shape):
-        return smt.conj((shape, *(enc.member(apply(enc, f, key), s) for key, s in parts)))
 
 
 def equal(enc: Encoder, a: Value, b: Value) -> Expr:

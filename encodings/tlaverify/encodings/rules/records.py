@@ -5,7 +5,7 @@ from __future__ import annotations
 from tlaverify.encodings import smt
 from tlaverify.encodings.encoder import Encoder, Env, Rule, Unencodable
 from tlaverify.encodings.forms import match
-from tlaverify.encodings.rules.by_form import by_cases, has_parts
+from tlaverify.encodings.rules.by_form import apply, by_cases, enumeration, equal
 from tlaverify.encodings.smt import FALSE, Expr
 from tlaverify.encodings.types import ANY, RecT, SeqT, Type, combine, flat, merge
 from tlaverify.encodings.values import FunVal, RecVal, SetVal, StrVal, TupVal, UVal, Value
@@ -35,6 +35,14 @@ def _record_set(enc: Encoder, t: Apply, env: Env) -> Value:
     sets = [(f, enc.value(t.args[i], env)) for f, i in _fields(t)]
     names = tuple(f for f, _ in sets)
 
+    def has_fields(f: FunVal) -> Expr:
+        """For an EXCEPT of a record without a form.  An equation with a record would need extensionality."""
+        shape = equal(enc, f.domain, enumeration(enc, tuple(map(StrVal, names))))
+        if shape == FALSE:
+            return FALSE
+        with enc.assuming(shape):
+            return smt.conj((shape, *(enc.member(apply(enc, f, StrVal(name)), s) for name, s in sets)))
+
     @by_cases
     def member(x: Value) -> Expr:
         if isinstance(x, RecVal):
@@ -42,7 +50,7 @@ def _record_set(enc: Encoder, t: Apply, env: Env) -> Value:
                 return FALSE
             return smt.conj(enc.member(v, s) for (_, v), (_, s) in zip(x.fields, sets, strict=True))
         if isinstance(x, FunVal):
-            return has_parts(enc, x, [(StrVal(f), s) for f, s in sets])
+            return has_fields(x)
         guard, leaves = match(enc, RecT(tuple((f, ANY) for f in names)), x)
         if guard == FALSE:
             return FALSE

@@ -7,10 +7,10 @@ from collections.abc import Callable
 from tlaverify.encodings import smt
 from tlaverify.encodings.encoder import BindRule, Encoder, Env, Rule
 from tlaverify.encodings.forms import match, type_of
-from tlaverify.encodings.rules.by_form import by_cases, enumeration, equal, has_parts, subset
+from tlaverify.encodings.rules.by_form import by_cases, enumeration, equal, subset
 from tlaverify.encodings.smt import FALSE, TRUE, Expr
 from tlaverify.encodings.types import ANY, AnyT, SetT, TupT, Type, combine, flat, merge
-from tlaverify.encodings.values import BoolVal, FunVal, IntVal, SetVal, TupVal, UVal, Value
+from tlaverify.encodings.values import BoolVal, SetVal, TupVal, UVal, Value
 from tlaverify.kernel.term import Apply, Bind
 
 
@@ -123,8 +123,6 @@ def _product(enc: Encoder, t: Apply, env: Env) -> Value:
             if len(x.items) != len(factors):
                 return FALSE
             return smt.conj(enc.member(v, s) for v, s in zip(x.items, factors, strict=True))
-        if isinstance(x, FunVal):
-            return has_parts(enc, x, [(IntVal(smt.integer(i)), s) for i, s in enumerate(factors, 1)])
         guard, leaves = match(enc, TupT((ANY,) * len(factors)), x)
         if guard == FALSE:
             return FALSE

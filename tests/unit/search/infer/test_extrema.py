@@ -39,8 +39,19 @@ Next == Publish \/ \E U \in SUBSET User, t \in 0..3 : Save(U, t)
 TypeOK == drafts \subseteq [by : User, time : 0..3] /\ last \in 0..3
 Inv == last < 4
 """
+SUMS = r"""VARIABLES sizes, last
+Least(S) == CHOOSE u \in S : \A y \in S \ {u} : u + 1 <= y
+Init == sizes = {1} /\ last = 1
+Add == \E k \in 1..3 : sizes' = sizes \cup {k} /\ UNCHANGED last
+Pick == last' = Least({a + b : a \in sizes, b \in sizes}) /\ UNCHANGED sizes
+Next == Add \/ Pick
+TypeOK == sizes \subseteq 1..3 /\ 1 \in sizes /\ last \in Nat
+Inv == last > 0
+"""
 MODELS = {
+    "a condition that needs types": (SUMS, "a + b", "a - 1"),
     "a growing set": (POSTS, ") + 1", ")"),
+    "a set that never shrinks": (POSTS.replace("Drop \\/ ", ""), ") + 1", ")"),
     "a growing domain": (JOBS, "id |-> NextId", "id |-> last"),
     "an infinite set of bounded numbers": (DRAFTS, "Latest.time", "Latest.time + 1"),
 }

@@ -247,6 +247,7 @@ class _Rounds:
         if not self._builder.can_split(key):
             return [key]
         cases = self._list_cases(key)
+        # The pass for sizes takes seconds to encode all actions of a large system.
         is_slow = prover.has_slow_rows or (
             self._builder.sizes.concern(key.conjunct) and is_large(graph.system)
         )

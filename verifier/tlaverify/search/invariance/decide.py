@@ -71,7 +71,7 @@ def _enter(model: GraphView, proposal: Proposal) -> InvariantProof:
     if proposal.aim is Aim.TYPES:
         return model.propose(_make_types_the_goal(problem, lemmas))
     if proposal.aim is Aim.TABLE:
-        problem = replace(problem, goal=problem.typing.formula, plain=None)
+        problem = replace(problem, goal=problem.typing.formula, plain=None, steps=())
     return model.propose_predicates(problem, lemmas, implied=proposal.aim is Aim.IMPLICATION)
 
 

@@ -176,7 +176,8 @@ def write_proofs(
         console.text(f"{file} is not replaced, because the run was interrupted")
         return None
     if text is None:
-        console.text(f"{file} is not written, because the proofs fail when combined; --property selects one")
+        advice = "raise --budget, or select one with --property"
+        console.text(f"{file} is not written, because the proofs fail when combined; {advice}")
         return None
     earlier = read_proof_file(source_of(file, target.text)) if is_proof_file(target.text) else ProofFile()
     text, moved = earlier.write_after(source_of(file, text))

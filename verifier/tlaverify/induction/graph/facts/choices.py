@@ -52,12 +52,13 @@ def guess_choice_facts(
     """That the CHOOSE has a witness if it has a candidate, because the least or the greatest one is.
 
     The candidates must be finite or bounded.  Only a cell knows which follows from its premises, so the
-    theorem has all these conditions as alternatives, and assumes no types.
+    theorem has all these conditions as alternatives.  The first guess assumes no types.
     """
     system = writer.problem.system
     for measure, least in choice.list_orders(system.definitions):
-        extremum = choose_extremum(choice.candidates, measure, least)
-        if holds(builtin("=>", choice.has_candidate, choice.accepts(extremum))):
+        # The bound variable lets a walk evaluate the extremum once, and not for each element.
+        best = Bound(fresh("best"), builtin("{}", choose_extremum(choice.candidates, measure, least)))
+        if holds(builtin("=>", choice.has_candidate, forall([best], choice.accepts(ref(best.symbol))))):
             break
     else:
         return
@@ -66,18 +67,22 @@ def guess_choice_facts(
     folded = operator if operator is not None and operator.level is Level.CONSTANT else None
     for name in "Txn":
         writer.refer(name)
-    finiteness = _derive_finiteness(writer, choice, holds) if find_cardinality(system) else None
+    finite = _derive_finiteness(writer, choice, holds) if find_cardinality(system) else None
     limits = {} if least else _find_limits(writer, choice, measure, holds)
-    conditions = [*limits.values(), *([finiteness.given] if finiteness else [])]
+    bounded = [*limits.values()]
     if least:
-        conditions.append(_compare_all(choice.candidates, measure, "\\in", builtin("Nat")))
-    if conditions:
-        are_numbers = _compare_all(choice.candidates, measure, "\\in", builtin("Int"))
-        given = [are_numbers, disjunction(conditions), choice.has_candidate]
-        prove = partial(
-            _prove_by_extremum, writer, choice, (measure, least), limits=limits, finiteness=finiteness
-        )
-        yield writer.write(given, choice.accepts(choice.site.term), prove, rules={}, folded=folded)
+        bounded.append(_compare_all(choice.candidates, measure, "\\in", builtin("Nat")))
+    are_numbers = _compare_all(choice.candidates, measure, "\\in", builtin("Int"))
+    # The condition of the CHOOSE may need types, and the encoder does not know every finite set.
+    for types in dict.fromkeys([(), tuple(writer.list_hypotheses([choice.site.term]))]):
+        for finiteness in [finite, None] if finite else [None]:
+            conditions = [*bounded, finiteness.given] if finiteness else bounded
+            given = [*types, are_numbers, disjunction(conditions), choice.has_candidate]
+            prove = partial(
+                _prove_by_extremum, writer, choice, (measure, least), limits=limits, finiteness=finiteness
+            )
+            if conditions:
+                yield writer.write(given, choice.accepts(choice.site.term), prove, rules={}, folded=folded)
 
 
 def _compare_all(candidates: Term, measure: Lambda, relation: str, other: Term) -> Term:
@@ -119,7 +124,7 @@ def _prove_by_extremum(
 
     reasons = [_compare_all(candidates, measure, "\\in", builtin("Nat"))] if least else []
     if limits:  # a solver would not find the limit as the witness of a quantifier
-        first: Term = Num(0)
+        first: Term = Num(0)  # the first limit that holds
         for limit, is_limit in reversed(limits.items()):
             first = builtin("IF", is_limit, limit, first)
         steps.append(DraftStep("1", rf"PICK {n} \in Int : {n} = {write(first)}", ByProof((), helpers)))
@@ -169,7 +174,7 @@ def _derive_finiteness(
 
 def _list_operands(whole: Term) -> Sequence[Term]:
     """Sets such that this one is finite if they all are."""
-    if isinstance(whole, Bind) and whole.binder in (Binder.FILTER, Binder.MAP):
+    if isinstance(whole, Bind) and whole.binder in (Binder.FILTER, Binder.MAP) and len(whole.bounds) == 1:
         return [bound.domain for bound in whole.bounds if bound.domain]
     if is_builtin_of(whole, ("\\", "\\cap")):
         return whole.args[:1]

@@ -51,6 +51,7 @@ class Path(Struct, eq=False):
     values  its values in the walks.
     shape   what kind of value it has, whatever the values of its parts are.
     elements  the set whose size varies: the path itself, or the domain of a partial function.
+              None for other values, and for those that may be absent.
     """
 
     term: Term
@@ -84,6 +85,11 @@ def close(scope: Sequence[Bound], formula: Term) -> Term:
             formula, group = forall(group, formula), []
         group.insert(0, bound)
     return forall(group, formula)
+
+
+def _is_partial_function(path: Path) -> bool:
+    """Only such a function has its keys as a part."""
+    return any(not is_builtin(part.term, "APPLY") for part in path.parts)
 
 
 class Paths:
@@ -142,7 +148,7 @@ class Paths:
             return path
         inner = Path(term, scope, (*guards, *absent), [])
         if sets:
-            element, path.elements = self.make_variable("e", term), None if absent else term
+            element = self.make_variable("e", term)
             elements = ((n, e) for n, whole in sets for e in ORDER.sorted(whole))
             path.parts = [
                 self._build_path(ref(element.symbol), (*scope, element), inner.guards, elements, depth + 1)
@@ -150,7 +156,8 @@ class Paths:
         else:
             shape, path.parts = self._split_function(inner, tables, depth + 1)
             path.shape = None if shape is None else inner.quantify(shape)
-            path.elements = None if absent else inner.elements
+        if not absent and (sets or _is_partial_function(path)):
+            path.elements = term if sets else builtin("DOMAIN", term)
         return path
 
     def _exclude_absent(self, term: Term, others: Sequence[Seen]) -> list[Term] | None:
@@ -197,7 +204,7 @@ class Paths:
             elements = bind(Binder.MAP, (index,), builtin("APPLY", term, ref(index.symbol)))
             shape = builtin("\\in", term, builtin("Seq", elements))
             return shape, [descend(ref(index.symbol), values, index)]
-        key, path.elements = self.make_variable("k", domain), domain
+        key = self.make_variable("k", domain)
         keys = ((n, k) for n, table in tables for k in ORDER.sorted(frozenset(table)))
         own = self._build_path(ref(key.symbol), (*path.scope, key), path.guards, keys, depth)
         return None, [own, descend(ref(key.symbol), values, key)]

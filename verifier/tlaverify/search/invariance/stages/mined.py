@@ -163,7 +163,8 @@ def _find_shared_types(run: InferenceRun, mine: Mine, read: set[Symbol]) -> Shar
     choice = begin_with_types(mine, read)
     for finite in list_finite_sets(run.problem, mine):
         (variable,) = variables_in(finite, mine.system.definitions)
-        choice.facts += [TypeFact(variable, finite)] if variable in read else []
+        if variable in read:
+            choice.facts.append(TypeFact(variable, finite))
     shared.shapes.append(SharedTypes(read, choice, mine, shared.unproved))
     return shared.shapes[-1]
 

@@ -66,7 +66,7 @@ def _propose_types_for_operators(run: InferenceRun) -> Proposals[None]:
     """
     mine = run.find_mine()
     finite = tuple(list_finite_sets(run.problem, mine)) if mine else ()
-    if not (finite or run.is_large):  # only in a large system does a glance lack the facts about operators
+    if not finite and not run.is_large:  # the glance has then had the same types, and the same facts
         return
     problem = replace(run.problem, typing=run.problem.typing.with_facts(finite))
     with suspend_checkpoints():
