@@ -247,11 +247,7 @@ class _Rounds:
         if not self._builder.can_split(key):
             return [key]
         cases = self._list_cases(key)
-        # The pass for sizes takes seconds to encode all actions of a large system.
-        is_slow = prover.has_slow_rows or (
-            self._builder.sizes.concern(key.conjunct) and is_large(graph.system)
-        )
-        is_hard = self._locate and (is_slow or any(prover.blame[case] for case in cases))
+        is_hard = self._locate and (prover.has_slow_rows or any(prover.blame[case] for case in cases))
         if is_hard or all(self._recall(case, graph.plans[key]) for case in cases):
             return self._split(key)
         return [key]

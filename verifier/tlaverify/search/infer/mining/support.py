@@ -19,7 +19,7 @@ from tlaverify.induction.engine.turns import get_seconds_spent, is_overdue
 from tlaverify.induction.evidence.splicing import Spliced
 from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.problem.counting import list_counted_sets
-from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Term
 from tlaverify.search.infer.mining.backwards import generalise, list_predecessors
@@ -30,6 +30,8 @@ _NEW_PREMISES: Final = 12
 """So many of the candidates that exclude a counterexample become premises."""
 _MAX_FAILURES: Final = 8
 """There are always further candidates, but those after so many hopeless ones only list special cases."""
+_NUMERIC: Final = ("<", "<=", "+", "Cardinality", "Len")
+"""A goal with one of these operators is about numbers.  An interval is mostly just a domain."""
 
 Oracle = TypeVar("Oracle", bound=RowOracle)
 Support = dict[Term, list[Term]]
@@ -68,6 +70,7 @@ class SupportSearch(Generic[Oracle]):
         self._counterexamples: dict[Term, list[Spliced]] = {}
         self._hopeless: dict[Supply, set[Term]] = {supply: set() for supply in Supply}
         self._supply = Supply.NOTHING
+        self._is_about_numbers = True
         self._reached: list[Spliced] = []
         """Reachable states that the walks have missed."""
 
@@ -79,6 +82,7 @@ class SupportSearch(Generic[Oracle]):
     def find_support(self, goals: Sequence[Term], proved: Sequence[Term], supply: Supply) -> Support | None:
         """The rows of an invariant with these goals, apart from the proved ones; None if there is none."""
         self._supply, support = supply, Support()
+        self._is_about_numbers = any(s.name in _NUMERIC for s in symbols_in(goals[0], self.mine.system.own))
         proved = list(filter(self.admit, proved))
         failures = 0
         self._check_deadline()
@@ -171,13 +175,18 @@ class SupportSearch(Generic[Oracle]):
         conjectures = sorted(read, key=lambda formula: len(read[formula] - own))
         near = [formula for formula in conjectures if read[formula] <= causes]
         yield [formula for formula in near if not _counts(formula)]
-        yield near
-        yield conjectures
+        if self._is_about_numbers:
+            yield near
+            yield conjectures
+        else:  # a count then seldom is the reason, so it waits until the supply has nothing either
+            yield [formula for formula in conjectures if not _counts(formula)]
         if self._supply is Supply.PREDECESSORS:
             yield self._read_backwards(state, target, breaking[:1] or actions)
         elif self._supply is Supply.CLAUSES:
             useless = self.banned | self._hopeless[self._supply]
             yield mine.clauses.find_excluding(states, causes, useless, self.oracle.is_exact)
+        if self._supply is not Supply.NOTHING and not self._is_about_numbers:
+            yield conjectures
 
     def _read_backwards(self, state: Spliced, target: Term, actions: Sequence[int]) -> list[Term]:
         """Clauses from the guards and the assignments of these actions."""

@@ -9,7 +9,6 @@ from typing import Final
 from tlaverify.induction.assumptions.shapes import list_typed
 from tlaverify.induction.engine.turns import Cost, get_seconds_spent, pause, suspend_checkpoints
 from tlaverify.induction.graph.attempts import Depth
-from tlaverify.induction.graph.facts.operators import find_uses
 from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.problem import NotSearched, Problem
 from tlaverify.induction.problem.types import Typing, extract_typing
@@ -49,8 +48,9 @@ def propose_no_lemmas(run: InferenceRun) -> Proposals[None]:
         glance = yield Proposal(problem, depth=Depth.GLANCE)
         if glance.failed and glance.failed.conjunct == glance.proof.types.name:
             shared.open_types.add(problem.typing.formula)
-            if find_uses(system.next, system):
-                yield from _propose_types_for_operators(run)
+            # In a large system, this takes many seconds, and most goals do better with fewer types.
+            if not run.is_large and find_choices((system.next,), system):
+                yield from _propose_finite_types(run)
     if not run.has_open_types or problem.searched == problem.typing.formula:
         return
     if problem.steps:  # an invariant first gets the other sources
@@ -59,14 +59,10 @@ def propose_no_lemmas(run: InferenceRun) -> Proposals[None]:
         yield from propose_with_domains(run, mine, [], Depth.GLANCE)  # it may have better types than ours
 
 
-def _propose_types_for_operators(run: InferenceRun) -> Proposals[None]:
-    """A CHOOSE or a fold has a value only if its set is bounded or finite, so the types must say that.
-
-    Other sources weaken the types after a failure, which only makes this harder.
-    """
+def _propose_finite_types(run: InferenceRun) -> Proposals[None]:
+    """A greatest element needs a finite set.  The other sources would weaken the types instead."""
     mine = run.find_mine()
-    finite = tuple(list_finite_sets(run.problem, mine)) if mine else ()
-    if not finite and not run.is_large:  # the glance has then had the same types, and the same facts
+    if mine is None or not (finite := tuple(list_finite_sets(run.problem, mine))):
         return
     problem = replace(run.problem, typing=run.problem.typing.with_facts(finite))
     with suspend_checkpoints():

@@ -16,7 +16,7 @@ from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Symbol, Term, conjunction, is_builtin, ref
+from tlaverify.kernel.term import Apply, Str, Symbol, Term, conjunction, is_builtin, ref
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.types import begin_with_domains
@@ -91,4 +91,9 @@ def list_finite_sets(problem: Problem, mine: Mine) -> list[Term]:
     sets += (c.source for c in find_choices(texts, system) if not c.list_limits(system.definitions, ()))
     roots = (mine.paths.roots[variable] for variable in variables_in(conjunction(sets), system.definitions))
     paths = (path for root in roots for path in root.list_descendants())
-    return [path.quantify(Apply(IS_FINITE, (path.elements,))) for path in paths if path.elements]
+    fields = {term for term in reached_subterms(sets, system.own) if isinstance(term, Str)}
+    return [
+        path.quantify(Apply(IS_FINITE, (path.elements,)))
+        for path in paths
+        if path.elements and fields.issuperset(t for t in subterms(path.term) if isinstance(t, Str))
+    ]
