@@ -21,8 +21,8 @@ from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.run import run
 
 ROOT = Path(__file__).parents[2]
-ENCODINGS = tuple(s for s in STRATEGIES if s != "typed-sizes")
-"""That one knows the theorems about finite sets, which are proved here."""
+ENCODINGS = tuple(s for s in STRATEGIES if s not in ("typed-sizes", "typed-bare"))
+"""Those know the theorems about finite sets, which are proved here."""
 BUDGET = 0.2
 """A fifth of what each query may take is enough, and costs less where the first encodings do not do."""
 

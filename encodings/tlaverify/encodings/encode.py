@@ -57,6 +57,7 @@ class _Strategy(Struct, frozen=True):
     uninterpreted: bool = False
     write: Writer = write_script
     reduced: bool = False
+    lemmas: bool = True
 
 
 _DEF: Final = FormOptions(typed=True, relations=True)
@@ -78,6 +79,7 @@ _STRATEGIES: Final[dict[str, _Strategy]] = {
     "uninterpreted": _Strategy(_UNTYPED, Splitting(instances=True, sums=False), uninterpreted=True),
     "numeric": _Strategy(_DEF, write=_write_numeric),
     "typed-reduced": _Strategy(_DEF, reduced=True),
+    "typed-bare": _Strategy(_DEF, Splitting(instances=True, sizes=True), lemmas=False),
     "typed-twins": _Strategy(FormOptions(marks=True, twins=True), _CLOSED),
     "typed-marks": _Strategy(FormOptions(marks=True), _CLOSED),
     "untyped-marks": _Strategy(FormOptions(typed=False, marks=True), _CLOSED),
@@ -109,6 +111,9 @@ def encode(
     if strategy not in _STRATEGIES:
         raise NotApplicable(f"there is no encoding {strategy}")
     name, parts = f"{strategy}/{VERSION}", count()
+    if not _STRATEGIES[strategy].lemmas and any(h.is_lemma for h in obligation.hypotheses):
+        bare = replace(obligation, hypotheses=tuple(h for h in obligation.hypotheses if not h.is_lemma))
+        return exact_queries(obligation, [query.text for query in encode(bare, "typed-sizes")], name)
     if _STRATEGIES[strategy].reduced and (reduced := _reduced_texts(obligation)):
         return exact_queries(obligation, reduced, name)
     texts = _texts(

@@ -112,6 +112,11 @@ class Hypothesis:
         raise TypeError("a Hypothesis is made by kernel.hypotheses only")
 
     @property
+    def is_lemma(self) -> bool:
+        """Whether it is a theorem of a module in the form ASSUME/PROVE."""
+        return isinstance(self.statement, Sequent) and not self.assumed and self.name[:1] not in ("", "<")
+
+    @property
     def is_assumption(self) -> bool:
         """Whether it is a constant formula that a module or a theorem assumes, not the fact of a step."""
         constant = self.under is Level.CONSTANT and isinstance(self.statement, Term)

@@ -192,3 +192,18 @@ def test_a_smaller_set_of_values_does_not_make_the_other_value_a_dummy(tmp_path:
     )
     constants = 'Item = {"a", "b"} Shelf = {"top", "low", "nowhere"} Near = {"top", "low"}'
     assert answer(tmp_path, text, constants, budget=0.2).status is not Status.PROVED
+
+
+@pytest.mark.slow
+def test_a_choice_that_cannot_influence_the_goal_gets_no_lemma(tmp_path: Path) -> None:
+    spec = r"""vars == <<next, open, paid, spare, desk>>
+Start == Init /\ spare = {1, 2} /\ desk = 1
+Move == desk' = (CHOOSE d \in spare : d * d > 2 * desk - 1) /\ UNCHANGED <<next, open, paid, spare>>
+Step == Move \/ (Next /\ UNCHANGED <<spare, desk>>)
+Spec == Start /\ [][Step]_vars
+"""
+    text = STAMPS.replace("VARIABLES", "VARIABLES spare, desk,").replace("Spec ==", f"{spec}Unused ==")
+    found = answer(tmp_path, text, "Shop = {s1, s2} Most = 1", budget=0.25)
+    assert found.status is Status.PROVED
+    assert found.attempt is not None and found.attempt.proof is not None
+    assert "desk" not in found.attempt.proof
