@@ -61,14 +61,14 @@ def test_definitions_that_use_one_another_twice(obligation: Obligation) -> None:
         encode(obligation, "typed-def")
 
 
-@pytest.mark.parametrize(("budget", "tried"), [(0.1, 3), (1.0, 5)])
+@pytest.mark.parametrize(("budget", "tried"), [(0.1, 4), (1.0, 6)])
 def test_failed_encodings_use_up_the_budget(obligation: Obligation, budget: float, tried: int) -> None:
     (result,) = run([obligation], Options(jobs=1, budget=budget)).results
     assert isinstance(result.verdict, Unknown)
     assert "more than a million subterms" in result.verdict.reason
     encodings = [attempt.encoding for attempt in result.attempts]
     assert len(encodings) == tried
-    assert {"typed-def", "uninterpreted", "numeric"} <= set(encodings)
+    assert {"typed-def", "uninterpreted", "typed-split"} <= set(encodings)
 
 
 def test_a_numeric_goal_is_proved_beside_a_fact_that_is_too_large(tmp_path: Path) -> None:

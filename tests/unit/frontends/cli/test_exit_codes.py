@@ -207,7 +207,7 @@ def test_10_failed_wins_over_11_incomplete():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("choice", [("--solver", "cvc5"), ("--encoding", "typed-built")])
+@pytest.mark.parametrize("choice", [("--solver", "cvc5"), ("--encoding", "typed-split")])
 def test_11_under_a_choice_of_solver_or_encoding_that_the_hints_do_not_know(tmp_path, choice):
     text = "---- MODULE Any ----\nCONSTANT a, b\nASSUME A == a = b\nTHEOREM T == a = b OBVIOUS\n====\n"
     (tmp_path / "Any.tla").write_text(text, encoding="utf-8")

@@ -16,6 +16,7 @@ import pytest
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.portfolio import load_portfolio
 from tlaverify.solvers.schedule.result import Result
 from tlaverify.solvers.schedule.run import run
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
@@ -25,6 +26,16 @@ TRUE = "smt: (assert false)"
 
 Make = Callable[..., Obligation]
 Settings = Callable[..., Options]
+
+
+def test_the_whole_goal_comes_before_its_parts() -> None:
+    """In the default portfolio every solver tries the whole goal, cheaply, before it gets the parts."""
+    passes = [p for p in load_portfolio("default").passes if p.kind == "smt"]
+    for place, split in enumerate(passes):
+        if split.encoding.endswith("-split"):
+            whole = [p for p in passes[:place] if p.solver == split.solver and "split" not in p.encoding]
+            assert whole, f"{split.name}: {split.solver} has not tried the whole goal"
+            assert min(p.budget for p in whole) <= split.budget
 
 
 def test_what_is_proved_whole_is_not_split(obligation: Make, options: Settings) -> None:

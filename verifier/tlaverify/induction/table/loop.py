@@ -25,7 +25,11 @@ WITH_CORES: Final[list[CellTactic]] = [
     tactics.derive_in_one_state,
     tactics.instantiate_at_constants,
 ]
-PATIENT: Final[list[CellTactic]] = [tactics.instantiate_longer, tactics.keep_quantifiers]
+PATIENT: Final[list[CellTactic]] = [
+    tactics.instantiate_longer,
+    tactics.keep_quantifiers,
+    tactics.assume_next_state,
+]
 COSTLY: Final[list[CellTactic]] = [tactics.wait_longer]
 
 _PATIENCE: Final = 3.0

@@ -100,6 +100,13 @@ class StructuredSearch:
                 replace(claim, premises=tuple(self._graph.rows)), (GENERAL_LAWS, TWO_QUORUMS, ALL_LAWS)
             )
 
+    def assume_next_state(self, key: CellKey) -> Iterator[CellPlan]:
+        """A conjunct that is proved for the action may already have the hard part of the argument."""
+        claim = self._state_claim(key)
+        primed = tuple(name for name in self._graph.list_finished(key) if name in claim.premises)
+        if not set(primed) <= set(self._typed):
+            yield from self._prove(replace(claim, primed=primed), (SAME_QUORUM, TWO_QUORUMS))
+
     def _list_variables(self, name: str) -> set[Symbol]:
         return set(variables_in(self._graph.rows[name].formula, self._graph.system.definitions))
 

@@ -12,7 +12,7 @@ from typing import Final
 from tlaverify.induction.engine.effort import FIRST_PASSES, Effort
 from tlaverify.induction.graph import attempts
 from tlaverify.induction.graph.attempts import FROM_MODELS, MOST_PASSES, OpenCell, add_assumptions
-from tlaverify.induction.graph.cells import WHOLE, CellKey, CellPlan
+from tlaverify.induction.graph.cells import INIT, WHOLE, CellKey, CellPlan
 from tlaverify.induction.table.open_table import OpenTable
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.structs import replace
@@ -134,6 +134,14 @@ def instantiate_longer(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
 def keep_quantifiers(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """An argument about quorums follows a chain of messages, whose numbers no trigger matches."""
     return table.structured.keep_quantifiers(key)
+
+
+def assume_next_state(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """A conjunct that is proved for the action may already have the hard part of the argument."""
+    finished = tuple(table.graph.list_finished(key))
+    if key.column != INIT and not set(finished) <= set(table.typed):
+        yield add_assumptions(table.builder, key, CellPlan(primed=finished))
+        yield from table.structured.assume_next_state(key)
 
 
 def wait_longer(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:

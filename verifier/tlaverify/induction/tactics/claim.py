@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Iterator
+from collections.abc import Collection, Container, Iterable, Iterator
 from enum import IntEnum, auto
 from functools import cached_property
 from itertools import islice, product
@@ -52,6 +52,7 @@ class CellClaim(Struct, frozen=True):
     goal: str
     premises: tuple[str, ...]
     column: int | None = None
+    primed: tuple[str, ...] = ()
 
 
 class GoalCase(Struct, frozen=True):
@@ -86,7 +87,8 @@ class StructuredClaim:
 
         self.types: Final = [name for name in claim.premises if name in typed]
         self._forms = {name: forms.restate_row(name) for name in claim.premises if name not in typed}
-        self.premise_forms: Final = list(self._forms.values())
+        self._primed = {name: forms.restate_row(name) for name in claim.primed}
+        self.premise_forms: Final = list((self._forms | self._primed).values())
 
         self.form: Final = forms.restate_row(claim.goal)
         taken = {bound.symbol.name for bound in self.parameters}
@@ -122,7 +124,7 @@ class StructuredClaim:
         claim = self._claim
         if claim.column is None:
             return CellProof(claim.goal, claim.premises, in_next_state=False).statement
-        plan = CellPlan(claim.premises)
+        plan = CellPlan(claim.premises, claim.primed)
         return self._notation.builder.state_cell(CellKey(claim.goal, claim.column), plan).statement
 
     @cached_property
@@ -164,14 +166,21 @@ class StructuredClaim:
         sorts = (Bound(symbol, self._theory.supersets.find_sort(ref(symbol), domains)) for symbol in domains)
         constants += [bound for bound in sorts if bound.domain and bound not in constants]
         known = [case.apply(self.goal), *own, *self.action]
-        matching = [form for form in self.premise_forms if instantiator.find_trigger(form)]
-        plain = [form for form in self.premise_forms if form not in matching]
+        matching, plain = self._partition(self._forms.values())
         near = [*own, *instantiator.instantiate_at(plain, constants, known)]
         stated = (
             near if reach is InstanceReach.CONSTANTS else [*own, *(form.instantiate({}) for form in plain)]
         )
         matched = instantiator.match_numbers(matching, constants, [*known, *stated])
+        matching, plain = self._partition(self._primed.values())
+        later = [form.instantiate({}) for form in plain]
+        later += instantiator.match_numbers(matching, constants, later)
+        matched += (builtin("'", formula) for formula in later)
         return [*near, *matched], [*stated, *matched]
+
+    def _partition(self, forms: Collection[Form]) -> tuple[list[Form], list[Form]]:
+        matching = [form for form in forms if self.instantiator.find_trigger(form)]
+        return matching, [form for form in forms if form not in matching]
 
     def find_quorum_predicates(self, formulas: Iterable[Term]) -> set[Symbol]:
         """The user's operators that are applied to a quantified set, or to its members."""

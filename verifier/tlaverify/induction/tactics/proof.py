@@ -72,7 +72,7 @@ class StructuredProof:
     def _open(self, claim: CellClaim) -> list[str]:
         """Declare the constants.  Returns the steps that every case cites."""
         notation = self._notation
-        assumed = [*claim.premises]
+        assumed = [*claim.premises, *(f"{name}'" for name in claim.primed)]
         assumed += (notation.print(form.call) for form in self._claim.picks[:1])
         assumed += map(notation.print_new, self._claim.constants)
         lemmas = (form.lemma for form in (self._claim.form, *self._claim.picks[:1]))
@@ -117,7 +117,7 @@ class StructuredProof:
         """The plan that cites the finished lemma.  A lemma about one state is used in the next."""
         claim, lemma = self._stated, self.lemma
         if claim.column is not None or self._claim.is_step_goal:
-            return self._notation.cite_lemma(CellPlan(claim.premises), lemma.name)
+            return self._notation.cite_lemma(CellPlan(claim.premises, claim.primed), lemma.name)
         primed = self._notation.add_lemma(
             f"{lemma.name}Next", f"({lemma.statement})'", ByProof((lemma.name, "PTL"))
         )

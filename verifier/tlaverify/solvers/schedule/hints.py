@@ -10,7 +10,7 @@ of definitions, so that edits elsewhere leave it valid.  The lines that begin wi
 all hypotheses of the module's obligations, used or not: every other hypothesis is new.  Lines are sorted, so
 that files of two branches can be merged line by line.
 
-If only a late pass of the portfolio proves an obligation, its line names that pass instead: ``KEY @cases``.
+If only a late pass of the portfolio proves an obligation, its line names that pass instead: ``KEY @split``.
 The pass that chooses instances from models is followed by those (``instantiation/record.py``).
 
 The cache stores the hints that are not in a file.  Learning what a proof needs takes a little more time than
