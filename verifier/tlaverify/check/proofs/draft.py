@@ -172,15 +172,6 @@ def steps_at(draft: Draft, step: str, at: str) -> tuple[DraftStep, ...]:
     return next(inside, ())
 
 
-def size(draft: Draft) -> int:
-    """The number of steps and citations, as a measure of how long the proof is to read."""
-    if isinstance(draft, ByProof):
-        return 1 + len(draft.facts) + len(draft.definitions)
-    if isinstance(draft, OpenLeaf):
-        return 1
-    return sum(1 + (0 if s.proof is None else size(s.proof)) for s in draft.steps)
-
-
 def _name_steps(draft: StepsProof, at: str) -> Iterator[tuple[str, DraftStep]]:
     """The steps with their ids, as ``obligations.outline.step_names`` gives them; ``at`` is their parent."""
     level = level_below(at)
