@@ -8,7 +8,7 @@ from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.spelling import assumption_text
-from tlaverify.induction.problem.fresh_names import take_first_words, to_camel_case
+from tlaverify.induction.problem.nouns import take_first_words, to_camel_case
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Apply, Kind, Term
 from tlaverify.language.semantics.program import ModuleInfo
