@@ -156,3 +156,47 @@ def test_a_model_that_was_only_found_nearby_is_explored_briefly(ask: Ask) -> Non
     found = ask("Far.tla -p Inv")
     assert found["exit"] == 0 and "is true in the first" in found["notes"][-1]
     assert ask("Far.tla -p Inv --config MCFar.cfg --max-states 1000")["exit"] == 11
+
+
+CHAMBERS = r"""---- MODULE Chambers ----
+EXTENDS Integers, FiniteSets
+CONSTANTS Lower, Upper, Bill
+ASSUME IsFiniteSet(Lower) /\ IsFiniteSet(Upper)
+VARIABLES low, up, sent, laws
+Quorums(N, ties) == {S \in SUBSET N : 2 * Cardinality(S) + ties > Cardinality(N)}
+Backs(Q, b, votes) == \A m \in Q : <<m, b>> \in votes
+Vote(votes, m, b) == (\A c \in Bill : <<m, c>> \notin votes) /\ votes' = votes \cup {<<m, b>>}
+Init == low = {} /\ up = {} /\ sent = {} /\ laws = {}
+VoteLow == \E m \in Lower, b \in Bill : Vote(low, m, b) /\ UNCHANGED <<up, sent, laws>>
+VoteUp == \E m \in Upper, b \in Bill : Vote(up, m, b) /\ UNCHANGED <<low, sent, laws>>
+Send == \E Q \in Quorums(Lower, 0), b \in Bill :
+            Backs(Q, b, low) /\ sent' = sent \cup {b} /\ UNCHANGED <<low, up, laws>>
+Pass == \E Q \in Quorums(Upper, 0), b \in Bill :
+            Backs(Q, b, up) /\ laws' = laws \cup {b} /\ UNCHANGED <<low, up, sent>>
+Next == VoteLow \/ VoteUp \/ Send \/ Pass
+Types == low \subseteq Lower \X Bill /\ up \subseteq Upper \X Bill
+         /\ sent \subseteq Bill /\ laws \subseteq Bill
+OnceLow == \A m \in Lower, b, c \in Bill : <<m, b>> \in low /\ <<m, c>> \in low => b = c
+OnceUp == \A m \in Upper, b, c \in Bill : <<m, b>> \in up /\ <<m, c>> \in up => b = c
+Sent == \A b \in sent : \E Q \in Quorums(Lower, 0) : Backs(Q, b, low)
+Passed == \A b \in laws : \E Q \in Quorums(Upper, 0) : Backs(Q, b, up)
+OneSent == \A b, c \in sent : b = c
+OneLaw == \A b, c \in laws : b = c
+Inv == Types /\ OnceLow /\ OnceUp /\ Sent /\ Passed /\ OneSent /\ OneLaw
+===="""
+
+
+@pytest.mark.slow
+def test_two_families_of_one_operator_keep_their_own_theorems(ask: Ask) -> None:
+    Path("Chambers.tla").write_text(CHAMBERS, encoding="utf-8")
+    for _ in range(2):  # the second run updates the file
+        found = ask("Chambers.tla -p Inv --write")
+        assert found["exit"] == 0
+        assert run(["check", found["written"], "--only", "proofs", "--jobs", "1", "--no-cache"]) == 0
+
+
+@pytest.mark.slow
+def test_the_overlap_of_one_family_says_nothing_about_the_other(ask: Ask) -> None:
+    Path("Chambers.tla").write_text(CHAMBERS.replace("Upper, 0", "Upper, 1"), encoding="utf-8")
+    found = ask("Chambers.tla -p Inv")
+    assert found["exit"] == 10 and found["false"] == {"OneLaw/Pass"}

@@ -172,7 +172,10 @@ class ProofScope:
         return fact
 
     def add_theorem(self, preferred: str, statement: str, proof: Draft) -> str:
-        name = pick_unused_name(preferred.replace("!", ""), self.taken)
+        """Add a theorem, and return its name.  A second call with the same statement replaces the proof."""
+        # The facts about Quorums(A) and about Quorums(B) prefer the same names.
+        others = {name for name, unit in self.outline.above.items() if unit.statement != statement}
+        name = pick_unused_name(preferred.replace("!", ""), self.taken | others)
         self.outline.above[name] = ModuleUnit("THEOREM", name, statement, proof)
         return name
 
