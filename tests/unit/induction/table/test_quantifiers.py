@@ -200,3 +200,16 @@ def test_the_overlap_of_one_family_says_nothing_about_the_other(ask: Ask) -> Non
     Path("Chambers.tla").write_text(CHAMBERS.replace("Upper, 0", "Upper, 1"), encoding="utf-8")
     found = ask("Chambers.tla -p Inv")
     assert found["exit"] == 10 and found["false"] == {"OneLaw/Pass"}
+
+
+@pytest.mark.slow
+def test_infer_shortens_proofs_that_name_two_families_in_another_order(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    two = r"Two == \A a, b, c \in sent \cup laws : a = b \/ a = c \/ b = c"
+    text = CHAMBERS.replace("Lower, Upper,", "Lower,").replace("Upper, 0", "Upper, 0 - 1")
+    text = text.replace("Upper", "Lower").replace("====", f"{two}\n====")
+    (file := tmp_path / "Chambers.tla").write_text(text, encoding="utf-8")
+    goals = ["-p", "Two", "-p", "OneSent", "-p", "OneLaw"]
+    assert run(["infer", str(file), *goals, "--write", "--jobs", "1", "--no-cache"]) == 0
+    assert "OneSent is proved for constants of every size, with 2 lemmas" in capsys.readouterr().out

@@ -150,7 +150,7 @@ class CellProver(Struct, dict=True):
             for preferred, fact in conjectures.items():
                 name = scope.add_family_fact(preferred, fact)
                 if self.prove_fact(builder, name):
-                    facts[name], obligation = fact, self._read_fact(builder, name)[-1]
+                    facts[preferred], obligation = fact, self._read_fact(builder, name)[-1]
                     effort = narrow_effort(ALL_PASSES_BRIEFLY, *self.trials.check([obligation], ALL_PASSES))
                     needed = find_needed_assumptions(obligation, scope.optional, effort, self.trials)
                     graph.premises_of_facts.setdefault(fact, needed)

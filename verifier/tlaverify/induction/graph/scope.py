@@ -63,6 +63,7 @@ class ProofScope:
 
     taken     the names that the module has, apart from those of its theorems.
     optional  the name of each assumption from the TLC model.
+    family_facts  the theorems about families of sets, by their names in this module.
     outsiders  the facts such as "None is not in S" that every step cites as theorems.
     large_helpers  the definitions that steps keep as symbols.  All invariants of a model have the same.
     specification, opening  the text of the specification, and the definitions that hide its conjuncts.
@@ -81,6 +82,7 @@ class ProofScope:
         self.outline: Final = Outline(name, extends, self._write_system())
         self._import_sums()
         self.optional: Final[dict[Term, str]] = {}
+        self.family_facts: Final[dict[str, Term]] = {}
         self.outsiders: Final = dict(self._find_outsiders())
         self._tests: Final = {f for f in system.assumed if is_unit_test(f, system, self._formulas)}
         self._assumed: Final = [*self._add_assumptions(), *self._add_outsiders(), *self._add_selections()]
@@ -161,7 +163,9 @@ class ProofScope:
         proof = ByProof(
             tuple(assumed), deduplicate((*self.list_definitions([fact]), *self._assumed_predicates))
         )
-        return self.add_theorem(preferred, self.print_block(fact), proof)
+        name = self.add_theorem(preferred, self.print_block(fact), proof)
+        self.family_facts[name] = fact
+        return name
 
     def add_set_fact(self, fact: str) -> str:
         """Make a theorem of FiniteSetTheorems or of Counting available, and return its name."""

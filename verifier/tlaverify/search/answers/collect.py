@@ -248,8 +248,8 @@ class _Entry:
         for name, formula in stated:
             if name in assumed and isinstance(formula, Term):
                 yield name, formula
-        for facts in self._proof.graph.families.values():
-            yield from ((name, formula) for name, formula in facts.items() if name in self._names)
+        facts = self._proof.scope.family_facts
+        yield from ((name, formula) for name, formula in facts.items() if name in self._names)
 
     def _list_reasons(self) -> Iterator[tuple[str, str, str]]:
         """A lemma, a conjunct, and an action that breaks the conjunct without the lemma."""
