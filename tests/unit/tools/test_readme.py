@@ -37,7 +37,8 @@ def test_the_readme_repeats_the_measured_figures() -> None:
     measured = [row[:2] for row in table_rows((ROOT / "docs/figures.md").read_text(encoding="utf-8"))]
     _, *repeated = table_rows(README.partition("\n## Measured")[2].partition("\n## ")[0])
     assert len(repeated) >= 5
-    assert [row for row in repeated if row not in measured] == []
+    assert [row for row in repeated if row[:2] not in measured] == []
+    assert [row for row in repeated if not row[2].startswith(("`verify ", "`python -m bench "))] == []
 
 
 def test_the_links_of_the_readme_lead_to_files() -> None:
