@@ -10,7 +10,7 @@ few literals to choose from.
 from __future__ import annotations
 
 import random
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from typing import Final, TypeAlias
 
@@ -77,14 +77,25 @@ class CoverSearch:
         else:
             choices = self._find_closest(left, allowed) if size > 1 else self._find_common(left, allowed)
         charge(Operation.LEARNER_NODE, 1 + choices.bit_count() // 8)  # a leaf takes an eighth of the time
-        for bit in list_ones(choices):
+        for bit in list_ones(choices) if size > 1 else self._list_last_atoms(left, choices):
             more = named | self._named[bit]
             if len(more) <= self._elements:
                 self._cover(self._find_uncovered(left, bit), (*chosen, bit), more, allowed, size - 1)
             allowed &= ~(1 << bit)
 
+    def _list_last_atoms(self, left: int, choices: int) -> Iterator[int]:
+        """The choices that cover all of ``left``.  A state that one of them misses rules out many others."""
+        while choices:
+            bit = (choices & -choices).bit_length() - 1
+            if missed := self._find_uncovered(left, bit):
+                choices &= self._rows[missed.bit_length() - 1] ^ self._row
+            else:
+                yield bit
+            choices &= ~(1 << bit)
+
     def _find_uncovered(self, left: int, bit: int) -> int:
-        return left & (self._columns[bit] if self._row >> bit & 1 else ~self._columns[bit])
+        true = left & self._columns[bit]
+        return true if self._row >> bit & 1 else left ^ true  # ``~`` would copy the long column twice
 
     def _find_closest(self, left: int, allowed: int) -> int:
         """The atoms in which an uncovered state differs from the given state.  A state with few of them is
