@@ -64,14 +64,22 @@ def test_majorities_of_any_set_overlap(
     [
         ("> Cardinality(S)", ">= Cardinality(S)"),
         ("chair' = {} /\\ UNCHANGED vote", "UNCHANGED <<chair, vote>>"),
-        # true of all instances that are searched
-        ("> Cardinality(S)", "> Cardinality(S) - (IF Cardinality(S) > 7 THEN 1 ELSE 0)"),
     ],
 )
 def test_false_twins(old: str, new: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(STRATEGIES, "general", PAUSED_AT_ONCE)
     assert old in MODULE
     assert infer(MODULE.replace(old, new), tmp_path) in (10, 11)
+
+
+def test_an_invariant_with_few_open_cells_is_reported(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    """This false twin is true of all instances that are searched.  The other learner finds no lemma."""
+    monkeypatch.setitem(STRATEGIES, "general", replace(PAUSED_AT_ONCE, max_rounds=0))
+    twin = MODULE.replace("> Cardinality(S)", "> Cardinality(S) - (IF Cardinality(S) > 7 THEN 1 ELSE 0)")
+    assert infer(twin, tmp_path) == 11
+    assert "OneChair is inductive with these lemmas" in capsys.readouterr().out
 
 
 def _search(synthesis: Synthesis) -> LemmaProposal | Stop:

@@ -166,6 +166,8 @@ def _search_variant(
         run.closed.add(variant)
     if strategy.reported and (has_invariant or not isinstance(run.best, Synthesised)):
         run.best, run.doubtful = result, synthesis.instances.doubtful
+    elif isinstance(result, Synthesised) and result.checked.is_nearly_proved:
+        run.best = result  # a few open cells say more than the lemmas of a learner without an invariant
 
 
 def _require_assumptions(problem: Problem) -> None:
