@@ -114,13 +114,24 @@ def _uses(found: _Candidates, key: Key) -> frozenset[Key]:
 
 
 def _next(found: _Candidates, waiting: dict[Key, None]) -> Key:
+    """A symbol that needs no waiting one, or else the one at which a cycle is cut."""
+
+    def list_needed(key: Key) -> list[Key]:
+        used = _uses(found, key)
+        return [other for other in waiting if other in used and other != key]
+
     for key in waiting:
-        if not any(k in waiting and k != key for k in _uses(found, key)):
+        if not list_needed(key):
             return key
-    # a circular dependency: do not use this symbol's equation
-    key = next(iter(waiting))
-    found.equations.pop(key, None)
-    return key
+    # A symbol that only depends on a cycle keeps its form, as x' does after ``\E i, Q \in F(i) : i \in Q``.
+    path = [next(iter(waiting))]
+    while (key := list_needed(path[-1])[0]) not in path:
+        path.append(key)
+    cycle = [member for member in waiting if member in path[path.index(key) :]]
+    # A symbol with several sets loses only one of them, but one with an equation loses all that it says.
+    cut = next((member for member in cycle if member not in found.equations), cycle[0])
+    found.equations.pop(cut, None)
+    return cut
 
 
 def _step(found: _Candidates, key: Key, waiting: dict[Key, None]) -> FormSource:

@@ -11,12 +11,12 @@ need the second equation; ``EQUAL_VALUES`` states it nevertheless.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import lru_cache
 from typing import Final
 
 from tlaverify.kernel.operators import SET_OPERATIONS
-from tlaverify.kernel.rewrite import map_parts
+from tlaverify.kernel.rewrite import map_parts, subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_builtin, is_builtin_of
 
 NAMED_EQUAL: Final = Symbol("= by name", Kind.BUILTIN, 2)
@@ -33,9 +33,29 @@ def name_equations(t: Term) -> Term:
     return _marked(t, lambda e: Apply(NAMED_EQUAL, e.args))
 
 
-def equate_values(t: Term) -> Term:
-    """Mark the equations between two explicit sets that the hypothesis ``t`` asserts."""
-    return _marked(t, lambda e: Apply(EQUAL_VALUES, e.args) if all(map(is_written_out, e.args)) else e)
+def equate_values(hypotheses: Sequence[Term], goal: Term) -> tuple[Term, ...]:
+    """Mark the asserted equations between two sets that may be the arguments of an operator.
+
+    These are explicit sets, and ``f[p]`` if the sequent has a call such as ``Quorums(f[q])``.  Extensionality
+    cannot replace the mark under a quantifier, because only closed terms are compared.
+    """
+
+    def may_be_argument(side: Term) -> bool:
+        if is_builtin(side, "APPLY"):
+            return any(side.args[0] in _list_passed_functions(t) for t in (*hypotheses, goal))
+        return is_written_out(side)
+
+    def mark(e: Apply) -> Term:
+        return Apply(EQUAL_VALUES, e.args) if all(map(may_be_argument, e.args)) else e
+
+    return tuple(_marked(hypothesis, mark) for hypothesis in hypotheses)
+
+
+@lru_cache(1024)
+def _list_passed_functions(t: Term) -> frozenset[Term]:
+    """Each ``f`` for which some ``f[p]`` is the argument of an operator that is not built in."""
+    calls = (call for call in subterms(t) if isinstance(call, Apply) and call.op.kind is not Kind.BUILTIN)
+    return frozenset(a.args[0] for call in calls for a in call.args if is_builtin(a, "APPLY"))
 
 
 def is_written_out(t: Term) -> bool:

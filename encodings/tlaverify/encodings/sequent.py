@@ -137,7 +137,7 @@ def split(
             if how.instances and (last in s2.hypotheses or is_builtin(last, "TRUE")):  # proved already
                 out.append(_VALID)
             else:
-                known = tuple(map(equate_values, s2.hypotheses)) if how.instances else s2.hypotheses
+                known = equate_values(s2.hypotheses, last) if how.instances or how.built else s2.hypotheses
                 if how.types_first:
                     known = tuple(sorted(known, key=_is_type, reverse=True))
                 if how.sliced:

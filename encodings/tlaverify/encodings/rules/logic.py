@@ -11,7 +11,7 @@ from tlaverify.encodings.rules.by_form import equal
 from tlaverify.encodings.smt import FALSE, TRUE, Expr, U
 from tlaverify.encodings.twins import name_mark
 from tlaverify.encodings.types import ANY, BoolT
-from tlaverify.encodings.values import BoolVal, SetVal, StrVal, UVal, Value
+from tlaverify.encodings.values import BoolVal, IntVal, SetVal, StrVal, UVal, Value
 from tlaverify.kernel.term import Apply, Bind, Kind, Term
 
 
@@ -68,8 +68,10 @@ def _eq_by_name(enc: Encoder, t: Apply, env: Env) -> Value:
 
 
 def _eq_as_values(enc: Encoder, t: Apply, env: Env) -> Value:
-    """An asserted equation between explicit sets, both between elements and between values of sort U."""
+    """An asserted equation between sets, both between elements and between values of sort U."""
     a, b = enc.value(t.args[0], env), enc.value(t.args[1], env)
+    if isinstance(a, IntVal | BoolVal | StrVal):  # the mark cannot know the type of ``f[p]``
+        return BoolVal(equal(enc, a, b))
     return BoolVal(smt.conj((equal(enc, a, b), smt.eq(enc.to_u(a), enc.to_u(b)))))
 
 

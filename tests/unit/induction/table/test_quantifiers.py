@@ -213,3 +213,13 @@ def test_infer_shortens_proofs_that_name_two_families_in_another_order(
     goals = ["-p", "Two", "-p", "OneSent", "-p", "OneLaw"]
     assert run(["infer", str(file), *goals, "--write", "--jobs", "1", "--no-cache"]) == 0
     assert "OneSent is proved for constants of every size, with 2 lemmas" in capsys.readouterr().out
+
+
+@pytest.mark.slow
+def test_equal_sets_of_two_witnesses_have_the_same_quorums(ask: Ask) -> None:
+    assert ask("Lines.tla -p Inv")["exit"] == 0
+    text = Path("Lines.tla").read_text(encoding="utf-8")
+    Path("Lines.tla").write_text(
+        text.replace(r"\notin opened \cup scrapped", r"\notin opened"), encoding="utf-8"
+    )
+    assert ask("Lines.tla -p Inv")["false"] == {"ScrappedByVote/Reappoint"}

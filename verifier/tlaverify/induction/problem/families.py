@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
+from functools import partial
 from itertools import islice
 
 from tlaverify.induction.problem.finiteness import find_cardinality
@@ -80,8 +81,12 @@ def find_declared_families(instance: Instance) -> dict[Term, Term]:
 def state_pairwise_intersection(system: TransitionSystem, family: Term) -> Term:
     r"""``\A Q, R \in Quorum : Q \cap R # {}``."""
     one, two = (fresh(pick_unused_name(n, system.module.scope.names)) for n in ("Q", "R"))
-    common = builtin("~", builtin("=", builtin("\\cap", ref(one), ref(two)), builtin("{}")))
+    common = _state_nonempty(builtin("\\cap", ref(one), ref(two)))
     return bind(Binder.FORALL, (Bound(one, family), Bound(two, family)), common)
+
+
+def _state_nonempty(term: Term) -> Term:
+    return builtin("~", builtin("=", term, builtin("{}")))
 
 
 def state_majority(system: TransitionSystem, intersection: Term, whole: Term) -> Term | None:
@@ -190,6 +195,7 @@ def guess_family_operator_facts(
 
     \A S \in SUBSET Server : \A Q, R \in Quorums(S) : Q \cap R # {}
     \A S \in SUBSET Server : \A Q \in Quorums(S) : Q \subseteq S
+    \A S \in SUBSET Server : S # {} => Quorums(S) # {}
     """
     system = instances[0].system
     sorts = dict.fromkeys(t for type_ in types.values() for t in subterms(type_) if is_builtin(t, "SUBSET"))
@@ -198,13 +204,17 @@ def guess_family_operator_facts(
         family = Apply(operator, (ref(_ANY_SET),))
         name, one = choose_noun(family) or "Family", Bound(_MEMBER_SET, family)
         within = bind(Binder.FORALL, (one,), builtin("\\subseteq", ref(_MEMBER_SET), ref(_ANY_SET)))
+        # That S is one of them says more, but each further quorum multiplies the witnesses of the overlaps.
+        exists = builtin("=>", _state_nonempty(ref(_ANY_SET)), _state_nonempty(family))
         for sort in islice(sorts, 1):
-            facts = {f"{name}Overlap": state_pairwise_intersection(system, family), f"{name}Within": within}
-            every: dict[str, Term] = {
-                n: bind(Binder.FORALL, (Bound(_ANY_SET, sort),), f) for n, f in facts.items()
-            }
-            if all(_holds_in_all(f, instances) for f in every.values()):
-                out[family] = every
+            for_all = partial(bind, Binder.FORALL, (Bound(_ANY_SET, sort),))
+            overlap = state_pairwise_intersection(system, family)
+            facts: dict[str, Term] = {f"{name}Overlap": for_all(overlap), f"{name}Within": for_all(within)}
+            if not all(_holds_in_all(fact, instances) for fact in facts.values()):
+                continue
+            if _holds_in_all(for_all(exists), instances):
+                facts[f"{name}Exist"] = for_all(exists)
+            out[family] = facts
     return out
 
 
