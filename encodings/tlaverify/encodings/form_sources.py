@@ -1,8 +1,8 @@
 """Choose the hypotheses that give constants and variables their forms.  ``confine`` checks each choice.
 
-The set or the equation may use other symbols, which get their forms first.  Circular dependencies are cut by
-leaving one symbol without a form.  The choice depends on the terms alone; the forms are made when a symbol is
-first needed.
+The set or the equation may use other symbols, which get their forms first.  Circular dependencies are cut at
+one symbol, which gets a weaker form or none.  The choice depends on the terms alone; the forms are made when
+a symbol is first needed.
 """
 
 from __future__ import annotations
@@ -128,7 +128,7 @@ def _next(found: _Candidates, waiting: dict[Key, None]) -> Key:
     while (key := list_needed(path[-1])[0]) not in path:
         path.append(key)
     cycle = [member for member in waiting if member in path[path.index(key) :]]
-    # A symbol with several sets loses only one of them, but one with an equation loses all that it says.
+    # Without an equation, a symbol only loses those of its sets that mention a waiting symbol.
     cut = next((member for member in cycle if member not in found.equations), cycle[0])
     found.equations.pop(cut, None)
     return cut

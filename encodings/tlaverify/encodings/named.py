@@ -5,7 +5,7 @@ But a lemma about the *value*, such as ``Cardinality(S \\ T) = ...``, needs an e
 U, so that both sides are the same argument of Cardinality.
 
 ``NAMED_EQUAL`` marks an equation that a hypothesis asserts. It is encoded in both ways if one side is a plain
-value without a form.  If both sides are explicit sets, as in ``{x \\in S : P(x)} = T \\cup {e}``, few proofs
+value without a form.  If both sides have a form, as in ``{x \\in S : P(x)} = f[p]``, few proofs
 need the second equation; ``EQUAL_VALUES`` states it nevertheless.
 """
 

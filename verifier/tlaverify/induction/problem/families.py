@@ -204,7 +204,7 @@ def guess_family_operator_facts(
         family = Apply(operator, (ref(_ANY_SET),))
         name, one = choose_noun(family) or "Family", Bound(_MEMBER_SET, family)
         within = bind(Binder.FORALL, (one,), builtin("\\subseteq", ref(_MEMBER_SET), ref(_ANY_SET)))
-        # That S is one of them says more, but each further quorum multiplies the witnesses of the overlaps.
+        # S \in Quorums(S) would be stronger, but each further quorum multiplies the witnesses of overlaps.
         exists = builtin("=>", _state_nonempty(ref(_ANY_SET)), _state_nonempty(family))
         for sort in islice(sorts, 1):
             for_all = partial(bind, Binder.FORALL, (Bound(_ANY_SET, sort),))
