@@ -76,7 +76,7 @@ def infer(
     except KeyboardInterrupt:
         return replace(run.partial(), interrupted=True)
     except BudgetSpent:
-        found = run.best if isinstance(run.best, Synthesised) else run.partial()
+        found = run.best if isinstance(run.best, Synthesised) else run.nearly_proved or run.partial()
         if isinstance(found, Synthesised):
             return found
         return explain_open_goal(run, replace(found, spent=budget))
@@ -138,6 +138,8 @@ def _give_up(run: InferenceRun) -> Inference:
             require_instance(system, tuple(run.problem.additions.assumed))
         raise run.refused
     best = run.best or Inconclusive((), None)
+    if isinstance(best, Inconclusive):
+        best = run.nearly_proved or best
     run.partial = lambda: best
     pause(Cost.FALLBACK)
     check = Check(CheckKind.INVARIANT, "", run.problem.goal)

@@ -147,6 +147,8 @@ class InferenceRun(Struct, dict=True):
     closed     the indices of the variants for which no further strategy is started.
     best       the result to report if nothing is proved.
     holding    a proposal that is inductive for fixed constants, but has resisted the first passes.
+    nearly_proved  an invariant with a few open cells, from a strategy whose lemmas are not reported
+               otherwise.  It replaces a ``best`` that has no invariant.
     doubtful   a violation in an instance for which an ASSUME could not be decided.
     refused    the error to raise if no search could start.
     partial    computes the result to report after Ctrl-C.
@@ -168,6 +170,7 @@ class InferenceRun(Struct, dict=True):
     closed: set[int] = field(default_factory=set)
     best: Synthesised | Inconclusive | None = None
     holding: Proposal | None = None
+    nearly_proved: Synthesised | None = None
     doubtful: Trace | None = None
     refused: DiagnosticError | None = None
     partial: Callable[[], Synthesised | Inconclusive] = lambda: Inconclusive((), None)

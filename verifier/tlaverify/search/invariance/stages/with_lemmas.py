@@ -11,7 +11,6 @@ from msgspec import Struct
 
 from tlaverify.induction.engine.turns import Cost, get_seconds_spent, get_share_left, note_progress, pause
 from tlaverify.induction.graph.attempts import Depth
-from tlaverify.induction.graph.prover import MAX_OPEN_STEPS
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.families import (
     guess_facts_for_lemmas,
@@ -165,18 +164,10 @@ def _search_variant(
     has_invariant = isinstance(result, Synthesised)
     if has_invariant and not strategy.requires:  # the proof failed, not the search
         run.closed.add(variant)
-    if strategy.reported:
-        run.doubtful = synthesis.instances.doubtful
-    distance = _measure_distance(result)
-    if (strategy.reported or distance <= MAX_OPEN_STEPS) and distance <= _measure_distance(run.best):
-        run.best = result
-
-
-def _measure_distance(result: Synthesised | Inconclusive | None) -> float:
-    """How far the result is from a proof.  Of two results with the same distance, the later is reported."""
-    if not isinstance(result, Synthesised):
-        return math.inf
-    return len(result.checked.unproved) if result.checked.is_nearly_proved else MAX_OPEN_STEPS + 1
+    if strategy.reported and (has_invariant or not isinstance(run.best, Synthesised)):
+        run.best, run.doubtful = result, synthesis.instances.doubtful
+    elif isinstance(result, Synthesised) and result.checked.is_nearly_proved:
+        run.nearly_proved = result
 
 
 def _require_assumptions(problem: Problem) -> None:
