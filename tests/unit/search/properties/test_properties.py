@@ -349,3 +349,20 @@ Refines == Abstract!Spec
     missing = "the steps of Come, Go are not known to be abstract steps, or to stutter"
     assert (answer["exit"], answer["Refines"]["temporal"]["missing"]) == (11, missing)
     assert missing in answer["text"]
+
+
+@pytest.mark.slow
+def test_each_conjunct_of_a_definition_of_fairness_can_be_used(ask: Ask) -> None:
+    assert ask("Harbour.tla")["exit"] == 0
+    change("Harbour.tla", "  /\\ PilotsWork\n", "")
+    assert ask("Harbour.tla")["exit"] == 10
+
+
+@pytest.mark.slow
+def test_a_ranking_that_needs_a_large_null_value_is_replaced(ask: Ask) -> None:
+    """In the model, the debt also falls from None to Max.  That is false for a negative None."""
+    answer = ask("Debts.tla")
+    assert answer["exit"] == 0
+    assert not any("<" in formula for formula in assumed(answer["Settled"]))
+    change("Debts.tla", "  /\\ \\A t \\in Tenants : WF_vars(Bill(t))\n", "")
+    assert ask("Debts.tla")["exit"] == 10

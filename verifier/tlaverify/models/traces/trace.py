@@ -7,13 +7,14 @@ It is found by exploring the states of small instances (``states/``).  So it is 
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from itertools import pairwise
 from typing import Final
 
 from msgspec import Struct
 
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, ref
+from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, ref
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.models.evaluate.action_taken import ActionTaken
 from tlaverify.models.evaluate.values import Model, Value
@@ -24,6 +25,8 @@ from tlaverify.models.states.problems import NotExplored
 
 LIMIT: Final = 5_000
 """Maximum number of states explored per instance."""
+_STATES_FOR_STEPS: Final = 400
+"""Each has many steps, and no result is cached."""
 
 
 class Trace(Struct, frozen=True, eq=False):
@@ -83,6 +86,19 @@ def search_instance(
     except RecursionError:
         deep = NotExplored("the specification is nested too deeply", instance.system.place)
         return TraceSearch(instance, error=deep)
+
+
+def search_steps(goals: Sequence[Term], instance: Instance) -> Trace | None:
+    """A behaviour up to a state from which a step violates one of these actions.  Its goal is FALSE."""
+    with suppress(NotExplored, RecursionError):
+        for goal in goals:
+            holds, reached = instance.predicate(goal), instance.explore(_STATES_FOR_STEPS)
+            count = holds.__code__.co_argcount  # an action need not mention the next state
+            for number, state in enumerate(reached.states):
+                steps = ((state, after)[:count] for after in instance.successors(state))
+                if not all(instance.call(holds, *step) for step in steps):
+                    return read_trace(builtin("FALSE"), instance, reached, number).trace
+    return None
 
 
 def read_trace(goal: Term, instance: Instance, reached: Reached, last: int) -> TraceSearch:

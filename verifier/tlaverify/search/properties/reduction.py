@@ -162,7 +162,13 @@ class Reducer:
 
     @cached_property
     def _fairness(self) -> list[FairAction]:
-        return [fair for source in self.system.fairness for fair in self._reader.list_fairness(source)]
+        definitions, sources = self.system.definitions, list[Term]()
+        for formula in self.system.fairness:
+            parts = list(all_conjuncts(formula, definitions))
+            # The lemma about a source with a quantifier states only that quantifier.
+            is_quantified = any(isinstance(unfold_head(part, definitions), Bind) for part in parts)
+            sources += parts if is_quantified and len(parts) > 1 else [formula]
+        return [fair for source in sources for fair in self._reader.list_fairness(source)]
 
     def _learn(self, part: PropertyPart, fairness: Sequence[FairAction]) -> Ranking | None:
         claim, key = part.claim, (part, len(self.graphs))

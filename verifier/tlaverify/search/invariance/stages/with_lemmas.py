@@ -25,7 +25,7 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, conjunction
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.models.traces.trace import Trace, Violated, search_instance
+from tlaverify.models.traces.trace import Trace, Violated, search_instance, search_steps
 from tlaverify.search.infer.clauses.lemma import TypeLemma
 from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.clauses.without_numbers import make_readable
@@ -221,6 +221,8 @@ def _refine(run: InferenceRun, synthesis: Synthesis, failure: Failure) -> Propos
             synthesis = _make_synthesis(run, replace(problem, typing=wider), synthesis.strategy)
         elif not any(map(synthesis.add_instance, refuted)):
             break
+        elif trace := search_steps(problem.steps, synthesis.oracles[-1].sample.instance):
+            raise Violated(trace)  # no lemma can help, but another ranking may
         run.on_stage("a step of the proof fails with other values: the search continues")
         failure = (yield from propose_learned(run, synthesis)) or failure
     return failure

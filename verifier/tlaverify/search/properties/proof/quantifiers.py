@@ -99,7 +99,11 @@ class FairnessLemmas:
         if source not in self._lemmas:
             w, steps = self._w, StepList()
             quantified = next(list_quantified_conjuncts(w, source, "Fair"), None)
-            text, unfold = w.print_line(source), [*w.invariance.scope.opening, *w.list_temporal(source)]
+            # The source may be a conjunct of a definition, such as Fairness.
+            definitions = w.system.definitions
+            around = (f for f in w.system.fairness if source in all_conjuncts(f, definitions))
+            unfold = [*w.invariance.scope.opening, *w.list_temporal(source, *around)]
+            text = w.print_line(source)
             if quantified is not None:
                 text = w.take_name("AllFair")
                 self._named[source] = text, quantified
