@@ -366,3 +366,12 @@ def test_a_ranking_that_needs_a_large_null_value_is_replaced(ask: Ask) -> None:
     assert not any("<" in formula for formula in assumed(answer["Settled"]))
     change("Debts.tla", "  /\\ \\A t \\in Tenants : WF_vars(Bill(t))\n", "")
     assert ask("Debts.tla")["exit"] == 10
+
+
+@pytest.mark.slow
+def test_a_box_around_leads_to_is_ignored(ask: Ask) -> None:
+    change("Harbour.tla", '(place[s] = "waiting") ~> (place[s] = "moored")', "[](Waits(s) ~> ~Waits(s))")
+    change("Harbour.tla", "Served ==", 'Waits(s) == place[s] = "waiting"\nServed ==')
+    assert ask("Harbour.tla")["exit"] == 0
+    change("Harbour.tla", "  /\\ WF_vars(OpenGate)\n", "")
+    assert ask("Harbour.tla")["exit"] == 10

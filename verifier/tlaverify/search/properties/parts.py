@@ -161,6 +161,8 @@ class TemporalReader:
             yield from self.list_parts(opened[1], (*bounds, *opened[0]), given)
         elif inner is not None and (opened := self._open_universal(inner)) is not None:
             yield from self.list_parts(builtin("[]", opened[1]), (*bounds, *opened[0]), given)
+        elif inner is not None and is_builtin_of(inner, ("[]", "~>")):  # a second box says nothing more
+            yield from self.list_parts(inner, bounds, given)
         elif is_builtin(inner, "/\\") and self._is_temporal(inner):
             for part in inner.args:
                 yield from self.list_parts(builtin("[]", part), bounds, given)
