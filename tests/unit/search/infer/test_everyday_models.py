@@ -258,6 +258,28 @@ def test_the_table_keeps_the_rows_that_need_each_other(
     assert set(found.values()) == {"proved"}
 
 
+STRINGS = r"""---- MODULE Strings ----
+CONSTANT Valid(_)
+VARIABLES sent, kept
+Init == sent = {} /\ kept = {}
+Write == \E text \in STRING : Valid(text) /\ sent' = sent \cup {text} /\ UNCHANGED kept
+Swap == kept' = sent /\ sent' = kept
+Spec == Init /\ [][Write \/ Swap]_<<sent, kept>>
+Sent == \A text \in sent : Valid(text)
+Kept == \A text \in kept : Valid(text)
+====
+"""
+
+
+@pytest.mark.slow
+def test_the_table_needs_neither_states_nor_types(capsys: pytest.CaptureFixture[str]) -> None:
+    Path("Strings.tla").write_text(STRINGS, encoding="utf-8")
+    both = "-p", "Sent", "-p", "Kept"
+    assert statuses(infer(capsys, "Strings", *both)) == {"Sent": "proved", "Kept": "proved"}
+    replace_in("Strings.tla", "Valid(text) /\\ ", "")
+    assert "proved" not in statuses(infer(capsys, "Strings", *both)).values()
+
+
 def test_a_set_that_is_empty_in_the_model_gets_elements(capsys: pytest.CaptureFixture[str]) -> None:
     """A witness may vote twice, but the model has none."""
     replace_in("WitnessFailover.tla", 'votedFor[m] = "none"', '(votedFor[m] = "none" \\/ m \\in Witnesses)')

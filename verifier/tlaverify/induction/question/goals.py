@@ -11,11 +11,12 @@ from tlaverify.induction.problem.counting import eliminate_counting
 from tlaverify.induction.problem.frozen import list_frozen_facts
 from tlaverify.induction.problem.problem import NotSearched, Problem
 from tlaverify.induction.problem.types import Typing, find_typing
-from tlaverify.kernel.diagnostic import error_at
+from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Term, builtin, ref
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.scope import Defined
+from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
 
 
@@ -56,7 +57,7 @@ def choose_typing(
     name     the definition to use; if empty, ``find_typing`` or ``read_typing`` finds one.
     partial  whether variables may have no type (``Typing.missing``).  Some proofs need none.
 
-    Raises NotSearched if a variable has no type.
+    Raises NotSearched if a variable has no type, or NotExplored if there are no states to take it from.
     """
     found = find_typing(system, name)
     given = () if found is None else found.types.values()
@@ -64,13 +65,16 @@ def choose_typing(
         found = read_typing(system, found.types if found else None) or found
     untyped = [v.name for v in system.variables if found is None or v not in found.types]
     if found is None or untyped:
-        require_instance(system, () if additions is None else tuple(additions.assumed))
         said = f"{name} gives no types" if name else "no definition gives the types of the variables"
         if found is not None:
             said = f"no set was found for the values of {' and '.join(untyped)}"
         hints = ("write TypeOK == /\\ x \\in S ... and name it with --types",)
         place = system.module.source.place(system.module.node.span)
-        error = NotSearched(error_at("invariant", said, place, hints=hints).diagnostics)
+        error: DiagnosticError = NotSearched(error_at("invariant", said, place, hints=hints).diagnostics)
+        try:
+            require_instance(system, () if additions is None else tuple(additions.assumed))
+        except NotExplored as refused:  # the table needs no states
+            error = refused
         if name or not partial:
             raise error
         found = replace(found or Typing({}, builtin("TRUE")), missing=error)
