@@ -280,6 +280,23 @@ def test_the_table_needs_neither_states_nor_types(capsys: pytest.CaptureFixture[
     assert "proved" not in statuses(infer(capsys, "Strings", *both)).values()
 
 
+@pytest.mark.slow
+def test_the_table_drops_a_guessed_type_that_nothing_can_replace(capsys: pytest.CaptureFixture[str]) -> None:
+    """Init suggests a type for one variable, and it is not inductive without a type for the other."""
+    start = r"Init == sent \in SUBSET {text \in STRING : Valid(text)}"
+    Path("Strings.tla").write_text(STRINGS.replace("Init == sent = {}", start), encoding="utf-8")
+    assert set(statuses(infer(capsys, "Strings", "-p", "Sent", "-p", "Kept")).values()) == {"proved"}
+
+
+@pytest.mark.slow
+def test_a_proof_without_types_does_not_hide_an_evaluation_error(capsys: pytest.CaptureFixture[str]) -> None:
+    text = STRINGS.replace("kept = {}", "kept = <<{}>>[2]").replace(
+        "CONSTANT Valid(_)", "Valid(text) == TRUE"
+    )
+    Path("Strings.tla").write_text(text, encoding="utf-8")
+    assert "proved" not in statuses(infer(capsys, "Strings", "-p", "Sent")).values()
+
+
 def test_a_set_that_is_empty_in_the_model_gets_elements(capsys: pytest.CaptureFixture[str]) -> None:
     """A witness may vote twice, but the model has none."""
     replace_in("WitnessFailover.tla", 'votedFor[m] = "none"', '(votedFor[m] = "none" \\/ m \\in Witnesses)')

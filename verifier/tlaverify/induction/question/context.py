@@ -94,7 +94,7 @@ class QuestionContext:
     def assume_model(self) -> tuple[TransitionSystem, Additions]:
         """The transition system with the assumptions of the command line and of the TLC model.
 
-        The model suggests none if no state can be explored.  Its exploration reports why.
+        The model suggests none if a fault keeps its states from being explored.  The exploration reports it.
         """
         try:
             return self.open_system(self.assumptions)

@@ -73,8 +73,10 @@ def choose_typing(
         error: DiagnosticError = NotSearched(error_at("invariant", said, place, hints=hints).diagnostics)
         try:
             require_instance(system, () if additions is None else tuple(additions.assumed))
-        except NotExplored as refused:  # the table needs no states
-            error = refused
+        except NotExplored as refused:
+            if refused.fault:  # a proof must not hide it
+                raise
+            error = refused  # the table needs no states
         if name or not partial:
             raise error
         found = replace(found or Typing({}, builtin("TRUE")), missing=error)

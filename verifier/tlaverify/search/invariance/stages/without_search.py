@@ -93,8 +93,12 @@ def propose_table(run: InferenceRun) -> Proposals[None]:
             feedback = yield Proposal(problem, lemmas, Depth.GLANCE, Aim.TABLE)
             if feedback.holds and feedback.result:
                 run.shared.add(feedback.result)
-            if not feedback.rejected:  # all are proved, or the types have failed
+            if feedback.holds:
                 return
+            if not feedback.rejected:  # the types have failed, and only states can suggest others
+                if not problem.typing.types or run.find_mine():
+                    return
+                problem = run.problem = replace(problem, typing=problem.typing.restrict(()))
             rows = [row for row in rows if row not in feedback.rejected]
 
 
