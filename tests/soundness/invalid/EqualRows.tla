@@ -1,6 +1,6 @@
 ---- MODULE EqualRows ----
 \* Equal values of a function as the arguments of an operator, and parameters whose sets mention each other.
-EXTENDS Naturals
+EXTENDS Naturals, FiniteSets
 CONSTANTS Node, Groups(_)
 VARIABLES view, term
 Types == view \in [Node -> SUBSET Node] /\ term \in [Node -> Nat]
@@ -19,4 +19,7 @@ BY DEF Types, Nested, Has
 THEOREM Rows3 == Types /\ Raise => \A p \in Node : term'[p] >= term[p] BY DEF Types, Raise
 \* G may have other elements than nodes
 THEOREM Rows4 == Types /\ Raise => \E p \in Node : \E G \in Groups(view[p]) : G \subseteq Node BY DEF Types, Raise
+\* the empty set has no majority
+THEOREM Rows5 == IsFiniteSet(Node) => \A S \in SUBSET Node : {Q \in SUBSET S : 2 * Cardinality(Q) > Cardinality(S)} # {}
+OBVIOUS
 ====
