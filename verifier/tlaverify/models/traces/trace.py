@@ -26,7 +26,7 @@ from tlaverify.models.states.problems import NotExplored
 LIMIT: Final = 5_000
 """Maximum number of states explored per instance."""
 _STATES_FOR_STEPS: Final = 400
-"""Each has many steps, and no result is cached."""
+"""As many as a graph for rankings has (``properties/graphs.py``), because the violation goes into one."""
 
 
 class Trace(Struct, frozen=True, eq=False):
