@@ -229,13 +229,28 @@ def test_what_ctrl_c_leaves_unanswered_is_listed(installed, tmp_path, command) -
     assert any(name.startswith(("Hard!T2", "Hard.tla")) for name in unanswered(document))
 
 
+# No solver settles this invariant, so the command is still at work when the signal comes.
+CUBES = r"""---- MODULE Cubes ----
+EXTENDS Naturals
+VARIABLES a, b, c
+Init == a = 1 /\ b = 1 /\ c = 1
+Next == \/ a' = a + 1 /\ UNCHANGED <<b, c>>
+        \/ b' = b + 1 /\ UNCHANGED <<a, c>>
+        \/ c' = c + 1 /\ UNCHANGED <<a, b>>
+Spec == Init /\ [][Next]_<<a, b, c>>
+NoSum == {a, b, c} \subseteq Nat \ {0} /\ a*a*a + b*b*b # c*c*c
+====
+"""
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("line", ["infer Lock.tla", "infer .", "inductive Lock.tla"])
+@pytest.mark.parametrize("line", ["infer Cubes.tla", "infer .", "inductive Cubes.tla"])
 def test_ctrl_c_leaves_the_checks_of_a_model_unanswered(installed, tmp_path, line) -> None:
-    shutil.copytree(DATA, tmp_path, dirs_exist_ok=True)
+    (tmp_path / "Cubes.tla").write_text(CUBES)
+    (tmp_path / "Cubes.cfg").write_text("SPECIFICATION Spec\nINVARIANT NoSum\n")
     command, target = line.split()
     document = interrupted(installed, command, target, tmp_path)
-    assert any("Mutex" in name for name in unanswered(document))
+    assert any("NoSum" in name for name in unanswered(document))
 
 
 def interrupted(installed: str, command: str, target: str, folder: Path) -> dict[str, Any]:
