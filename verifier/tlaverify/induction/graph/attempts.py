@@ -186,6 +186,10 @@ def try_harder(cell: OpenCell) -> Iterator[CellPlan]:
         yield whole.plan
         yield from _toggle_operator_facts(whole)
         yield from _write_structured_proof(whole)
+    if cell.builder.find_hidden_helpers(cell.key):  # a guard may call one
+        opened = replace(cell, plan=replace(cell.with_all_premises(), expanded=True))
+        yield opened.plan
+        yield from _cite_other_facts(opened)
 
 
 def vary_plan(cell: OpenCell, depth: Depth) -> Iterator[CellPlan]:

@@ -9,6 +9,7 @@ from typing import Final
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.induction.graph.cells import AND, INIT, NEXT, WHOLE, CellKey, CellPlan, CellProof, deduplicate
+from tlaverify.induction.graph.facts.helpers import find_unrelated_helpers
 from tlaverify.induction.graph.graph import ProofGraph, Role
 from tlaverify.induction.graph.operator_theorems import OperatorTheorems
 from tlaverify.induction.graph.outline import THEOREMS, InductionLemmas, StepLemma
@@ -21,7 +22,7 @@ from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.operators import STANDARD_MODULE
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Term, builtin, conjunction
+from tlaverify.kernel.term import Symbol, Term, builtin, conjunction, is_builtin
 from tlaverify.models.systems.actions import is_about_one_action
 
 _UNSORTED: Final = {*STANDARD_MODULE, "REC", "RECSET", "Cardinality"}
@@ -127,10 +128,23 @@ class CellBuilder:
         terms = self.list_terms(key, plan)
         definitions = [
             *([self.whole] if self._is_whole_column(key, plan) else []),
-            *self.scope.list_definitions(terms[:1]),
+            *self._list_action_definitions(key, plan, terms[0]),
             *self.list_definitions(_list_conjuncts(key, plan)),
         ]
         return self.scope.cite(plan, terms, definitions, is_action=key.column != INIT)
+
+    def _list_action_definitions(self, key: CellKey, plan: CellPlan, action: Term) -> list[str]:
+        """The action's, without the hidden helpers.  TRUE, the invariant of no types, needs none."""
+        if key.conjunct != WHOLE and is_builtin(self.graph.rows[key.conjunct].formula, "TRUE"):
+            return []
+        hidden = () if plan.expanded else self.scope.name_symbols(self.find_hidden_helpers(key))
+        return [name for name in self.scope.list_definitions([action]) if name not in hidden]
+
+    def find_hidden_helpers(self, key: CellKey) -> frozenset[Symbol]:
+        """The helpers that the cell's proof does not expand, unless its plan is ``expanded``."""
+        if key.conjunct == WHOLE or key.column == INIT:
+            return frozenset()
+        return find_unrelated_helpers(self.problem.system, self.graph.rows[key.conjunct].formula)
 
     def prove_stuttering(self, conjuncts: Collection[str]) -> ByProof:
         subscript = self.scope.list_definitions([self.problem.system.subscript])

@@ -42,7 +42,7 @@ class CellPlan:
     implied      whether these imply the conjunct, so that it needs no action.
     assumptions  those from the TLC model that it cites.  It always cites the user's own.
     facts        the theorems about finite sets and sums that it cites.
-    expanded     whether it expands the large helpers, instead of citing their equations.
+    expanded     whether it expands all helpers, instead of citing equations or hiding them.
     quorums      whether it cites the theorems about quorums, instead of expanding their definitions.
     draft        a proof that replaces the citations.
     units        all that the draft rests on, if that is known.  Another graph can then use the plan, too.

@@ -34,6 +34,7 @@ class DataDependencies:
         self._definitions: Final = system.definitions
         self._sources: Final[defaultdict[Symbol, set[Symbol]]] = defaultdict(set)
         self._arithmetic: Final[set[Symbol]] = set()
+        self._values: Final[defaultdict[Symbol, list[Term]]] = defaultdict(list)
         self.guards: Final[dict[Term, set[Symbol]]] = {a.closed: set() for a in system.actions}
         self.assigned: Final[dict[Term, set[Symbol]]] = {action: set() for action in self.guards}
         for action in self.guards:
@@ -51,6 +52,10 @@ class DataDependencies:
                 found.add(variable)
                 todo.extend(self._sources[variable])
         return found
+
+    def list_values(self, variables: Iterable[Symbol]) -> list[Term]:
+        """The terms that steps assign to these variables, or to their sources."""
+        return [value for variable in self.reach(variables) for value in self._values[variable]]
 
     def may_grow(self, variable: Symbol) -> bool:
         """Whether the variable can receive a computed number. Other numbers are only copied identifiers."""
@@ -82,6 +87,7 @@ class DataDependencies:
             self._visit(term.body, {**bound, **domains}, action)
         elif isinstance(term, Apply) and (variable := find_assigned_variable(term)) is not None:
             self._sources[variable] |= read(term.args[1])
+            self._values[variable].append(term.args[1])
             if self._computes(term.args[1]):
                 self._arithmetic.add(variable)
             if term.args[1] != ref(variable):

@@ -14,9 +14,10 @@ from collections.abc import Container, Mapping
 from functools import lru_cache
 from typing import Final
 
+from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.kernel.binders import forall, fresh
-from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.rewrite import children, expand_call
 from tlaverify.kernel.sequent import Definition
@@ -32,13 +33,17 @@ from tlaverify.kernel.term import (
     builtin,
     conjunction,
     is_builtin,
+    is_builtin_of,
     ref,
 )
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.obligations.recursion.facts import is_recursive_function
 
 _MAX_NODES: Final = 700
 """An action or an invariant that has more nodes when it is written out is slow to encode and to solve."""
+_MAX_NONLINEAR_NODES: Final = 25
+"""A smaller helper is a plain product, which a call with a numeral makes linear."""
 _SMALL_NODES: Final = 400
 """A next-state relation of this size, about 100 lines, gets its circuits within a few seconds."""
 _MAX_REMAINDER: Final = 0.9
@@ -68,6 +73,38 @@ def find_large_helpers(system: TransitionSystem, invariants: tuple[Term, ...]) -
             if measure_written_size(formula, system.own, [symbol]) <= _MAX_REMAINDER * size:
                 found[symbol] = None
     return tuple(found)
+
+
+@lru_cache(maxsize=512)
+def find_unrelated_helpers(system: TransitionSystem, conclusion: Term) -> frozenset[Symbol]:
+    """The large, recursive or nonlinear helpers on whose values the conclusion does not depend.
+
+    A step that leaves them unexpanded may lose what a guard says.  That pays only in a large system.
+    """
+    if not is_large(system) or not (costly := _find_costly_helpers(system)):
+        return frozenset()
+    values = get_dependencies(system).list_values(variables_in(conclusion, system.definitions))
+    return costly.difference(symbols_in(conjunction([conclusion, *values]), system.definitions))
+
+
+@lru_cache(maxsize=16)
+def _find_costly_helpers(system: TransitionSystem) -> frozenset[Symbol]:
+    def is_costly(definition: Definition) -> bool:
+        if definition.symbol.level > Level.STATE or is_formula(unfold_head(definition.body, system.own)):
+            return False
+        size = measure_written_size(definition.body, system.own, ())
+        terms = list(reached_subterms([definition.body], system.own))
+        called = (system.own[s] for s in symbols_in(definition.body, system.own) if s in system.own)
+        if any(one.recursive for one in called) or any(map(is_recursive_function, terms)):
+            return True
+        return size > (_MAX_NONLINEAR_NODES if any(map(is_nonlinear, terms)) else _MAX_NODES)
+
+    def is_nonlinear(term: Term) -> bool:
+        sides = term.args if is_builtin_of(term, ("*", "\\div")) else ()
+        return sum(bool(side.free or variables_in(side, system.definitions)) for side in sides) == 2
+
+    used = (system.own[s] for s in symbols_in(system.next, system.own) if s in system.own)
+    return frozenset(definition.symbol for definition in used if is_costly(definition))
 
 
 def _is_helper(symbol: Symbol, system: TransitionSystem) -> bool:
