@@ -24,6 +24,7 @@ from tlaverify.explain.refute import QUICK
 from tlaverify.induction.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
 from tlaverify.induction.engine.turns import note_progress
 from tlaverify.induction.graph.attempts import (
+    LONGER,
     MOST_PASSES,
     Depth,
     OpenCell,
@@ -41,9 +42,10 @@ from tlaverify.induction.graph.operator_theorems import OperatorTheorems
 from tlaverify.induction.graph.trials import CellTrials, explain_failure, is_cut_short, list_obligations
 from tlaverify.induction.graph.writer import write_fact, write_trial
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Term, is_builtin
+from tlaverify.kernel.term import Term, conjunction, is_builtin
 from tlaverify.solvers.schedule.result import Result
 
 UNREADABLE: Final = "the text of the proof cannot be read"
@@ -120,10 +122,13 @@ class CellProver(Struct, dict=True):
         if (cell := builder.build_cell(key, plan)) in self._searched:
             return None
         self._searched.add(cell)
+        own = builder.graph.system.own
+        used = symbols_in(conjunction(builder.list_terms(key, plan)), own)
+        is_slow = any(own[s].recursive for s in used if s in own)  # each scope then takes half a second
         with suppress(DiagnosticError):
             lemmas = _build_cells(builder, {key: plan})
             for obligation in self.trials.elaborate_cells(builder.graph, builder.outline, lemmas)[key][:1]:
-                return find_counterexample(obligation, QUICK)
+                return find_counterexample(obligation, QUICK[:1] if is_slow else QUICK, is_wide=not is_slow)
         return None
 
     def search_plans(self, builder: CellBuilder, key: CellKey, prove_steps: StepSearch) -> Iterator[CellPlan]:
@@ -306,7 +311,9 @@ class _Rounds:
             yield replace(plan, facts=earlier.facts, effort=earlier.effort)
         plan = replace(plan, primed=self._graph.plans[key].primed, effort=choose_first_effort(builder, key))
         plan = add_assumptions(builder, key, plan)
-        yield plan
+        # With more facts and the same resources, it would mostly be cut short again.
+        is_longer = failures[key].is_cut_short and self._may_wait(key, plan, Depth.PATIENT)
+        yield replace(plan, effort=LONGER) if is_longer else plan
         if not self._should_split(key):
             cell = OpenCell(builder, key, plan, failures[key].is_cut_short, self._prover.structured)
             yield from vary_plan(cell, self._depth)
@@ -317,10 +324,16 @@ class _Rounds:
         if plan.effort is not None:
             return plan
         assumptions = plan.assumptions | self._list_free_assumptions(key)
-        effort = choose_first_effort(self._builder, key)
+        is_longer = self._may_wait(key, plan, Depth.THOROUGH)  # the cell is probably true
+        effort = LONGER if is_longer else choose_first_effort(self._builder, key)
         # Few actions need the types of the next state, which are a large part of the query.
         primed = plan.primed if plan.implied or self._builder.is_step_goal(key) else ()
         return replace(plan, primed=primed, assumptions=assumptions, effort=effort)
+
+    def _may_wait(self, key: CellKey, plan: CellPlan, depth: Depth) -> bool:
+        """Whether more resources are the remedy.  Rows are split; quorums and sizes need other passes."""
+        builder = self._builder
+        return self._depth >= depth and not (builder.can_split(key) or plan.quorums or builder.sizes.matter)
 
     def _list_free_assumptions(self, key: CellKey) -> set[Term]:
         """Those that the proof has anyway.  ``Mode = "fast"`` stays in its row, which others may avoid."""
