@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct, field
 
-from tlaverify.induction.engine.turns import pause_if_due, suspend_checkpoints
+from tlaverify.induction.engine.turns import note_progress, pause_if_due, suspend_checkpoints
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import Typing, build_typing
@@ -38,6 +38,8 @@ class SharedTypes(Struct):
                 proposal = Proposal(problem, facts, Depth.BRIEF, Aim.TYPES, locate=True)
                 if not facts or (feedback := (yield proposal)).holds:
                     self.proved = build_typing(problem.system, conjunction(facts))
+                    if self.mine is not None:  # this is costly, and the goals that it serves come next
+                        note_progress()
                     break
                 self.unproved.update(feedback.rejected)
                 self._failures += 1

@@ -10,7 +10,7 @@ from typing import Final
 from tlaverify.induction.evidence.splicing import Spliced, Splicer
 from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.term import Bind, Binder, Term, builtin, is_builtin
+from tlaverify.kernel.term import Bind, Binder, Num, Term, builtin, is_builtin
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.walks import Walks
 from tlaverify.search.infer.mining.clauses import ClauseMiner
@@ -70,7 +70,7 @@ class Mine:
 
     @cached_property
     def bounds(self) -> list[Term]:
-        """The user's intervals, and the true claims that a variable bounds another number or a length."""
+        """The user's intervals, and the true claims that a variable, 0 or 1 bounds a number or a length."""
         found = [formula for formula in self.written if self._states_interval(formula)]
         roots = self.paths.roots.values()
         counters = [root.term for root in roots if all(isinstance(value, int) for _, value in root.values)]
@@ -80,6 +80,10 @@ class Mine:
                 number = path.term if kinds == {int} else builtin("Len", path.term)
                 claims = (path.quantify(builtin(order, number, counter)) for order in ("<", "<="))
                 found += islice(filter(self.is_true, claims), 1)
+        for path in (path for path in self.paths.every if {type(v) for _, v in path.values} == {int}):
+            floors = (1,) if path.types[:1] == (builtin("Nat"),) else (1, 0)
+            claims = (path.quantify(builtin("<=", Num(floor), path.term)) for floor in floors)
+            found += islice(filter(self.is_true, claims), 1)
         return found
 
     def _states_interval(self, formula: Term) -> bool:

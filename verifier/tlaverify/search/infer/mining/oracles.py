@@ -73,7 +73,14 @@ class CircuitOracle:
     def __init__(self, mine: Mine, types: Mapping[Symbol, Term]) -> None:
         self._mine, self.types = mine, types
         self._used = 0
+        self._trusts_values = True
+        """Whether a row's target has a value before the step.  The prover cannot assume that."""
         self.circuits: Final[list[_Circuit]] = []
+
+    def tighten(self) -> bool:
+        """Admit targets without a value, and then one more instance at a time.  False if none is left."""
+        trusted, self._trusts_values = self._trusts_values, False
+        return trusted or self.add_instance()
 
     def add_instance(self) -> bool:
         """Also decide the rows for other constants.  Returns False if none are left."""
@@ -101,14 +108,14 @@ class CircuitOracle:
 
     def find_counterexamples(self, premises: Sequence[Term], target: Term) -> list[Spliced]:
         for circuit in self.circuits:
-            if isinstance(state := _decide_row(circuit, premises, target), Spliced):
+            if isinstance(state := self._decide_row(circuit, premises, target), Spliced):
                 return [state]
         return []
 
     def find_core(self, premises: Sequence[Term], target: Term) -> set[Term] | None:
         needed: set[Term] = set()
         for circuit in self.circuits:
-            if isinstance(core := _decide_row(circuit, premises, target), Spliced):
+            if isinstance(core := self._decide_row(circuit, premises, target), Spliced):
                 return None
             needed.update(core)
         return needed
@@ -121,6 +128,18 @@ class CircuitOracle:
         steps = self.circuits[0].steps
         given = [_ground(steps, premise).holds for premise in premises]
         return isinstance(_ask(steps, [*given, -_ground(steps, target).holds]), Core)
+
+    def _decide_row(self, circuit: _Circuit, premises: Sequence[Term], target: Term) -> list[Term] | Spliced:
+        """The premises with which each step preserves the target, or the first state of a counterexample."""
+        walks, steps, is_step = circuit
+        # A premise without a value tells a proof nothing, not even that it has one.
+        given = {premise: -_ground(steps, premise).fails for premise in premises}
+        before, after = _ground(steps, target), _ground(steps, target, after=True)
+        breaks = [is_step, before.holds if self._trusts_values else -before.fails, -after.holds]
+        answer = _ask(steps, [*breaks, *given.values()])
+        if isinstance(answer, Core):
+            return [premise for premise, literal in given.items() if literal in answer.literals]
+        return Spliced(walks, tuple(decode_state(steps.before.state, answer).values()))
 
 
 class SplicingOracle:
@@ -209,18 +228,6 @@ def _spread(states: list[Spliced]) -> list[Spliced]:
     """At most half a group of the states: some evenly spaced, and the latest, which were hardest to find."""
     size = _GROUP // 4
     return states[: -size : len(states) // size or 1][:size] + states[-size:]
-
-
-def _decide_row(circuit: _Circuit, premises: Sequence[Term], target: Term) -> list[Term] | Spliced:
-    """The premises with which each step preserves the target, or the first state of a counterexample."""
-    walks, steps, is_step = circuit
-    # A premise without a value tells a proof nothing, not even that it has one.
-    given = {premise: -_ground(steps, premise).fails for premise in premises}
-    breaks = [is_step, _ground(steps, target).holds, -_ground(steps, target, after=True).holds]
-    answer = _ask(steps, [*breaks, *given.values()])
-    if isinstance(answer, Core):
-        return [premise for premise, literal in given.items() if literal in answer.literals]
-    return Spliced(walks, tuple(decode_state(steps.before.state, answer).values()))
 
 
 def _ground(steps: StepSolver, formula: Term, after: bool = False) -> Ternary:

@@ -71,6 +71,11 @@ class Path(Struct, eq=False):
         r"""``term \in T`` for ever larger types T."""
         return [self.quantify(builtin("\\in", self.term, type_)) for type_ in self.types]
 
+    @property
+    def fields(self) -> set[Term]:
+        """The names of the record fields that lead here."""
+        return {term for term in subterms(self.term) if isinstance(term, Str)}
+
     def list_descendants(self) -> Iterator[Path]:
         yield self
         for part in self.parts:

@@ -65,6 +65,8 @@ def propose_from_cells(run: InferenceRun) -> Proposals[None]:
                     yield from _take_turn(run, search, supplies)
         except TOO_LARGE:
             shared.note_waste(CELLS, inf)
+        if shared.support is None or shared.wasted.get(CELLS) == inf:
+            return  # there is no circuit, so a second round would only hold up the later stages
 
 
 def _take_turn(run: InferenceRun, search: CircuitSupport, supplies: Sequence[Supply]) -> Proposals[None]:
@@ -113,8 +115,8 @@ def _propose_without_hard_types(run: InferenceRun, search: CircuitSupport, suppl
 
 
 def _fails_in_further_instance(search: CircuitSupport, support: Support) -> bool:
-    """Add instances until one shows that the lemmas have sufficed by chance."""
-    while search.oracle.add_instance():  # the next one may still have the same switches
+    """Make the oracle stricter until it shows that the lemmas have sufficed by chance."""
+    while search.oracle.tighten():  # the next instance may still have the same switches
         if any(search.find_core(own, row) is None for row, own in support.items()):
             return True
     return False

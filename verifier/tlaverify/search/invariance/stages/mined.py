@@ -17,7 +17,6 @@ from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import Typing
-from tlaverify.induction.question.types import TypeFact
 from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Symbol, Term, is_builtin
@@ -25,13 +24,13 @@ from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.infer.mining.mine import Mine, split_universal
 from tlaverify.search.infer.mining.oracles import SplicingOracle
 from tlaverify.search.infer.mining.support import OutOfTime, Supply, SupportSearch
-from tlaverify.search.infer.mining.types import begin_with_types
 from tlaverify.search.invariance.candidates import propose_lemmas
 from tlaverify.search.invariance.proposal import Feedback, Proposals
 from tlaverify.search.invariance.stages.state import InferenceRun
 from tlaverify.search.invariance.stages.without_search import propose_proved_conjuncts
 from tlaverify.search.invariance.stages.without_types import (
     FEW_VARIABLES,
+    find_shared_types,
     list_counted_variables,
     list_finite_sets,
     propose_own_types,
@@ -86,7 +85,7 @@ def propose_mined(run: InferenceRun) -> Proposals[None]:
     if (typing := _find_whole_types(run)) is not None:
         revision = _Revision(run, mine, typing, None, cost)
     else:
-        shared = _find_shared_types(run, mine, sources if run.is_large else set(mine.system.variables))
+        shared = find_shared_types(run, mine, sources if run.is_large else set(mine.system.variables))
         revision = _Revision(run, mine, (yield from shared.prove(run.problem)), shared, cost)
     yield from revision.propose_until_proved()
     if not is_urgent:
@@ -153,22 +152,6 @@ def _find_whole_types(run: InferenceRun) -> Typing | None:
     return None if is_doubtful else run.problem.typing
 
 
-def _find_shared_types(run: InferenceRun, mine: Mine, read: set[Symbol]) -> SharedTypes:
-    """The types of at least these variables."""
-    shared = run.shared
-    # The types of many more variables may take much longer than one's own.
-    usable = (s for s in shared.shapes if read <= s.read and (s.proved or len(s.read) <= len(read) + 2))
-    if known := max(usable, key=lambda types: types.proved is not None, default=None):
-        return known
-    choice = begin_with_types(mine, read)
-    for finite in list_finite_sets(run.problem, mine):
-        (variable,) = variables_in(finite, mine.system.definitions)
-        if variable in read:
-            choice.facts.append(TypeFact(variable, finite))
-    shared.shapes.append(SharedTypes(read, choice, mine, shared.unproved))
-    return shared.shapes[-1]
-
-
 def _list_demoted(mine: Mine, shared: SharedTypes) -> Iterator[tuple[Symbol, list[Term]]]:
     """For each variable whose type is not proved, ever weaker facts that lemmas may make provable."""
     facts = shared.choice.formulas
@@ -207,8 +190,8 @@ class _Revision:
             variable
             for variable in self._demoted.keys() - (shared.read if shared else set())
             if len(get_dependencies(mine.system).reach([variable])) > _FEW_SOURCES
-        }
-        """Their types need those of all their sources, whereas a lemma mostly needs only the domain."""
+        } | {variable for variable, types in self._demoted.items() if run.shared.unproved & {*types}}
+        """Their types are hard to prove, whereas a lemma mostly needs only the domain or some fields."""
 
     def propose_until_proved(self) -> Proposals[None]:
         run, facts = self._run, self._facts

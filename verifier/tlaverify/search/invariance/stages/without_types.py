@@ -8,18 +8,19 @@ from typing import Final
 from tlaverify.induction.engine.turns import suspend_checkpoints
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.problem.choices import find_choices
-from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.induction.problem.dependencies import get_dependencies
-from tlaverify.induction.problem.finiteness import IS_FINITE
+from tlaverify.induction.problem.finiteness import CARDINALITY, IS_FINITE
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.problem import Problem
+from tlaverify.induction.problem.sites import find_sites
+from tlaverify.induction.question.types import TypeFact
 from tlaverify.kernel.mentions import reached_subterms, variables_in
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.rewrite import children, subterms
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Str, Symbol, Term, conjunction, is_builtin, ref
+from tlaverify.kernel.term import Apply, Symbol, Term, conjunction, is_builtin, ref
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.infer.mining.mine import Mine
-from tlaverify.search.infer.mining.types import begin_with_domains
+from tlaverify.search.infer.mining.types import begin_with_domains, begin_with_types
 from tlaverify.search.invariance.proposal import Feedback, Proposal, Proposals
 from tlaverify.search.invariance.stages.state import InferenceRun
 from tlaverify.search.invariance.types import SharedTypes
@@ -40,24 +41,49 @@ def propose_own_types(run: InferenceRun, lemmas: Sequence[Term] = ()) -> Proposa
         reads_all = FEW_VARIABLES < len(own) == len(system.variables)
         if run.has_costly_goal or reads_all or (mine := run.find_mine()) is None:
             return
-        feedback = yield from propose_with_domains(run, mine, [*_list_types(mine, own), *lemmas], Depth.BRIEF)
-        if set(feedback.rejected).difference(lemmas):  # the domains are often enough
-            yield from propose_with_domains(run, mine, [*lemmas], Depth.GLANCE)
+        roots, unproved = [mine.paths.roots[variable] for variable in own], run.shared.unproved
+        records = [r.list_type_facts() for r in roots if any(path.fields for path in r.list_descendants())]
+        if all(map(unproved.isdisjoint, records)):  # no goal has failed with these records' types
+            typed = [*_list_types(mine, own), *lemmas]
+            rejected = (yield from propose_with_domains(run, mine, typed, Depth.BRIEF)).rejected
+            if not set(rejected).difference(lemmas):
+                return
+            unproved.update(*(types for types in records if types[-1:] == [*rejected]))
+        yield from propose_with_domains(run, mine, [*lemmas], Depth.GLANCE)  # these are often enough
+        if not all(map(unproved.isdisjoint, records)):  # one hard field must not cost the others their types
+            yield from propose_with_domains(run, mine, [*lemmas], Depth.BRIEF, with_parts=True)
 
 
 def propose_with_domains(
-    run: InferenceRun, mine: Mine, lemmas: list[Term], depth: Depth
+    run: InferenceRun, mine: Mine, lemmas: list[Term], depth: Depth, with_parts: bool = False
 ) -> Proposals[Feedback]:
-    """The goal with these and the proved lemmas, and with only the domains of their functions as types."""
+    """The goal with these and the proved lemmas.  Only domains are typed, unless ``with_parts`` is set."""
     problem, domains = run.problem, run.shared.domains
     read = frozenset(variables_in(conjunction([problem.stated, *lemmas]), mine.system.definitions))
     if read not in domains:
         domains[read] = SharedTypes(set(read), begin_with_domains(mine, read))
-    typing = yield from domains[read].prove(problem)
+    types = find_shared_types(run, mine, set(read)) if with_parts else domains[read]
+    typing = yield from types.prove(problem)
     finite = list_counted_variables(problem.searched, mine.system)
     proved = run.list_related_lemmas(problem.stated)
     lemmas = list(dict.fromkeys((*lemmas, *finite, *proved)))
     return (yield Proposal(replace(problem, typing=typing), lemmas, depth))
+
+
+def find_shared_types(run: InferenceRun, mine: Mine, read: set[Symbol]) -> SharedTypes:
+    """The types of at least these variables."""
+    shared = run.shared
+    # The types of many more variables may take much longer than one's own.
+    usable = (s for s in shared.shapes if read <= s.read and (s.proved or len(s.read) <= len(read) + 2))
+    if known := max(usable, key=lambda types: types.proved is not None, default=None):
+        return known
+    choice = begin_with_types(mine, read)
+    for finite in list_finite_sets(run.problem, mine):
+        (variable,) = variables_in(finite, mine.system.definitions)
+        if variable in read:
+            choice.facts.append(TypeFact(variable, finite))
+    shared.shapes.append(SharedTypes(read, choice, mine, shared.unproved))
+    return shared.shapes[-1]
 
 
 def _list_types(mine: Mine, variables: Collection[Symbol]) -> Iterator[Term]:
@@ -77,9 +103,16 @@ def _list_types(mine: Mine, variables: Collection[Symbol]) -> Iterator[Term]:
 
 
 def list_counted_variables(formula: Term, system: TransitionSystem) -> list[Term]:
-    """That the variables which the formula counts are finite.  No counterexample can show that."""
-    counted = list_counted_sets(formula, system.definitions)
-    return [Apply(IS_FINITE, (one,)) for one in counted if one in [*map(ref, system.variables)]]
+    """That each counted ``v`` or ``v[i].f`` of the formula is finite.  No counterexample can show that."""
+
+    def is_path(term: Term) -> bool:
+        return is_path(term.args[0]) if is_builtin(term, "APPLY") else term in [*map(ref, system.variables)]
+
+    def counts_path(term: Term) -> bool:
+        return isinstance(term, Apply) and term.op == CARDINALITY and is_path(term.args[0])
+
+    sites = find_sites([formula], system.definitions, counts_path)
+    return [site.close(Apply(IS_FINITE, tuple(children(site.term)))) for site in sites]
 
 
 def list_finite_sets(problem: Problem, mine: Mine) -> list[Term]:
@@ -91,9 +124,5 @@ def list_finite_sets(problem: Problem, mine: Mine) -> list[Term]:
     sets += (c.source for c in find_choices(texts, system) if not c.list_limits(system.definitions, ()))
     roots = (mine.paths.roots[variable] for variable in variables_in(conjunction(sets), system.definitions))
     paths = (path for root in roots for path in root.list_descendants())
-    fields = {term for term in reached_subterms(sets, system.own) if isinstance(term, Str)}
-    return [
-        path.quantify(Apply(IS_FINITE, (path.elements,)))
-        for path in paths
-        if path.elements and fields.issuperset(t for t in subterms(path.term) if isinstance(t, Str))
-    ]
+    used = set(reached_subterms(sets, system.own))
+    return [p.quantify(Apply(IS_FINITE, (p.elements,))) for p in paths if p.elements and p.fields <= used]
