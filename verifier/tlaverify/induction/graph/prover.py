@@ -117,7 +117,7 @@ class CellProver(Struct, dict=True):
         return self.failures.get((builder.build_cell(key, plan), plan.effort))
 
     def refute_cell(self, builder: CellBuilder, key: CellKey) -> Counterexample | None:
-        """A counterexample with any small constants that the assumptions allow.  Each cell is tried once."""
+        """A counterexample with small constants, the least beside a recursion.  Each cell is tried once."""
         plan = replace(builder.graph.plans[key], assumptions=frozenset(builder.scope.optional), draft=None)
         if (cell := builder.build_cell(key, plan)) in self._searched:
             return None

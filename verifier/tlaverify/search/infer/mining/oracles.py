@@ -78,7 +78,7 @@ class CircuitOracle:
         self.circuits: Final[list[_Circuit]] = []
 
     def tighten(self) -> bool:
-        """Admit targets without a value, and then one more instance at a time.  False if none is left."""
+        """For all goals, admit targets without a value, or else one more instance.  False if none is left."""
         trusted, self._trusts_values = self._trusts_values, False
         return trusted or self.add_instance()
 

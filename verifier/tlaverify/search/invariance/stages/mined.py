@@ -186,11 +186,10 @@ class _Revision:
         read = get_dependencies(mine.system).reach(causes)
         unseen = [claim for claim in unseen if read.issuperset(variables_in(claim, mine.system.definitions))]
         self._extra = {goal: [*mine.list_stronger_forms(goal), *unseen]}
-        self._postponed = {
-            variable
-            for variable in self._demoted.keys() - (shared.read if shared else set())
-            if len(get_dependencies(mine.system).reach([variable])) > _FEW_SOURCES
-        } | {variable for variable, types in self._demoted.items() if run.shared.unproved & {*types}}
+        unread = self._demoted.keys() - (shared.read if shared else set())
+        self._postponed = {v for v in unread if len(get_dependencies(mine.system).reach([v])) > _FEW_SOURCES}
+        failed, roots = run.shared.unproved, mine.paths.roots
+        self._postponed |= {v for v in self._demoted if failed.issuperset(roots[v].list_type_facts())}
         """Their types are hard to prove, whereas a lemma mostly needs only the domain or some fields."""
 
     def propose_until_proved(self) -> Proposals[None]:

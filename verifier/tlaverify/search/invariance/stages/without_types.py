@@ -64,7 +64,7 @@ def propose_with_domains(
         domains[read] = SharedTypes(set(read), begin_with_domains(mine, read))
     types = find_shared_types(run, mine, set(read)) if with_parts else domains[read]
     typing = yield from types.prove(problem)
-    finite = list_counted_variables(problem.searched, mine.system)
+    finite = filter(mine.is_true, list_counted_variables(problem.searched, mine.system))  # some may be None
     proved = run.list_related_lemmas(problem.stated)
     lemmas = list(dict.fromkeys((*lemmas, *finite, *proved)))
     return (yield Proposal(replace(problem, typing=typing), lemmas, depth))
