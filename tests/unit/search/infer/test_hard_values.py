@@ -50,18 +50,46 @@ Raise == x > 0 /\ Times(x, 2) < x /\ flag' = TRUE /\ UNCHANGED x
 Next == Grow \/ Raise
 Inv == ~flag
 """
+STORED = r"""VARIABLES data, sums, reads
+Digest(seed, n) == LET RECURSIVE Fold(_)
+                       Fold(i) == IF i > n THEN seed ELSE (3 * Fold(i + 1) + i) % 7
+                   IN Fold(1)
+Init == data = [k \in Keys |-> 0] /\ sums = [k \in Keys |-> Digest(Limit, 0)] /\ reads = 0
+Write(k, n) == /\ data' = [data EXCEPT ![k] = n] /\ sums' = [sums EXCEPT ![k] = Digest(Limit, n)]
+               /\ UNCHANGED reads
+Read == reads < Limit /\ reads' = reads + 1 /\ UNCHANGED <<data, sums>>
+Next == Read \/ \E k \in Keys, n \in 0..Limit : Write(k, n)
+Inv == DOMAIN data = Keys /\ DOMAIN sums = Keys /\ \A k \in Keys : sums[k] = Digest(Limit, data[k])
+"""
+BASE_CASE = r"""VARIABLES chosen, rounds
+Weight(set) == IF set = {} THEN 0
+               ELSE LET RECURSIVE Sum(_)
+                        Sum(S) == IF S = {} THEN 0 ELSE 2 + Sum(S \ {CHOOSE k \in S : TRUE})
+                    IN Sum(set)
+Init == chosen = {} /\ rounds = 0
+Add(k) == Weight(chosen \cup {k}) <= Limit /\ chosen' = chosen \cup {k} /\ UNCHANGED rounds
+Wait == rounds < Limit /\ rounds' = rounds + 1 /\ UNCHANGED chosen
+Next == Wait \/ \E k \in Keys : Add(k)
+Inv == Weight(chosen) <= Limit
+"""
 MODELS = {
     "a record with one hard field": (FIELDS, "s.sent < 2 * Limit", "s.sent < 2 * Limit + (Limit \\div 3)"),
     "a clock that begins at 1": (CLOCK, "![k] = now]", "![k] = now % 4]"),
     "counts inside a record": (COUNTS, "items) < Limit", "items) < Limit + (Limit \\div 3)"),
     "a hard helper that the guard needs": (GUARD, "Times(x, 2) < x", "Times(x, 2) > 4"),
+    "a stored value of a recursive LET": (STORED, "Digest(Limit, n)]", "Digest(Limit, n % 3)]"),
+    "a recursive LET with a base case": (BASE_CASE, "{k}) <= Limit", "{k}) <= Limit + (Limit \\div 3)"),
 }
 
 
-def infer(folder: Path, capsys: Capture, text: str) -> str:
+def write_model(folder: Path, text: str) -> None:
     (folder / "M.tla").write_text(f"---- MODULE M ----\n{HELPERS}{text}====\n", encoding="utf-8")
     configuration = "INIT Init NEXT Next CONSTANTS Keys = {a, b} Limit = 2 INVARIANT Inv CHECK_DEADLOCK FALSE"
     (folder / "M.cfg").write_text(configuration, encoding="utf-8")
+
+
+def infer(folder: Path, capsys: Capture, text: str) -> str:
+    write_model(folder, text)
     run(["infer", str(folder / "M.tla"), "--jobs", "1", "--no-cache", "--json"])
     (check,) = json.loads(capsys.readouterr().out)["checks"]
     return str(check["status"])
@@ -79,6 +107,7 @@ def test_the_false_twin_is_refuted_with_other_constants(tmp_path: Path, capsys: 
     assert infer(tmp_path, capsys, text.replace(old, new)) == "violated"
 
 
-def test_the_table_expands_a_helper_that_the_guard_needs(tmp_path: Path, capsys: Capture) -> None:
-    infer(tmp_path, capsys, GUARD)
+@pytest.mark.parametrize("text", [GUARD, STORED, BASE_CASE], ids=["guard", "stored", "base case"])
+def test_the_table_proves_it_too(tmp_path: Path, text: str) -> None:
+    write_model(tmp_path, text)
     assert run(["inductive", str(tmp_path / "M.tla"), "--jobs", "1", "--no-cache"]) == 0

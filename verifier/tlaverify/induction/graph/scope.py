@@ -16,7 +16,11 @@ from tlaverify.induction.graph.assumption_units import (
     write_unnamed_assumption,
 )
 from tlaverify.induction.graph.cells import AuxiliaryUnits, CellPlan, deduplicate
-from tlaverify.induction.graph.facts.helpers import find_large_helpers, state_defining_equation
+from tlaverify.induction.graph.facts.helpers import (
+    find_large_helpers,
+    is_local_recursion,
+    state_defining_equation,
+)
 from tlaverify.induction.graph.facts.laws import read_laws
 from tlaverify.induction.graph.facts.operators import OPERATORS
 from tlaverify.induction.graph.facts.selections import SELECT_SEQ, write_selection_units
@@ -117,9 +121,9 @@ class ProofScope:
 
         hidden = self._list_hidden_definitions(families)
         expanded = [*(name for name in definitions if name not in hidden), *self._assumed_predicates]
-        if not plan.expanded:
-            facts += (self._add_equation(s) for s in self.large_helpers if called(s, self._names) in expanded)
-        symbols = () if plan.expanded else self.name_symbols(self.large_helpers)
+        helpers = () if plan.expanded else (*self.large_helpers, *self._local_recursions)
+        facts += (self._add_equation(helper) for helper in helpers if called(helper, self._names) in expanded)
+        symbols = self.name_symbols(helpers)
         proof = ByProof(deduplicate(facts), deduplicate(name for name in expanded if name not in symbols))
         return self._cite_operator_facts(proof, terms, is_action) if OPERATORS in plan.facts else proof
 
@@ -132,6 +136,8 @@ class ProofScope:
 
     def cite_for_stuttering(self, definitions: Iterable[str]) -> ByProof:
         """A proof that formulas of unchanged variables are unchanged.  Only folds need facts for that."""
+        recursions = self.name_symbols(self._local_recursions)
+        definitions = [name for name in definitions if name not in recursions]
         plans = self._graph.plans.values()
         folding = [
             row.formula for row in self._graph.rows.values() if find_folds([row.formula], self._system)
@@ -292,6 +298,11 @@ class ProofScope:
         return list(
             dict.fromkeys(s for formula in self._formulas for s in _list_symbols(formula, self._system))
         )
+
+    @cached_property
+    def _local_recursions(self) -> list[Symbol]:
+        own = self._system.own
+        return [symbol for symbol in self._symbols if symbol in own and is_local_recursion(own[symbol])]
 
     @cached_property
     def _pragmas(self) -> tuple[str, ...]:

@@ -107,6 +107,22 @@ def _find_costly_helpers(system: TransitionSystem) -> frozenset[Symbol]:
     return frozenset(definition.symbol for definition in used if is_costly(definition))
 
 
+def is_local_recursion(definition: Definition) -> bool:
+    """Whether a recursive LET computes the value of this constant operator, apart from a base case.
+
+    The encoder gives each expansion of such a LET a symbol of its own.  Only the unexpanded operator shows
+    that equal arguments give equal values, for example before and after a step that leaves them unchanged.
+    """
+    takes_values = not any(parameter.arity for parameter in definition.params)
+    return takes_values and definition.symbol.level is Level.CONSTANT and _returns_recursion(definition.body)
+
+
+def _returns_recursion(term: Term) -> bool:
+    if isinstance(term, Let):
+        return any(local.recursive for local in term.defs) or _returns_recursion(term.body)
+    return is_builtin_of(term, ("IF", "CASE")) and any(map(_returns_recursion, term.args))
+
+
 def _is_helper(symbol: Symbol, system: TransitionSystem) -> bool:
     """Whether the symbol is a table, a choice, or a value that other helpers compute with.
 
