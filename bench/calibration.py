@@ -31,7 +31,7 @@ MODELS = (
     f"{SPECS}/protocols/TicketLockLiveness.tla",
 )
 PARTS = {
-    "states": (Operation.COMPILED_NODE, Operation.TRANSITION, Operation.EVALUATION),
+    "states": (Operation.COMPILED_NODE, Operation.TRANSITION, Operation.EVALUATION, Operation.CODE_CHARACTER),
     "gates": (Operation.GROUND_FORMULA, Operation.GATE),
     "SAT": (Operation.SAT_PROPAGATION,),
     "learner": (Operation.LEARNER_NODE,),

@@ -31,6 +31,8 @@ class Operation(IntEnum):
     """A successor of an explored state, or an edge of a graph in the search for lassos."""
     EVALUATION = 2_000
     """A step of the evaluator."""
+    CODE_CHARACTER = 2_200
+    """A character of generated code that is written and compiled."""
     GATE = 2_500
     """A gate of a circuit that is built, looked up or evaluated."""
     GROUND_FORMULA = 15_500

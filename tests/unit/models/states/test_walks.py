@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
+from tlaverify.kernel.meter import METER
 from tlaverify.language.semantics.load import load_module
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.walks import spread
@@ -45,3 +46,14 @@ def test_a_walk_takes_a_rare_action_and_passes_over_disabled_ones(tmp_path: Path
     states = spread(instance, 40, lambda _: True)
     assert len(states) >= 40
     assert max(laps for _, laps in states) >= 5  # only one of 1,000 successors begins a new lap
+
+
+def test_an_action_is_charged_once_for_its_code(tmp_path: Path) -> None:
+    """Or a search through constants without initial states would never reach its limit."""
+    (tmp_path / "Dice.tla").write_text(DICE, encoding="utf-8")
+    instance = Instance(read_system(load_module(tmp_path / "Dice.tla").main), {})
+    before = METER.spent
+    instance.action(1)
+    compiled = METER.spent
+    instance.action(1)
+    assert before < compiled == METER.spent

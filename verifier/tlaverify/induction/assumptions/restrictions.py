@@ -45,7 +45,7 @@ from tlaverify.language.semantics.scope import FactEntry
 from tlaverify.models.evaluate.values import Boolean, FiniteFunction, Model, Value, boolean
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.constants.sizes import list_bounded
-from tlaverify.models.states.constants.sorts import sorts_of
+from tlaverify.models.states.constants.sorts import infer_sorts
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.systems.verification_conditions import implication
 
@@ -66,7 +66,7 @@ class AssumptionFilter:
         self, system: SystemWithExamples, checks: Term, proves: Callable[[Obligation], bool], may_guess: bool
     ) -> None:
         self._system, self._checks, self._proves, self._may_guess = system, checks, proves, may_guess
-        self._sorts: Final = sorts_of(system)
+        self._sorts: Final = infer_sorts(system)
         self._values: Final[dict[Term, Value]] = {ref(c): value for c, value in system.examples.items()}
         self._sets: Final = {c: value for c, value in self._values.items() if isinstance(value, frozenset)}
         self._intended: Final = set(self._list_intended())

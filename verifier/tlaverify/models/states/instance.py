@@ -63,8 +63,6 @@ _TLC_ERRORS = (NoValue, KeyError, Disputed)
 """The failures of a TLC model that the evaluator may not overrule."""
 
 _TYPICAL_NODES: Final = 50
-_COMPILATION_CALLS: Final = 200
-"""Compiling a term takes about as long as calling its code this often."""
 
 
 class Notes(NamedTuple):
@@ -133,7 +131,6 @@ class Instance:
         self._functions: dict[tuple[Term, tuple[Symbol, ...], str], Callable[..., Any]] = {}
         self._sizes: dict[object, int] = {}
         """For each compiled function, the estimate of ``_size``."""
-        self._initial: Callable[[None], Iterator[State]] | None = None
         self._actions: list[Callable[[State], Iterator[State]]] = []
 
     def for_system(
@@ -237,9 +234,7 @@ class Instance:
 
     def initial(self) -> Iterator[State]:
         """Yield the initial states; some may occur twice."""
-        if self._initial is None:
-            self._initial = self._generator(self.system.init, self.system.place, True)
-        return self._guarded(self._initial(None))
+        return self._guarded(self._generator(self.system.init, self.system.place, True)(None))
 
     def successors(self, state: State) -> Iterator[State]:
         """Yield the successors of a state; some may occur twice."""
@@ -278,10 +273,7 @@ class Instance:
         self, action: Term, bindings: Mapping[Symbol, Value], state: State, level: int
     ) -> Iterator[State]:
         """Like ``action``, but the effects of a step happen only when its successor is asked for."""
-        key = action, tuple(bindings), "steps"
-        if key not in self._functions:
-            self._functions[key] = self._generator(action, self.system.place, False, key[1])
-        generator = self._functions[key]
+        generator = self._generator(action, self.system.place, False, tuple(bindings))
         self.count_calls(generator)
         return self._in_turn(lambda before: generator(before, *bindings.values()), action, state, level)
 
@@ -450,10 +442,13 @@ class Instance:
                 self.run.departures.pop(REORDERED, None)
 
     def _generator(self, formula: Term, place: Place, initial: bool, params: Sequence[Symbol] = ()) -> Any:
-        bound = {p: Var(self._writer.fresh("p")) for p in params}
-        name = self._compiling(lambda: write_generator(self._writer, formula, initial, place, bound))
-        self._sizes[self._globals[name]] = self._size(formula)
-        return self._globals[name]
+        key = formula, tuple(params), "initial" if initial else "steps"
+        if key not in self._functions:
+            bound = {p: Var(self._writer.fresh("p")) for p in params}
+            name = self._compiling(lambda: write_generator(self._writer, formula, initial, place, bound))
+            self._functions[key] = self._globals[name]
+            self._sizes[self._globals[name]] = self._size(formula)
+        return self._functions[key]
 
     def arguments(self, action: Action, before: State, after: State) -> tuple[Value, ...] | None:
         """The first values of the action's parameters for which the pair of states is a step of it.
@@ -532,7 +527,6 @@ class Instance:
         if key not in self._functions:
             self._functions[key] = self._compiling(define)
             self._sizes[self._functions[key]] = self._size(term)
-            charge(Operation.COMPILED_NODE, _COMPILATION_CALLS * sum(1 for _ in subterms(term)))
         return self._functions[key]
 
     @cached_property
@@ -565,7 +559,6 @@ class Instance:
 
         found: Callable[..., Any] = self._compiling(write)
         self._sizes[found] = self._size(term)
-        charge(Operation.COMPILED_NODE, _COMPILATION_CALLS * self._sizes[found])
         return found
 
     def _size(self, term: Term) -> int:
@@ -605,12 +598,15 @@ class Instance:
             raise self.failure(error) from None
 
     def _compiling(self, write: Callable[[], Any]) -> Any:
+        before = self._source.characters
         try:
-            return write()
+            found = write()
         except SyntaxError:  # Python limits the nesting of expressions
             raise NotExplored("a formula is nested too deeply", self.system.place) from None
         except FAILURES as error:
             raise self.failure(error) from None
+        charge(Operation.CODE_CHARACTER, self._source.characters - before)
+        return found
 
     def failure(self, error: BaseException) -> NotExplored:
         """The error to raise for an exception of generated code, with the place in the module."""

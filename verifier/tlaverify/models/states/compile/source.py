@@ -28,6 +28,8 @@ class GeneratedCode:
         self._places = places
         self._marks: list[tuple[Term, Symbol | None]] = []
         self._texts: dict[str, tuple[list[str], Symbol | None]] = {}
+        self.characters = 0
+        """The length of all code so far.  The time to write and compile it is proportional to that."""
         self.owner: Symbol | None = None
         """The definition that generated code currently belongs to."""
 
@@ -52,6 +54,7 @@ class GeneratedCode:
         function, and the body of h afterwards, at the top level.
         """
         name = f"<states {len(self._texts)}>"
+        self.characters += len(text)
         self._texts[name] = (text.split("\n"), self.owner)
         if "(): ...\n" not in text:
             return _compile(text, name)

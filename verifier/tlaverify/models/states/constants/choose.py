@@ -45,6 +45,8 @@ _CHOICE_CACHE: Final[WeakKeyDictionary[TransitionSystem, dict[Hashable, list[Con
     WeakKeyDictionary()
 )
 """Cache of the chosen constants, keyed by system and by the other arguments of ``small_instances``."""
+_ACCEPTED: Final[WeakKeyDictionary[TransitionSystem, set[Hashable]]] = WeakKeyDictionary()
+"""The choices that have passed their probe.  Different arguments often lead to the same constants."""
 
 
 def small_instances(
@@ -120,12 +122,15 @@ def _instance(chooser: _Chooser, centred: Sequence[Symbol]) -> Instance:
     refused: NotExplored | None = None
     still: Instance | None = None
     end = METER.spent + _MAX_WORK
+    accepted = _ACCEPTED.setdefault(chooser.system, set())
     for constants in itertools.islice(chooser.choose(centred), _MAX_CHOICES):
         if METER.spent > end and (still or refused):
             break
         instance = _with(chooser.system, constants, chooser.size)
+        choice = chooser.size, frozenset(constants.items())
         try:
-            if len(instance.explore(_PROBE_STATES).states) > 1:
+            if choice in accepted or len(instance.explore(_PROBE_STATES).states) > 1:
+                accepted.add(choice)
                 return instance
             still = still or instance
         except NotExplored as error:

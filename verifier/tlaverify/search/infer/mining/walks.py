@@ -100,9 +100,9 @@ def _select_used_constants(problem: Problem) -> dict[Symbol, Value]:
 
 
 def _walk_changed_model(problem: Problem, changes: Mapping[Symbol, Value]) -> Iterator[Walks]:
-    assert problem.model is not None
+    constants = problem.model.constants if problem.model else {}
     with suppress(*FAILURES):
-        walks = Walks(_make_allowed_instance(problem, {**problem.model.constants, **changes}))
+        walks = Walks(_make_allowed_instance(problem, {**constants, **changes}))
         walks.walk(WALK_STATES, BRIEF_SHARE * WALK_SECONDS)
         yield walks
 
@@ -112,10 +112,7 @@ def walk_like(problem: Problem, counterexample: Counterexample) -> Iterator[Walk
     given = {c: value for c, value in counterexample.constants.items() if c in problem.system.constants}
     with suppress(*FAILURES):
         constants = small_instances(problem.system, 2, given, explores=False)[0].constants
-        walks = Walks(_make_allowed_instance(problem, constants))
-        walks.walk(WALK_STATES, BRIEF_SHARE * WALK_SECONDS)
-        if walks.states:
-            yield walks
+        yield from (walks for walks in _walk_changed_model(problem, constants) if walks.states)
 
 
 def _make_allowed_instance(problem: Problem, constants: Mapping[Symbol, Value]) -> Instance:

@@ -64,6 +64,7 @@ class SharedState(Struct, dict=True):
     shapes      the types and shapes that need no lemmas, for each set of variables that a goal has needed.
     domains     the same, with only the domains of functions.
     mine, unproved  what all ``shapes`` share.
+    lacks_states  whether no walk has found a state for ``mine``, so that no other goal need try.
     support     chooses lemmas of ``mine`` with a circuit.
     walks       those with other constants than the model's, by the name of the stage that has made them.
     runs        the last inference for each unproved goal.
@@ -76,6 +77,7 @@ class SharedState(Struct, dict=True):
     shapes: list[SharedTypes] = field(default_factory=list)
     domains: dict[frozenset[Symbol], SharedTypes] = field(default_factory=dict)
     mine: Mine | None = None
+    lacks_states: bool = False
     support: CircuitSupport | None = None
     unproved: set[Term] = field(default_factory=set)
     walks: dict[str, list[Walks]] = field(default_factory=dict)
@@ -223,10 +225,10 @@ class InferenceRun(Struct, dict=True):
     def find_mine(self) -> Mine | None:
         """None if no instance can be explored."""
         problem, shared = self.problem, self.shared
-        if shared.mine is None and (walks := gather_evidence(problem, WALK_SHARE)):
-            shared.mine = Mine(
-                walks, problem.related or (problem.searched,), list_written_predicates(problem)
-            )
+        if shared.mine is None and not shared.lacks_states:
+            walks, goals = gather_evidence(problem, WALK_SHARE), problem.related or (problem.searched,)
+            shared.mine = Mine(walks, goals, list_written_predicates(problem)) if walks else None
+            shared.lacks_states = not walks
         return shared.mine
 
     def list_rows(self, goal: Term) -> list[Term]:
