@@ -111,3 +111,20 @@ def test_the_false_twin_is_refuted_with_other_constants(tmp_path: Path, capsys: 
 def test_the_table_proves_it_too(tmp_path: Path, text: str) -> None:
     write_model(tmp_path, text)
     assert run(["inductive", str(tmp_path / "M.tla"), "--jobs", "1", "--no-cache"]) == 0
+
+
+def test_a_recursive_let_may_use_a_local_definition(tmp_path: Path) -> None:
+    """No theorem of the proof can state this operator's equation."""
+    library = r"""EXTENDS Integers
+LOCAL Start == 3
+Cost(n) == LET RECURSIVE Sum(_)  Sum(i) == IF i <= 0 THEN Start ELSE i + Sum(i - 1)  IN Sum(n)
+"""
+    model = r"""EXTENDS Library
+VARIABLES x, y
+Init == x = 0 /\ y = 0
+Next == x < 4 /\ x' = x + 1 /\ y' = Cost(x)
+Inv == x \in 0..4
+"""
+    for name, text in (("Library", library), ("M", model)):
+        (tmp_path / f"{name}.tla").write_text(f"---- MODULE {name} ----\n{text}====\n", encoding="utf-8")
+    assert run(["infer", str(tmp_path / "M.tla"), "--property", "Inv", "--jobs", "1", "--no-cache"]) == 0

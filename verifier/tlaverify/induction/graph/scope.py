@@ -81,6 +81,7 @@ class ProofScope:
         self._formulas: Final = [system.init, system.next, *(row.formula for row in graph.rows.values())]
         self.taken: Final = {*system.module.scope.names, *graph.rows}
         self._imported: Final[dict[Symbol, str]] = {}
+        self._equations: Final[dict[Symbol, str]] = {}
         self.large_helpers: Final = find_large_helpers(system, problem.related or (problem.goal,))
         extends = deduplicate((added.module or system.module.name, "TLAPS", *added.extends))
         self.outline: Final = Outline(name, extends, self._write_system())
@@ -265,12 +266,11 @@ class ProofScope:
         return [unit.name for unit in own]
 
     def _add_equation(self, helper: Symbol) -> str:
-        name = called(helper, self._names)
-        theorem = pick_unused_name(f"{name.replace('!', '')}Definition", self.taken)
-        if theorem not in self.outline.above:
-            equation = state_defining_equation(self._system.definitions[helper], self.taken)
-            self.add_theorem(theorem, self.print_block(equation), ByProof((), (name,)))
-        return theorem
+        if helper not in self._equations:
+            name = called(helper, self._names)
+            equation = self.print_block(state_defining_equation(self._system.definitions[helper], self.taken))
+            self._equations[helper] = self.add_theorem(f"{name}Definition", equation, ByProof((), (name,)))
+        return self._equations[helper]
 
     def _cite_operator_facts(self, proof: ByProof, terms: Sequence[Term], is_action: bool) -> ByProof:
         """Cite the theorems about the terms' operators.  One stays folded if all its uses have theorems."""
@@ -301,8 +301,14 @@ class ProofScope:
 
     @cached_property
     def _local_recursions(self) -> list[Symbol]:
+        """Without those that use a LOCAL definition, which their equations could not name."""
         own = self._system.own
-        return [symbol for symbol in self._symbols if symbol in own and is_local_recursion(own[symbol])]
+
+        def can_be_stated(body: Term) -> bool:
+            return all(called(s, self._names) for s in symbols_in(body) if s.kind is Kind.DEFINED)
+
+        found = (symbol for symbol in self._symbols if symbol in own and is_local_recursion(own[symbol]))
+        return [symbol for symbol in found if can_be_stated(own[symbol].body)]
 
     @cached_property
     def _pragmas(self) -> tuple[str, ...]:

@@ -128,7 +128,7 @@ class Instance:
         )
         self._questions: dict[Callable[..., Any], Callable[..., Any]] = {}
         """For a compiled function, another one that asks the evaluator for the same value."""
-        self._functions: dict[tuple[Term, tuple[Symbol, ...], str], Callable[..., Any]] = {}
+        self._functions: dict[tuple[object, ...], Callable[..., Any]] = {}
         self._sizes: dict[object, int] = {}
         """For each compiled function, the estimate of ``_size``."""
         self._actions: list[Callable[[State], Iterator[State]]] = []
@@ -442,7 +442,7 @@ class Instance:
                 self.run.departures.pop(REORDERED, None)
 
     def _generator(self, formula: Term, place: Place, initial: bool, params: Sequence[Symbol] = ()) -> Any:
-        key = formula, tuple(params), "initial" if initial else "steps"
+        key = formula, tuple(params), initial, place
         if key not in self._functions:
             bound = {p: Var(self._writer.fresh("p")) for p in params}
             name = self._compiling(lambda: write_generator(self._writer, formula, initial, place, bound))

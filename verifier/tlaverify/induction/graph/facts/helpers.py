@@ -110,11 +110,12 @@ def _find_costly_helpers(system: TransitionSystem) -> frozenset[Symbol]:
 def is_local_recursion(definition: Definition) -> bool:
     """Whether a recursive LET computes the value of this constant operator, apart from a base case.
 
-    The encoder gives each expansion of such a LET a symbol of its own.  Only the unexpanded operator shows
-    that equal arguments give equal values, for example before and after a step that leaves them unchanged.
+    The encoder hides such a LET together with the variables in it (ADR 004).  Only the unexpanded operator
+    shows that equal arguments give equal values, as before and after a step that leaves them unchanged.
     """
-    takes_values = not any(parameter.arity for parameter in definition.params)
-    return takes_values and definition.symbol.level is Level.CONSTANT and _returns_recursion(definition.body)
+    if definition.recursive or any(parameter.arity for parameter in definition.params):
+        return False
+    return definition.symbol.level is Level.CONSTANT and _returns_recursion(definition.body)
 
 
 def _returns_recursion(term: Term) -> bool:
