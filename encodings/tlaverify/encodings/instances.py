@@ -7,7 +7,7 @@ A solver may find no term to instantiate S with, because the encoder expands ``s
 holds for a set such as ``{x \\in T : Q(x)}`` and the lemma ``IsFiniteSet(S) => P(S)``.
 
 Such instances quantify over all sequences, including those that the instances themselves produce, and most
-proofs do not need them.  So only the strategy ``typed-inst`` adds them, when other strategies have failed.
+proofs do not need them.  So only some strategies add them, such as ``typed-sizes`` and ``typed-inst``.
 """
 
 from __future__ import annotations
