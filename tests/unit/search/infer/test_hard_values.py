@@ -128,3 +128,8 @@ Inv == x \in 0..4
     for name, text in (("Library", library), ("M", model)):
         (tmp_path / f"{name}.tla").write_text(f"---- MODULE {name} ----\n{text}====\n", encoding="utf-8")
     assert run(["infer", str(tmp_path / "M.tla"), "--property", "Inv", "--jobs", "1", "--no-cache"]) == 0
+
+
+def test_the_equation_of_an_infix_operator_has_a_readable_name(tmp_path: Path, capsys: Capture) -> None:
+    text = STORED.replace("Digest(seed, n)", "seed ++ n").replace("Digest(Limit, ", "(Limit ++ ")
+    assert infer(tmp_path, capsys, text) == "proved"

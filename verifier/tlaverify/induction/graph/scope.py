@@ -122,7 +122,8 @@ class ProofScope:
 
         hidden = self._list_hidden_definitions(families)
         expanded = [*(name for name in definitions if name not in hidden), *self._assumed_predicates]
-        helpers = () if plan.expanded else (*self.large_helpers, *self._local_recursions)
+        recursions = filter(self._has_provable_equation, self._local_recursions)
+        helpers = () if plan.expanded else (*self.large_helpers, *recursions)
         facts += (self._add_equation(helper) for helper in helpers if called(helper, self._names) in expanded)
         symbols = self.name_symbols(helpers)
         proof = ByProof(deduplicate(facts), deduplicate(name for name in expanded if name not in symbols))
@@ -186,7 +187,7 @@ class ProofScope:
         """Add a theorem, and return its name.  A second call with the same statement replaces the proof."""
         # The facts about Quorums(A) and about Quorums(B) prefer the same names.
         others = {name for name, unit in self.outline.above.items() if unit.statement != statement}
-        name = pick_unused_name(preferred.replace("!", ""), self.taken | others)
+        name = pick_unused_name(re.sub(r"\W", "", preferred), self.taken | others)
         self.outline.above[name] = ModuleUnit("THEOREM", name, statement, proof)
         return name
 
@@ -301,14 +302,13 @@ class ProofScope:
 
     @cached_property
     def _local_recursions(self) -> list[Symbol]:
-        """Without those that use a LOCAL definition, which their equations could not name."""
         own = self._system.own
+        return [symbol for symbol in self._symbols if symbol in own and is_local_recursion(own[symbol])]
 
-        def can_be_stated(body: Term) -> bool:
-            return all(called(s, self._names) for s in symbols_in(body) if s.kind is Kind.DEFINED)
-
-        found = (symbol for symbol in self._symbols if symbol in own and is_local_recursion(own[symbol]))
-        return [symbol for symbol in found if can_be_stated(own[symbol].body)]
+    def _has_provable_equation(self, helper: Symbol) -> bool:
+        """No step can expand a LOCAL definition that the helper uses."""
+        used = (s for s in symbols_in(self._system.own[helper].body) if s.kind is Kind.DEFINED)
+        return all(called(s, self._names).partition("!")[0] in self._system.module.exports for s in used)
 
     @cached_property
     def _pragmas(self) -> tuple[str, ...]:
