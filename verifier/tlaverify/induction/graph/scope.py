@@ -306,7 +306,7 @@ class ProofScope:
         return [symbol for symbol in self._symbols if symbol in own and is_local_recursion(own[symbol])]
 
     def _has_provable_equation(self, helper: Symbol) -> bool:
-        """No step can expand a LOCAL definition that the helper uses."""
+        """False if the helper uses a LOCAL definition, which the proof of its equation could not expand."""
         used = (s for s in symbols_in(self._system.own[helper].body) if s.kind is Kind.DEFINED)
         return all(called(s, self._names).partition("!")[0] in self._system.module.exports for s in used)
 
