@@ -10,12 +10,26 @@ import pytest
 
 sys.path.insert(0, str(Path(__file__).parent))
 
-from wire import DATA, Editor
+from wire import DATA, WITH_CACHE, Editor
 
 
 @pytest.fixture
 def gauge() -> str:
     return (DATA / "Gauge.tla").read_text(encoding="utf-8")
+
+
+@pytest.fixture
+def endless(monkeypatch: pytest.MonkeyPatch) -> str:
+    """A module whose line 3 is proved at once.  Line 4 keeps the solvers busy until they are stopped.
+
+    With the usual budget, a fast machine gives up on line 4 before the server's next update.
+    """
+    monkeypatch.setitem(WITH_CACHE, "TLAVERIFY_BUDGET", "1000")
+    return (
+        "---- MODULE Hard ----\nEXTENDS Integers\n"
+        "LEMMA 1 + 1 = 2 OBVIOUS\n"
+        "LEMMA \\A x, y, z \\in Int : x * x * x + y * y * y + z * z * z # 33 OBVIOUS\n====\n"
+    )
 
 
 @pytest.fixture

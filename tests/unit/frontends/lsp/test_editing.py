@@ -235,20 +235,17 @@ def test_a_theorem_is_shown_as_proved_only_if_what_it_rests_on_is(
     assert editor.marks(uri, settled) == {2: status, 3: status}
 
 
-def test_a_check_that_is_stopped_leaves_what_it_did_not_finish_pending(edit: Edit, tmp_path: Path) -> None:
-    hard = (
-        "---- MODULE Hard ----\nEXTENDS Integers\n"
-        "LEMMA \\A x, y, z \\in Int : x * x * x + y * y * y + z * z * z # 33 OBVIOUS\n"
-        "LEMMA 1 + 1 = 2 OBVIOUS\n====\n"
-    )
+def test_a_check_that_is_stopped_leaves_what_it_did_not_finish_pending(
+    edit: Edit, endless: str, tmp_path: Path
+) -> None:
     editor = edit()
-    uri = editor.open(tmp_path / "Hard.tla", hard)
+    uri = editor.open(tmp_path / "Hard.tla", endless)
     editor.marks(uri, lambda m: True)
-    editor.check(uri, 3)
-    editor.marks(uri, lambda m: m[3] == "progress")
-    editor.request("workspace/executeCommand", {"command": "tlaverify.stop", "arguments": []})
-    assert editor.marks(uri, lambda m: m[3] != "progress")[3] == "pending"
-    editor.check(uri, 3)  # a newer check takes the place of the older
-    editor.marks(uri, lambda m: m[3] == "progress")
     editor.check(uri, 4)
-    assert editor.marks(uri, lambda m: m[4] == "proved")[3] == "pending"
+    editor.marks(uri, lambda m: m[4] == "progress")
+    editor.request("workspace/executeCommand", {"command": "tlaverify.stop", "arguments": []})
+    assert editor.marks(uri, lambda m: m[4] != "progress")[4] == "pending"
+    editor.check(uri, 4)  # a newer check takes the place of the older
+    editor.marks(uri, lambda m: m[4] == "progress")
+    editor.check(uri, 3)
+    assert editor.marks(uri, lambda m: m[3] == "proved")[4] == "pending"

@@ -49,11 +49,11 @@ def test_code_lenses_follow_what_is_proved(start: Edit, tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_progress_counts_obligations_and_ends_when_it_is_stopped(start: Edit, tmp_path: Path) -> None:
-    hard = "\\A x, y, z \\in Int : x * x * x + y * y * y + z * z * z # 33"
-    text = f"---- MODULE Hard ----\nEXTENDS Integers\nLEMMA {hard} OBVIOUS\nLEMMA 1 + 1 = 2 OBVIOUS\n====\n"
+def test_progress_counts_obligations_and_ends_when_it_is_stopped(
+    start: Edit, endless: str, tmp_path: Path
+) -> None:
     editor = greeted(start())
-    uri = editor.open(tmp_path / "Hard.tla", text)
+    uri = editor.open(tmp_path / "Hard.tla", endless)
     editor.marks(uri, lambda m: True)
     editor.check(uri, 1)
 
