@@ -31,6 +31,8 @@ THEOREM Broken == Inv /\\ Down => Inv'
   BY LowInt DEF Inv, Down
 THEOREM Hidden == Inv /\\ Up => Inv'
   BY LowInt DEF Inv
+THEOREM Image == ASSUME NEW S, NEW f \\in [S -> S], NEW e \\in S PROVE f[e] \\in S
+  OBVIOUS
 ====
 """
 
@@ -47,7 +49,7 @@ def obligations(tmp_path_factory: pytest.TempPathFactory) -> list[Obligation]:
 
 
 def test_a_counterexample_ends_the_passes(obligations: list[Obligation]) -> None:
-    kept, broken, hidden = run(obligations, Options(jobs=1, refuter=REFUTER)).results
+    kept, broken, hidden = run(obligations[:3], Options(jobs=1, refuter=REFUTER)).results
     assert isinstance(kept.verdict, Proved)
     assert isinstance(broken.verdict, Refuted)
     assert isinstance(broken.verdict.counterexample, Refutation)
@@ -61,3 +63,13 @@ def test_without_a_refuter_nothing_is_refuted(obligations: list[Obligation]) -> 
     (broken,) = run(obligations[1:2], Options(jobs=1)).results
     assert isinstance(broken.verdict, Unknown)
     assert not {a.name for a in broken.attempts} <= CHEAP
+
+
+def test_cvc5_alone_tries_its_passes_before_the_search(obligations: list[Obligation]) -> None:
+    """The search took 90 s for the true steps of Paxos, which cvc5 proves in one."""
+    options = Options(jobs=1, solvers=("cvc5",), refuter="builtins:id")  # this "refutes" everything
+    (true,) = run(obligations[3:], options).results
+    assert isinstance(true.verdict, Proved)
+    assert true.attempts[-1].name == "typed cvc5"
+    (broken,) = run(obligations[1:2], Options(jobs=1, solvers=("cvc5",), refuter=REFUTER)).results
+    assert isinstance(broken.verdict, Refuted)

@@ -107,20 +107,23 @@ def _parse(text: str) -> Portfolio:
 def select(portfolio: Portfolio, options: Options) -> Portfolio:
     """The passes that ``options`` allow (solvers and encodings), with their budgets scaled.
 
-    Passes that use no solver are always kept.  Raises PortfolioError if no pass is left.
+    Raises PortfolioError if no pass with a solver is left.
     """
     factor = options.budget
     if not factor > 0:
         raise PortfolioError("the budget factor must be positive")
-    kept = tuple(
-        replace(p, budget=p.budget * factor)
+    kept = [
+        p
         for p in portfolio.passes
         if p.kind != "smt"
         or (p.solver in options.solvers and (options.encodings is None or p.encoding in options.encodings))
-    )
+    ]
     if not any(p.kind == "smt" for p in kept):
         raise PortfolioError("no pass of the portfolio uses these solvers and encodings")
-    return Portfolio(portfolio.total * factor, kept)
+    # The first pass proves most obligations.  Without it, each would wait for a search for a counterexample.
+    if next(p for p in portfolio.passes if p.kind == "smt") not in kept:
+        kept.sort(key=lambda p: p.kind == "finite")
+    return Portfolio(portfolio.total * factor, tuple(replace(p, budget=p.budget * factor) for p in kept))
 
 
 def probing(options: Options) -> Options:
