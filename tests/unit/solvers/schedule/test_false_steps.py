@@ -73,3 +73,9 @@ def test_cvc5_alone_tries_its_passes_before_the_search(obligations: list[Obligat
     assert true.attempts[-1].name == "typed cvc5"
     (broken,) = run(obligations[1:2], Options(jobs=1, solvers=("cvc5",), refuter=REFUTER)).results
     assert isinstance(broken.verdict, Refuted)
+
+
+def test_one_encoding_alone_keeps_its_long_passes_behind_the_search(obligations: list[Obligation]) -> None:
+    (broken,) = run(obligations[1:2], Options(jobs=1, encodings=("untyped",), refuter=REFUTER)).results
+    assert isinstance(broken.verdict, Refuted)
+    assert {a.name for a in broken.attempts} <= CHEAP

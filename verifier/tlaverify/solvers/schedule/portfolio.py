@@ -120,8 +120,8 @@ def select(portfolio: Portfolio, options: Options) -> Portfolio:
     ]
     if not any(p.kind == "smt" for p in kept):
         raise PortfolioError("no pass of the portfolio uses these solvers and encodings")
-    # The first pass proves most obligations.  Without it, each would wait for a search for a counterexample.
-    if next(p for p in portfolio.passes if p.kind == "smt") not in kept:
+    # Another solver's passes come late, so its true obligations would wait for a search that must fail.
+    if next(p.solver for p in portfolio.passes if p.kind == "smt") not in options.solvers:
         kept.sort(key=lambda p: p.kind == "finite")
     return Portfolio(portfolio.total * factor, tuple(replace(p, budget=p.budget * factor) for p in kept))
 
