@@ -1,8 +1,9 @@
 """Whether a release works: ``make release-check`` builds it and installs it in clean environments.
 
 For each supported Python that is found on PATH: a new environment, the locked dependencies with their
-hashes, the wheel, and a proof outside this repository.  Then the steps of the Containerfile, without an
-engine for containers, and what the GitHub Action installs.
+hashes, the wheel, and a proof outside this repository with each solver.  Then the newest dependencies that
+the wheel allows, as README installs them; the steps of the Containerfile, without an engine for containers;
+and what the GitHub Action installs.
 """
 
 from __future__ import annotations
@@ -66,9 +67,10 @@ def environment(python: str, place: Path) -> Path:
 def proves(programs: Path, folder: Path) -> str:
     """Use the installed commands as a user does; returns the versions that they print."""
     (folder / "Tried.tla").write_text(MODULE, encoding="utf-8")
-    said = run(str(programs / "verify"), "all", "Tried.tla", "--no-cache", cwd=folder)
-    if "1 theorem and 1 obligation proved" not in said:
-        sys.exit(f"the installed command does not prove what it should:\n{said}")
+    for solver in ("z3", "cvc5"):
+        said = run(str(programs / "verify"), "all", "Tried.tla", "--no-cache", "--solver", solver, cwd=folder)
+        if "1 theorem and 1 obligation proved" not in said:
+            sys.exit(f"the installed command does not prove what it should with {solver}:\n{said}")
     run(str(programs / "tlaverify"), "--version", cwd=folder)
     run(str(programs / "python"), "-m", "tlaverify", "--version", cwd=folder)
     return ", ".join(run(str(programs / "verify"), "version", cwd=folder).splitlines())
@@ -107,6 +109,9 @@ def main() -> None:
             run(*pip, "--require-hashes", "-r", "requirements/locked.txt")
             run(*pip, "--no-deps", str(wheel))
             print(f"installed: {proves(programs, folder)}", flush=True)
+        programs = environment(sys.executable, folder / "newest")
+        run(str(programs / "python"), *PIP, "install", str(wheel))
+        print(f"with the newest dependencies: {proves(programs, folder)}", flush=True)
         source = folder / "source"
         run("git", "clone", "--quiet", str(ROOT), str(source))
         programs = environment(sys.executable, folder / "container")

@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import re
+import tomllib
 from pathlib import Path
+
+import pytest
 
 REQUIREMENTS = Path(__file__).parents[3] / "requirements"
 
@@ -16,6 +19,16 @@ def pins(name: str) -> dict[str, str]:
 
 def test_the_locks_agree() -> None:
     assert pins("locked.txt") == pins("runtime.txt"), "run `make lock`"
+
+
+@pytest.mark.parametrize("solver", ["z3-solver", "cvc5"])
+def test_users_get_the_tested_minor_version_of_a_solver(solver: str) -> None:
+    """README's command installs the newest allowed version, and cvc5 1.5.0 removed a part of the API."""
+    project = tomllib.loads((REQUIREMENTS.parent / "pyproject.toml").read_text(encoding="utf-8"))["project"]
+    (allowed,) = (entry for entry in project["dependencies"] if entry.startswith(solver))
+    major, minor, *_ = pins("runtime.txt")[solver].split(".")
+    assert allowed.startswith(f"{solver}>={major}.{minor}")
+    assert allowed.endswith(f",<{major}.{int(minor) + 1}")
 
 
 def test_building_the_site_replaces_no_package() -> None:

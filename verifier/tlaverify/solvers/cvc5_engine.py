@@ -70,7 +70,7 @@ class Cvc5Engine:
             return refused(self._driver, self.version, str(problem), time.perf_counter() - started)
 
     def _ask(self, request: Request, started: float) -> Outcome:
-        solver = self._cvc5.Solver()
+        solver = self._cvc5.Solver(self._cvc5.TermManager())
         self._configure(solver, request)
         text = request.text if "(set-logic" in request.text else f"(set-logic ALL)\n{request.text}"
         parser = self._cvc5.InputParser(solver)
