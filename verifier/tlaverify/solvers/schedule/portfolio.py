@@ -107,7 +107,7 @@ def _parse(text: str) -> Portfolio:
 def select(portfolio: Portfolio, options: Options) -> Portfolio:
     """The passes that ``options`` allow (solvers and encodings), with their budgets scaled.
 
-    Raises PortfolioError if no pass with a solver is left.
+    Passes that use no solver are always kept.  Raises PortfolioError if no other pass is left.
     """
     factor = options.budget
     if not factor > 0:
