@@ -138,6 +138,17 @@ def test_z3_memory_limit() -> None:
     assert (outcome.answer, outcome.reason) == (Answer.UNKNOWN, "memory limit")
 
 
+def test_cvc5_without_memory_has_not_refused_the_query(monkeypatch: pytest.MonkeyPatch) -> None:
+    """cvc5 1.4.2 raises this RuntimeError.  A real shortage may end the process, so the test injects it."""
+
+    def fail(*_: object) -> None:
+        raise RuntimeError("std::bad_alloc")
+
+    monkeypatch.setattr("cvc5.InputParser", fail)
+    outcome = make_engine(load_driver("cvc5")).ask(Request("(assert false)"))
+    assert (outcome.answer, outcome.reason) == (Answer.UNKNOWN, "memory limit")
+
+
 def test_core_and_model(engine: Engine) -> None:
     text = (
         "(declare-const x Int)(assert (! (> x 0) :named h1))"

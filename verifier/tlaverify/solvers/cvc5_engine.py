@@ -63,11 +63,11 @@ class Cvc5Engine:
         started = time.perf_counter()
         try:
             return self._ask(request, started)
-        except MemoryError:
-            seconds = time.perf_counter() - started
-            return unknown(self._driver, self.version, Cause.MEMORY, seconds=seconds)
         except Exception as problem:  # the wheel's exceptions have no common base class
-            return refused(self._driver, self.version, str(problem), time.perf_counter() - started)
+            seconds = time.perf_counter() - started
+            if isinstance(problem, MemoryError) or self._driver.cause(str(problem)) is Cause.MEMORY:
+                return unknown(self._driver, self.version, Cause.MEMORY, seconds=seconds)
+            return refused(self._driver, self.version, str(problem), seconds)
 
     def _ask(self, request: Request, started: float) -> Outcome:
         solver = self._cvc5.Solver(self._cvc5.TermManager())
