@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import sys
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -11,6 +12,12 @@ import pytest
 sys.path.insert(0, str(Path(__file__).parent))
 
 from wire import DATA, WITH_CACHE, Editor
+
+
+@pytest.fixture(autouse=True)
+def suite_cache(own_cache_folder: None, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Keep servers out of the user's cache: ``WITH_CACHE`` is made before the suite has a cache folder."""
+    monkeypatch.setitem(WITH_CACHE, "XDG_CACHE_HOME", os.environ["XDG_CACHE_HOME"])
 
 
 @pytest.fixture
