@@ -107,7 +107,7 @@ def _parse(text: str) -> Portfolio:
 def select(portfolio: Portfolio, options: Options) -> Portfolio:
     """The passes that ``options`` allow (solvers and encodings), with their budgets scaled.
 
-    Only SMT passes are left out.  Raises PortfolioError if none of them remains.
+    The passes of other kinds than "smt" are always kept.  Raises PortfolioError if no SMT pass is left.
     """
     factor = options.budget
     if not factor > 0:
