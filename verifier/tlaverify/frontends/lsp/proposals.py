@@ -19,7 +19,6 @@ from tlaverify.check.session.vacuity.contexts import consistency_of_proof
 from tlaverify.frontends.lsp.reading import whole_module
 from tlaverify.frontends.lsp.state import ModuleState
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.kernel.structs import replace
 from tlaverify.obligations.generate import ProofContext
 from tlaverify.search.proof_search.citations import SufficientPremises, cite
 from tlaverify.search.proof_search.decompose import list_decompositions
@@ -106,7 +105,7 @@ def propose_decomposition(state: ModuleState, theorem: ProofContext, step: str, 
             for part in obligations_of_draft(theorem, draft, step):
                 found = cite(part, facts, searcher) if part.omitted else None
                 if isinstance(found, SufficientPremises):
-                    by = replace(problem, obligation=part).write_by(CitationHistory(searcher).shorten(found))
+                    by = CitationHistory(searcher).shorten(found).write_by(problem.facts)
                     draft = replaced(draft, {part.step: by}, step)
         except OutOfBudget:
             on_progress("the rest is left open")

@@ -11,7 +11,8 @@ from typing import Final
 
 from msgspec import Struct
 
-from tlaverify.explain.citations.additions import Addition, definitions_around, with_additions
+from tlaverify.check.proofs.draft import ByProof
+from tlaverify.explain.citations.additions import definitions_around, with_additions
 from tlaverify.explain.refute import Refutation
 from tlaverify.induction.engine.effort import Effort
 from tlaverify.kernel.rewrite import conjuncts, subterms
@@ -19,6 +20,7 @@ from tlaverify.kernel.sequent import Hypothesis, Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bind, Binder, Level, Symbol, Term, is_builtin
 from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.printing import called
 from tlaverify.obligations.replace import terms_of
 from tlaverify.search.proof_search.divide import is_divisible
 from tlaverify.search.proof_search.facts import Citable, collect_symbols, select_relevant
@@ -84,37 +86,28 @@ PRAGMAS: Final = ("PTL", "ExpandENABLED")
 """Names in a BY that select a TLAPS backend instead of citing a fact."""
 
 
-class Premises(Struct, frozen=True):
-    """The premises of a proof: facts to cite and definitions to expand."""
-
-    facts: tuple[Hypothesis, ...]
-    definitions: tuple[Symbol, ...]
-    pragmas: tuple[str, ...] = ()
-    """Backend pragmas that TLAPS needs: ``PTL``, ``ExpandENABLED``."""
-    minimal: bool = False
-    """Whether every premise was tested for being needed."""
-
-
 class SufficientPremises(Struct, frozen=True):
-    """A selection of premises that proves an obligation, and the effort of that proof.
+    """Facts to cite and definitions to expand that prove an obligation, and the effort of that proof.
 
-    bare  the obligation without these premises.
+    bare     the obligation without these premises.
+    pragmas  backend pragmas that TLAPS needs: ``PTL``, ``ExpandENABLED``.
+    minimal  whether every premise was tested for being needed.
     """
 
     bare: Obligation
     selection: Selection
     effort: Effort
     pragmas: tuple[str, ...] = ()
+    minimal: bool = False
 
-    @property
-    def whole(self) -> Premises:
-        """All selected premises."""
-        return self.split_additions(self.selection)
-
-    def split_additions(self, additions: Sequence[Addition]) -> Premises:
-        """Split ``additions``, a subset of the selected premises, into facts and definitions."""
-        facts = tuple(a for a in additions if isinstance(a, Hypothesis))
-        return Premises(facts, tuple(a for a in additions if isinstance(a, Symbol)), self.pragmas)
+    def write_by(self, citable: Sequence[Citable]) -> ByProof:
+        """Build the BY clause for these premises: steps first, then theorems in module order."""
+        names = {f.hypothesis: f.name for f in citable}
+        order = {f.name: n for n, f in enumerate(citable, 1)}
+        cited = {names.get(a, a.name): None for a in self.selection if isinstance(a, Hypothesis)}
+        definitions = tuple(called(a, self.bare.names) for a in self.selection if isinstance(a, Symbol))
+        facts = sorted(cited, key=lambda name: order.get(name, 0))
+        return ByProof((*facts, *self.pragmas), definitions, self.minimal)
 
 
 class _Trials(Struct, frozen=True):

@@ -31,7 +31,7 @@ from tlaverify.kernel.term import Level, builtin, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.printing import called
 from tlaverify.obligations.generate import ProofContext
-from tlaverify.search.proof_search.citations import PRAGMAS, Premises, SufficientPremises, cite
+from tlaverify.search.proof_search.citations import PRAGMAS, SufficientPremises, cite
 from tlaverify.search.proof_search.facts import Citable, list_citable_facts
 from tlaverify.search.proof_search.inferred import InferredInvariants
 from tlaverify.search.proof_search.minimisation import CitationHistory
@@ -227,7 +227,7 @@ class _ProofSearch(Struct, dict=True):
             left = 1 - self.prover.spent / self.prover.budget
             share = left / min(_MINIMISATION_DIVISOR, len(todo) - done)
             if share > 0 and (enough := self._read_premises(name, leaf)):
-                self._put(name, self._write_by(enough.bare, history.shorten(enough, share)))
+                self._put(name, history.shorten(enough, share).write_by(self.facts))
 
     def _read_premises(self, name: str, leaf: ByProof) -> SufficientPremises | None:
         """Convert a leaf's citations to premises; None if they are ambiguous or insufficient."""
@@ -251,9 +251,6 @@ class _ProofSearch(Struct, dict=True):
                 bare = replace(strip_context(bare), backends=cited.backends)
                 return SufficientPremises(bare, tuple(selection), effort, pragmas)
         return None
-
-    def _write_by(self, obligation: Obligation, found: Premises) -> ByProof:
-        return Subgoal(self.theorem, obligation, self.facts, self.prover).write_by(found)
 
     def solve(self, obligation: Obligation, level: int) -> bool:
         """Search for a proof of an open leaf and put it into the draft; returns whether it is complete."""
@@ -308,7 +305,7 @@ class _ProofSearch(Struct, dict=True):
             return self._mark_open(obligation, "there is a counterexample", found)
         if found is None:
             return None
-        self._put(obligation.step, self._write_by(obligation, found.whole))
+        self._put(obligation.step, found.write_by(self.facts))
         return True
 
     def _reduce(

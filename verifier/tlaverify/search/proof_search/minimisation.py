@@ -16,7 +16,7 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Level, Symbol, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.obligations.replace import terms_of
-from tlaverify.search.proof_search.citations import Premises, SufficientPremises
+from tlaverify.search.proof_search.citations import SufficientPremises
 from tlaverify.search.proof_search.prover import MIN_FACTOR, BudgetedProver, OutOfBudget
 from tlaverify.search.proof_search.shapes import list_assumed_terms
 from tlaverify.solvers.minimal import bisect
@@ -43,7 +43,7 @@ class CitationHistory:
         self.needed: Final[set[Addition]] = set()
         self.unused: Final[set[Addition]] = set()
 
-    def shorten(self, enough: SufficientPremises, share: float = LEAF_SHARE) -> Premises:
+    def shorten(self, enough: SufficientPremises, share: float = LEAF_SHARE) -> SufficientPremises:
         """Return the needed citations, minimising only as far as a ``share`` of the budget allows."""
         less = replace(enough.effort, factor=max(MIN_FACTOR, _REDUCED_EFFORT * enough.effort.factor))
         leaf = _FoundLeaf(enough, less, self)
@@ -58,7 +58,7 @@ class CitationHistory:
         if "ExpandENABLED" in enough.pragmas:  # TLAPS expands only the definitions that are cited
             actions = (a for a in enough.selection if isinstance(a, Symbol) and a.level is Level.ACTION)
             kept = list(dict.fromkeys((*kept, *actions)))
-        return replace(enough.split_additions([a for a in enough.selection if a in kept]), minimal=is_minimal)
+        return replace(enough, selection=tuple(a for a in enough.selection if a in kept), minimal=is_minimal)
 
 
 class _FoundLeaf(ShrinkingLeaf[Addition]):

@@ -31,10 +31,10 @@ from tlaverify.kernel.term import (
     is_builtin_of,
 )
 from tlaverify.language.semantics.levels import level_of
-from tlaverify.language.semantics.printing import ONE_LINE, Writer, called, show
+from tlaverify.language.semantics.printing import ONE_LINE, Writer, show
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.obligations.generate import ProofContext
-from tlaverify.search.proof_search.citations import Premises, SufficientPremises, cite, mentions_enabled
+from tlaverify.search.proof_search.citations import SufficientPremises, cite, mentions_enabled
 from tlaverify.search.proof_search.facts import Citable
 from tlaverify.search.proof_search.inferred import InferredInvariants
 from tlaverify.search.proof_search.minimisation import LEAF_SHARE, CitationHistory
@@ -95,7 +95,7 @@ class Subgoal(Struct, frozen=True):
 
     def suffices(
         self, obligation: Obligation, offered: Sequence[Hypothesis] = (), share: float = 1.0
-    ) -> Premises | None:
+    ) -> SufficientPremises | None:
         """Search for premises that prove an obligation that a strategy made; see ``cite``.
 
         With a small share of the budget, unused premises are removed only at the end of the whole search.
@@ -104,7 +104,7 @@ class Subgoal(Struct, frozen=True):
         if not isinstance(found, SufficientPremises):
             return None
         is_brief = share < LEAF_SHARE and not offered
-        return found.whole if is_brief else CitationHistory(self.prover).shorten(found)
+        return found if is_brief else CitationHistory(self.prover).shorten(found)
 
     def find_needed(
         self, given: Sequence[Term], offered: Sequence[Term], goal: Term
@@ -117,8 +117,8 @@ class Subgoal(Struct, frozen=True):
         found = self.suffices(self._build_query(given, goal), tuple(order))
         if found is None:
             return None
-        cited = replace(found, facts=tuple(f for f in found.facts if f not in names))
-        return tuple(t for f, t in names.items() if f in found.facts), self.write_by(cited)
+        cited = replace(found, selection=tuple(a for a in found.selection if a not in names))
+        return tuple(t for f, t in names.items() if f in found.selection), cited.write_by(self.facts)
 
     def _narrow(self, given: Sequence[Term], offered: Sequence[Term], goal: Term) -> Sequence[Term]:
         """Keep only the inferred domains, or the types of the goal's own variables, if that proves the goal.
@@ -191,15 +191,6 @@ class Subgoal(Struct, frozen=True):
         rigid = (h for h in self.obligation.hypotheses if h.necessitable)
         facts = (*rigid, *(assume(t, self.definitions) for t in given))
         return replace(self.obligation, goal=goal, hypotheses=facts, level=Level.ACTION, hidden=(), around=())
-
-    def write_by(self, found: Premises) -> ByProof:
-        """Build the BY clause for these premises: steps first, then theorems in module order."""
-        names = {f.hypothesis: f.name for f in self.facts}
-        order = {f.name: n for n, f in enumerate(self.facts, 1)}
-        cited = {names.get(f, f.name): None for f in found.facts}
-        defs = tuple(called(d, self.obligation.names) for d in found.definitions)
-        facts = sorted(cited, key=lambda name: order.get(name, 0))
-        return ByProof((*facts, *found.pragmas), defs, found.minimal)
 
     def write_step(
         self, label: object, statement: Term | Sequent, proof: Draft = OPEN, keyword: str = ""

@@ -57,7 +57,7 @@ def prove_by_implications(
         if holds[n]
     }
     if true and (found := problem.suffices(problem.obligation, tuple(true))) is not None:
-        used = (pair for fact, pair in true.items() if fact in found.facts)
+        used = (pair for fact, pair in true.items() if fact in found.selection)
         yield number_steps(problem.prove_implication((a,), known, b) for a, b in used)
 
 

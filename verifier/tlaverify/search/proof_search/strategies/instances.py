@@ -20,9 +20,10 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Bind, Bound, Kind, Level, Term, builtin, conjunction, free_name, ref
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.proof_search.citations import Premises
+from tlaverify.search.proof_search.citations import SufficientPremises
 from tlaverify.search.proof_search.facts import Citable, collect_symbols, select_relevant
 from tlaverify.search.proof_search.lemma import HornClause, read_lemma
+from tlaverify.search.proof_search.premise_selection import Selection
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
 from tlaverify.search.proof_search.prover import BRIEF
 from tlaverify.search.proof_search.shapes import Definitions, find_assumed_action, strip_context
@@ -61,19 +62,19 @@ def add_instances(problem: Subgoal) -> Iterator[StepsProof]:
         for statement in instances[fact][: _MAX_INSTANCES - len(steps)]:
             found = problem.suffices(replace(obligation, goal=statement), share=_BUDGET_SHARE)
             if found := found or _prove_by_theorem(problem, statement, fact):
-                steps.append(problem.write_step("", statement, problem.write_by(found)))
+                steps.append(problem.write_step("", statement, found.write_by(problem.facts)))
     if steps:
         yield add_qed(*steps)
 
 
-def _prove_by_theorem(problem: Subgoal, goal: Term, theorem: Citable) -> Premises | None:
+def _prove_by_theorem(problem: Subgoal, goal: Term, theorem: Citable) -> SufficientPremises | None:
     """Try to prove the goal from one theorem, in one query.  The theorem's operators are not expanded."""
     bare = replace(strip_context(problem.obligation), goal=goal)
     near, far, _ = definitions_around(replace(bare, hypotheses=()))
     facts = (*(f.hypothesis for f in problem.facts if f.assumed), theorem.hypothesis)
-    definitions = tuple(d for d in worth_expanding((*near, *far)) if d not in theorem.symbols)
-    proved = problem.prover.prove(with_additions(bare, (*facts, *definitions)), BRIEF)
-    return None if proved is None else Premises(facts, definitions)
+    selection: Selection = (*facts, *(d for d in worth_expanding((*near, *far)) if d not in theorem.symbols))
+    effort = problem.prover.prove(with_additions(bare, selection), BRIEF)
+    return None if effort is None else SufficientPremises(bare, selection, effort)
 
 
 def _list_sites(term: Term, around: tuple[Bound, ...], definitions: Definitions) -> Iterator[Site]:

@@ -90,5 +90,5 @@ def use_in_next_state(problem: Subgoal) -> Iterator[StepsProof]:
         if isinstance(f.hypothesis.statement, Term)
     }
     found = problem.suffices(problem.obligation, tuple(primed), _BUDGET_SHARE) if primed else None
-    if found is not None and (used := [primed[h] for h in found.facts if h in primed]):
+    if found is not None and (used := [name for fact, name in primed.items() if fact in found.selection]):
         yield number_steps(DraftStep("", f"{name}'", ByProof((name, "PTL"))) for name in used)
