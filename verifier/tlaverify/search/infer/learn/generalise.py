@@ -67,18 +67,16 @@ class Generaliser:
             self._known[ground] = self._known[first.key]
         return self._known[ground]
 
-    def find_refutation(
-        self, sample: Sample, row: int, chosen: Sequence[int], others: Iterable[int]
-    ) -> frozenset[int] | None:
+    def find_refutation(self, sample: Sample, row: int, chosen: Sequence[int], others: int) -> int | None:
         """Find a sampled counterexample to a clause. Return the atoms on which it agrees with ``row``.
 
         chosen  the atoms of the clause.  The clause says that they never all have their values in ``row``,
                 for any elements that satisfy the same guards and constant relations.
-        others  the atoms to compare, about the same elements.
+        others  the atoms to compare, as far as they are about the same elements.
 
         None if the clause is true.
         """
-        elements = _list_elements(sample, chosen)
+        elements, named = _list_elements(sample, chosen), sample.collect_elements(chosen)
         clause = _build_most_specific(sample, row, chosen)
         for known in self._samples:
             found = clause.find_violation(known)
@@ -86,15 +84,14 @@ class Generaliser:
                 continue
             values, state = found
             to = dict(zip(elements, values, strict=True))
-            alike = set(chosen)
-            for bit in others:
+            alike = sum(1 << bit for bit in chosen)
+            for bit in (bit for bit in list_ones(others) if sample.named[bit] <= named):
                 atom, own = sample.ground[bit]
-                places = [to.get(e) for e in zip(own, atom.sorts, strict=True)]
-                if None not in places:
-                    column = known.columns[known.index[atom.index, tuple(places)]]
-                    if (column >> state & 1) == (row >> bit & 1):
-                        alike.add(bit)
-            return frozenset(alike)
+                places = tuple(to[element] for element in zip(own, atom.sorts, strict=True))
+                column = known.columns[known.index[atom.index, places]]
+                if (column >> state & 1) == (row >> bit & 1):
+                    alike |= 1 << bit
+            return alike
         return None
 
     def _generalise(self, lemma: Lemma) -> Lemma:
@@ -176,6 +173,9 @@ def make_refuter(
 ) -> Refute:
     """Refute a clause in any sample and for any elements. Each refutation is reused for later clauses.
 
+    A clause can be true of some elements only because one of them is special, such as the least number.
+    Other elements then refute it, and each refutation also rules out similar clauses of ``usable`` atoms.
+
     limit  after this many refutations, the search for covers ends.
     """
     known: list[int] = []
@@ -187,11 +187,9 @@ def make_refuter(
         bits = sum(1 << bit for bit in chosen)
         alike = next((a for a in reversed(known) if not bits & ~a), None)
         if alike is None:
-            elements = sample.collect_elements(chosen)
-            others = (bit for bit in list_ones(usable) if sample.named[bit] <= elements)
-            if (found := generaliser.find_refutation(sample, row, chosen, others)) is None:
-                return None
-            known.append(alike := sum(1 << bit for bit in found))
+            alike = generaliser.find_refutation(sample, row, chosen, usable)
+            if alike is not None:
+                known.append(alike)
         return alike
 
     return refute

@@ -8,7 +8,6 @@ Source: Een, Mishchenko and Brayton, "Efficient implementation of property direc
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
 from itertools import combinations
 from typing import Any, Final
 
@@ -17,7 +16,8 @@ from tlaverify.kernel.term import Apply, is_builtin
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.cti.oracle import CTI, CtiOracle
-from tlaverify.search.infer.learn.generalise import Generaliser
+from tlaverify.search.infer.learn.cover import Refute
+from tlaverify.search.infer.learn.generalise import Generaliser, make_refuter
 from tlaverify.search.infer.learn.learner import SynthesisState
 from tlaverify.search.infer.learn.set_cover import SetCover
 from tlaverify.search.infer.samples.atoms import Atom
@@ -87,35 +87,18 @@ class UnsatCores(SetCover, frozen=True, kw_only=True):
         return list(found)
 
 
-def _make_judge(
-    generaliser: Generaliser, sample: Sample, row: int
-) -> Callable[[Sequence[int], Sequence[int]], bool]:
-    """A test whether a clause is short and holds in all samples.  It gets the atoms of similar clauses, too.
-
-    A clause can be true of the elements in the core only because one of them is special, such as the least
-    number.  Other elements then refute it, and each such refutation also rules out similar clauses.
-    """
-    refuted: list[frozenset[int]] = []
-
-    def is_lemma(chosen: Sequence[int], others: Sequence[int]) -> bool:
-        if len(sample.collect_elements(chosen)) > _MAX_VARIABLES or any(
-            r.issuperset(chosen) for r in refuted
-        ):
-            return False
-        if (against := generaliser.find_refutation(sample, row, chosen, others)) is not None:
-            refuted.append(against)
-        return against is None
-
-    return is_lemma
+def _is_lemma(sample: Sample, chosen: tuple[int, ...], refute: Refute) -> bool:
+    """Whether a clause is short and holds in all samples."""
+    return len(sample.collect_elements(chosen)) <= _MAX_VARIABLES and refute(chosen) is None
 
 
 def _find_true_parts(generaliser: Generaliser, sample: Sample, row: int, core: int) -> list[tuple[int, ...]]:
     """Return the shortest subsets of the core whose generalised clauses hold in all samples."""
-    literals, is_lemma = list(list_ones(core)), _make_judge(generaliser, sample, row)
+    literals, refute = list(list_ones(core)), make_refuter(generaliser, sample, row, core)
     if len(literals) > _MAX_CORE_LITERALS:
         return []
     for size in range(1, min(_MAX_LITERALS, len(literals)) + 1):
-        if found := [chosen for chosen in combinations(literals, size) if is_lemma(chosen, literals)]:
+        if found := [chosen for chosen in combinations(literals, size) if _is_lemma(sample, chosen, refute)]:
             return found
     return []
 
@@ -132,7 +115,7 @@ def _strengthen(
     holds = [c if row >> i & 1 else typed.all & ~c for i, c in enumerate(typed.columns)]
     choices = [i for i in list_ones(usable) if holds[i] != typed.all]
     choices.sort(key=lambda i: holds[i].bit_count(), reverse=True)
-    todo, is_lemma = list(clause), _make_judge(generaliser, sample, row)
+    todo, refute = list(clause), make_refuter(generaliser, sample, row, usable)
     while todo:
         old = todo.pop(0)
         rest = [x for x in clause if x != old]
@@ -142,7 +125,7 @@ def _strengthen(
             chosen = (*rest, new)
             if holds[new] == holds[old] and len(sample.collect_elements(chosen)) >= elements:
                 continue  # it says the same of no fewer elements
-            if is_lemma(chosen, [*rest, *weaker]):
+            if _is_lemma(sample, chosen, refute):
                 clause, todo = chosen, rest
                 break
     return clause
