@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Set
+from collections.abc import Iterable, Mapping, Set
 from typing import Final, TypeAlias
 
 from tlaverify.induction.graph.graph import Conjunct, ProofGraph, Role
@@ -29,7 +29,6 @@ class ModelGraph:
     common     the conditions that every search has.
     lemmas     the proved conjuncts that are no types or consequences, as a learner assumes them.
     statements  the formulas of these lemmas.
-    listeners  are called when the graph has grown.
     has_table  whether the open invariants have been tried together.  Further assumptions seldom change that.
     conjuncts  by the canonical forms of their formulas, and of the statements of their lemmas.
     """
@@ -40,7 +39,6 @@ class ModelGraph:
         self.statements: Final[dict[str, Term]] = {}
         self.conjuncts: Final[dict[Term, Conjunct]] = {}
         self.taken: Final = {*system.module.scope.names, *THEOREMS}
-        self.listeners: Final[list[Callable[[], None]]] = []
         self.has_table = False
         self._common: Final = frozenset(common)
         self._needs: Final[dict[str, frozenset[Condition]]] = {}
@@ -66,8 +64,6 @@ class ModelGraph:
             reached = self.graph.reach([name])
             self._needs[name] = frozenset(need for other in reached for need in self._needs[other])
             self._offer_to_learners(name, lemmas.get(name))
-        for notify in self.listeners:
-            notify()
 
     def _offer_to_learners(self, name: str, lemma: Lemma | None) -> None:
         row = self.graph.rows[name]

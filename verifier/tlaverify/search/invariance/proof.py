@@ -173,10 +173,14 @@ class GraphView:
         self._structured: StructuredLemmas | None = None
         self._system: Final = problem.system
         self._given: Final = frozenset[Condition]((*problem.from_model, *problem.additions.extends))
-        self.lemmas: Final[list[Lemma]] = []
-        self.statements: Final[list[Term]] = []
-        self.whole.listeners.append(self._refresh)
-        self._refresh()
+
+    @property
+    def lemmas(self) -> list[Lemma]:
+        return [lemma for name, lemma in self.whole.lemmas.items() if self._sees(name)]
+
+    @property
+    def statements(self) -> list[Term]:
+        return [formula for name, formula in self.whole.statements.items() if self._sees(name)]
 
     @property
     def rows(self) -> dict[str, GraphRow]:
@@ -187,12 +191,6 @@ class GraphView:
 
         self._structured = self._structured or StructuredLemmas(builder, self.prover.trials, self.whole.taken)
         return self._structured.prove(builder, key, plan)
-
-    def _refresh(self) -> None:
-        """Running searches hold these lists, so they change in place."""
-        names = list(filter(self._sees, self.whole.lemmas))
-        self.lemmas[:] = [self.whole.lemmas[name] for name in names]
-        self.statements[:] = [self.whole.statements[name] for name in names]
 
     def _sees(self, name: str) -> bool:
         return self.whole.is_proved(name, self._given)
