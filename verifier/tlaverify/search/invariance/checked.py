@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from typing import Final
 
 from msgspec import Struct
 
-from tlaverify.check.proofs.draft import Draft, StepsProof
+from tlaverify.check.proofs.draft import steps_at
 from tlaverify.check.proofs.module import ProofModule
 from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.explain.refute import Refutation
@@ -72,12 +71,10 @@ class Checked(Struct, frozen=True):
 
     def find_statement(self, result: Result) -> str:
         """The statement of the result's step, as the proof writes it; empty for a QED step."""
-        steps = (
-            pair
-            for unit in self.source.units
-            for pair in _list_statements(unit.proof, f"{self.name}!{unit.name}")
-        )
-        return dict(steps).get(result.step, "")
+        parent, _, name = result.step.rpartition("!")
+        proofs = {f"{self.name}!{unit.name}": unit.proof for unit in self.source.units if unit.proof}
+        siblings = (step for theorem, proof in proofs.items() for step in steps_at(proof, theorem, parent))
+        return next((step.statement for step in siblings if step.label == name.partition(">")[2]), "")
 
 
 def check_module(
@@ -101,12 +98,3 @@ def check_module(
         interrupted = True
     results = tuple(found.get(i) or result_for(o, _INTERRUPTED) for i, o in enumerate(obligations))
     return Checked(proof, source, text, snapshot, results, interrupted=interrupted)
-
-
-def _list_statements(draft: Draft | None, at: str, level: int = 1) -> Iterator[tuple[str, str]]:
-    if not isinstance(draft, StepsProof):
-        return
-    for step in draft.steps:
-        if step.label:
-            yield f"{at}!<{level}>{step.label}", step.statement
-            yield from _list_statements(step.proof, f"{at}!<{level}>{step.label}", level + 1)
