@@ -31,7 +31,7 @@ from tlaverify.search.answers.answer import ProvedAttempt
 from tlaverify.search.answers.joined_names import JoinedNames, NameClash, find_fixed_names
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.invariance.proof import InvariantProof
-from tlaverify.search.properties.proof.module import build_abbreviated_proof, build_property_proof
+from tlaverify.search.properties.proof.module import PropertyBuilder
 from tlaverify.search.shortening.simplify import simplify_lemma
 from tlaverify.search.shortening.steps import check_edits
 
@@ -70,8 +70,8 @@ def _write_source(attempt: ProvedAttempt, abbreviate: bool, names: Mapping[str, 
         return replace(source, units=tuple(attempt.checked.proof.declare_units(source.units, names)))
     plan = replace(plan, names=names)
     if abbreviate and not plan.searched:
-        return build_abbreviated_proof(plan)
-    return build_property_proof(plan)[0]
+        return PropertyBuilder(plan).write_abbreviated()
+    return PropertyBuilder(plan).write_module()
 
 
 def _share_stuttering_definitions(outline: Outline) -> None:

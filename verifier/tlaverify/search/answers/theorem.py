@@ -32,7 +32,7 @@ from tlaverify.obligations.generate import ProofContext
 from tlaverify.search.answers.answer import OpenAttempt, ProofAttempt
 from tlaverify.search.answers.ask import InvariantSearch
 from tlaverify.search.answers.properties import PropertySearch
-from tlaverify.search.properties.proof.module import build_property_proof
+from tlaverify.search.properties.proof.module import PropertyBuilder
 
 _BUDGET_SHARE: Final = 0.25
 """Of the budget of ``verify infer``.  The strategies of ``verify prove`` have had their own before."""
@@ -107,7 +107,7 @@ def prove_property(
     if quick and not attempt.checked.proof.lemmas and not attempt.checked.proof.outline.above:
         return None  # the strategies find such a proof at once, and theirs is shorter
     if found is not None and found.plan is not None:
-        module = build_property_proof(replace(found.plan, exact=()))[0]
+        module = PropertyBuilder(replace(found.plan, exact=())).write_module()
     else:
         module = attempt.checked.proof.write_module()
     extends = tuple(name for name in module.extends[1:] if _adds_names(name, theorem))

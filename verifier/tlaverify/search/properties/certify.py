@@ -18,7 +18,7 @@ from tlaverify.kernel.term import Term
 from tlaverify.search.invariance.checked import Checked, check_module
 from tlaverify.search.invariance.proof import GraphView
 from tlaverify.search.proof_search.open_steps import prove_open_steps
-from tlaverify.search.properties.proof.module import PropertyPlan, build_property_proof
+from tlaverify.search.properties.proof.module import PropertyBuilder, PropertyPlan
 from tlaverify.search.properties.proof.writer import ProofWriter
 from tlaverify.solvers.minimal import shrink
 from tlaverify.solvers.schedule.result import Result
@@ -78,7 +78,7 @@ def _drop_assumptions(
 def _drop_failed(plan: PropertyPlan, results: Iterable[Result]) -> PropertyPlan:
     """Drop the ``exact`` theorems to which the results belong."""
     failed = {r.step.split("!")[1] for r in results}
-    optional = build_property_proof(plan)[1]
+    optional = PropertyBuilder(plan).exact
     return replace(plan, exact=tuple(formula for name, formula in optional.items() if name not in failed))
 
 
@@ -105,7 +105,7 @@ def prove_as_theorem(problem: Problem, formula: Term, checker: CellTrials) -> Ch
 
 
 def _check(plan: PropertyPlan, checker: CellTrials, effort: Effort = ALL_PASSES) -> Checked:
-    checked = check_module(plan.premises, build_property_proof(plan)[0], checker, effort)
+    checked = check_module(plan.premises, PropertyBuilder(plan).write_module(), checker, effort)
     if checked.interrupted:
         raise KeyboardInterrupt
     return checked

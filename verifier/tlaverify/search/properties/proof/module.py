@@ -52,18 +52,9 @@ class PropertyPlan(Struct, frozen=True):
     names: Mapping[str, str] = field(default_factory=dict)
 
 
-def build_property_proof(plan: PropertyPlan) -> tuple[ProofModule, Mapping[str, Term]]:
-    """Return the module, and the formulas of ``plan.exact`` by the names of their theorems."""
-    builder = _Builder(plan)
-    return builder.write_module(), builder.exact
+class PropertyBuilder:
+    """Writes one module for a plan.  ``exact`` has those of the plan by the names of their theorems."""
 
-
-def build_abbreviated_proof(plan: PropertyPlan) -> ProofModule:
-    """Like ``build_property_proof``, with names for repeated formulas.  No cached result fits it."""
-    return _Builder(plan).write_abbreviated()
-
-
-class _Builder:
     def __init__(self, plan: PropertyPlan) -> None:
         self._plan, self._invariance = plan, plan.premises
         self._w: Final = ProofWriter(self._invariance, plan.formula, plan.variables, plan.names)
@@ -76,6 +67,7 @@ class _Builder:
         self.exact: Final = {self._w.name(f"StepMap{i}"): f for i, f in enumerate(plan.exact, 1)}
 
     def write_abbreviated(self) -> ProofModule:
+        """Like ``write_module``, with names for repeated formulas.  No cached result fits it."""
         w, premises = self._w, {name: formula for formula, name in self._steps.items()}
         for ranking in filter(None, (part.ranking for part in self._plan.parts)):
             w.abbreviations.add(ranking, w.take_name, w.print_block)
