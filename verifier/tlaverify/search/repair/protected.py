@@ -4,12 +4,10 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Set
 from contextlib import suppress
 from pathlib import Path
 from typing import Final
-
-from msgspec import Struct
 
 from tlaverify.check.proofs.digests import is_proof_file
 from tlaverify.check.proofs.edit import ModuleEditor
@@ -105,40 +103,34 @@ def digest(statement: Term | Sequent, module: ModuleInfo) -> str:
     return statement_digest(statement, module.definitions.get)
 
 
-class Protection(Struct, frozen=True):
-    """Compares the versions of a module with ``baseline``, the first version that can be read.
+def find_objection(
+    baseline: Version, version: Version, names: Set[str], allowed: Set[str] = frozenset()
+) -> str:
+    """What the version changes that it must not change; empty if there is nothing.
 
-    names    the protected names.
-    allowed  the digests of the formulas that the user has asked to assume.
+    baseline  the first version that can be read.
+    names     the protected names.
+    allowed   the digests of the formulas that the user has asked to assume.
     """
-
-    baseline: Version
-    names: frozenset[str]
-    allowed: frozenset[str] = frozenset()
-
-    def find_objection(self, version: Version) -> str:
-        """What the version changes that it must not change; empty if there is nothing."""
-        if not version.succeeds(self.baseline):
-            return "it has new errors"
-        return next(self._list_objections(version), "")
-
-    def _list_objections(self, version: Version) -> Iterator[str]:
-        before, after = self.baseline.module, version.module
-        if loses_comment(self.baseline, version):
-            yield "it loses a comment"
-        old, new = ({digest(a.statement, m) for a in m.assumes if not a.library} for m in (before, after))
-        if old - new or new - old - self.allowed:
-            yield "it changes the assumptions"
-        if len(version.omitted) > len(self.baseline.omitted):
-            yield "it omits a proof"
-        units = index_units(after.node)
-        for name, unit in index_units(before.node).items():
-            if name in self.names and not isinstance(unit, ast.Theorem) and units.get(name) != unit:
-                yield f"it changes {name}"
-        stated = Counter((t.name, t.node.statement) for t in after.theorems)
-        for theorem in before.theorems:
-            if theorem.id not in self.baseline.auxiliary and not stated[theorem.name, theorem.node.statement]:
-                yield f"it changes the statement of {theorem.id}"
+    if not version.succeeds(baseline):
+        return "it has new errors"
+    before, after = baseline.module, version.module
+    if loses_comment(baseline, version):
+        return "it loses a comment"
+    old, new = ({digest(a.statement, m) for a in m.assumes if not a.library} for m in (before, after))
+    if old - new or new - old - allowed:
+        return "it changes the assumptions"
+    if len(version.omitted) > len(baseline.omitted):
+        return "it omits a proof"
+    units = index_units(after.node)
+    for name, unit in index_units(before.node).items():
+        if name in names and not isinstance(unit, ast.Theorem) and units.get(name) != unit:
+            return f"it changes {name}"
+    stated = Counter((t.name, t.node.statement) for t in after.theorems)
+    for theorem in before.theorems:
+        if theorem.id not in baseline.auxiliary and not stated[theorem.name, theorem.node.statement]:
+            return f"it changes the statement of {theorem.id}"
+    return ""
 
 
 def keeps_structure(before: Version, after: Version) -> bool:

@@ -48,8 +48,8 @@ from tlaverify.search.repair.citations import add_citations, expand_new_definiti
 from tlaverify.search.repair.generate import add_theorem, name_theorem, prove_without, write_single_proof
 from tlaverify.search.repair.names import Evidence, find_unknown_name, follow_names
 from tlaverify.search.repair.protected import (
-    Protection,
     digest,
+    find_objection,
     list_dependents,
     list_protected_names,
     loses_comment,
@@ -259,8 +259,9 @@ class _ModuleRepairer:
             except DiagnosticError as error:
                 self._note(f"a repair was discarded, because its text cannot be read: {error}")
                 return version
-            guard = Protection(baseline, protected, frozenset(self._allowed))
-            if after is not version and (objection := guard.find_objection(after)):
+            if after is not version and (
+                objection := find_objection(baseline, after, protected, self._allowed)
+            ):
                 self._note(f"a repair was discarded, because {objection}")
                 return version
             return after

@@ -18,7 +18,7 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import replace
 from tlaverify.language.syntax.source import source_of
 from tlaverify.models.states.tlc.record import ModelRecord
-from tlaverify.search.repair.protected import Protection
+from tlaverify.search.repair.protected import find_objection
 from tlaverify.search.repair.workbench import Version, Workbench
 
 
@@ -75,7 +75,7 @@ def take_proof(
     if new_file.tail != old_file.tail:  # the user has edited a generated part
         return None
     version = bench.read(new, [f"the table has proved {table.candidate.title} again"])
-    if Protection(baseline, protected).find_objection(version):
+    if find_objection(baseline, version, protected):
         return None
     return replace(version, changes=(*baseline.changes, *version.changes))
 
