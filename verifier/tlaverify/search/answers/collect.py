@@ -2,16 +2,20 @@
 
 Equal conjuncts share a row, and equal assumptions and lemmas are kept once.  A conjunct that is TRUE, or just
 another name for a definition of the user's, disappears.
+
+The units of several proofs are named in one module without editing the text of any statement.
+A statement that is generated from a plan is written again with the new names.  Any other is *fixed*: that of
+an auxiliary lemma, or of a step that a search has found.  The names in it must stay.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Hashable, Iterable, Iterator, Mapping, Set
 from itertools import takewhile
 from typing import Final
 
 from tlaverify.check.proofs.comments import Comment
-from tlaverify.check.proofs.draft import ByProof
+from tlaverify.check.proofs.draft import ByProof, Draft, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.check.proofs.rename import cite_as, words_in
 from tlaverify.induction.graph.cells import CellProof, deduplicate
@@ -28,7 +32,6 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.language.semantics.printing import ONE_LINE
 from tlaverify.search.answers.answer import ProvedAttempt
-from tlaverify.search.answers.joined_names import JoinedNames, NameClash, find_fixed_names
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.invariance.proof import InvariantProof
 from tlaverify.search.properties.proof.module import PropertyBuilder
@@ -56,7 +59,7 @@ def collect_proofs(
         words = {word for unit in source.units for word in list_words(unit)}
         outline.declared.update(program.main.scope.names)
         outline.taken.update(words.union(program.main.scope.names) - {u.identifier for u in source.units})
-    joined = JoinedNames(outline, {name for _, attempt, _ in found for name in find_fixed_names(attempt)})
+    joined = _JoinedNames(outline, {name for _, attempt, _ in found for name in find_fixed_names(attempt)})
     for theorem, attempt, source in found:
         _Entry(graph, outline, attempt, simpler, joined).add(theorem, source, abbreviate)
     _share_stuttering_definitions(outline)
@@ -94,7 +97,7 @@ class _Entry:
         outline: Outline,
         attempt: ProvedAttempt,
         simpler: Mapping[Term, Term],
-        joined: JoinedNames,
+        joined: _JoinedNames,
     ) -> None:
         self._graph, self._outline, self._attempt = graph, outline, attempt
         self._simpler, self._joined = simpler, joined
@@ -306,3 +309,57 @@ def _claim_equivalence(proof: InvariantProof, lemma: Conjunct, new: Term) -> Cel
     claim = print_formula(builtin("=>" if has_numbers else "<=>", new, lemma.formula), system, ONE_LINE)
     by_types = ByProof(tuple(proof.assumed), tuple(proof.list_definitions([proof.types.name, lemma.name])))
     return CellProof(f"({claim})", (proof.types.name,), proof=by_types, in_next_state=False)
+
+
+class NameClash(Exception):
+    """The fixed statements of two proofs mean different things by one name."""
+
+
+class _JoinedNames:
+    """Gives equal units the same name.  ``fixed`` are the names in the fixed statements of all proofs."""
+
+    def __init__(self, outline: Outline, fixed: Set[str]) -> None:
+        self._outline: Final = outline
+        self.fixed: Final = fixed
+        self._by_content: Final[dict[Hashable, str]] = {}
+        outline.taken.update(fixed)
+
+    def choose(self, content: Hashable, own: str, preferred: str) -> tuple[str, bool]:
+        """The name for a unit that its proof calls ``own``, and whether the unit is new."""
+        key = (content, own) if own in self.fixed else content
+        if key in self._by_content:
+            return self._by_content[key], False
+        stays = own in self.fixed and own not in self._by_content.values()
+        self._by_content[key] = own if stays else self._outline.take_name(preferred)
+        return self._by_content[key], True
+
+
+def find_fixed_names(attempt: ProvedAttempt) -> set[str]:
+    """The names of the proof's units that its fixed statements mention."""
+    words = {word for text in _list_fixed_statements(attempt) for word in words_in(text)}
+    return words.intersection(unit.identifier for unit in attempt.checked.source.units)
+
+
+def _list_fixed_statements(attempt: ProvedAttempt) -> Iterator[str]:
+    proof, temporal = attempt.checked.proof, attempt.temporal
+    for unit in attempt.checked.source.units:
+        if proof.outline.is_auxiliary(unit.identifier):
+            yield unit.statement
+            yield from _list_statements(unit.proof)
+    for key, plan in proof.graph.plans.items():
+        yield from _list_statements(proof.build_cell(key, plan).proof)
+    if temporal and temporal.plan:
+        for draft in temporal.plan.searched.values():
+            yield from _list_statements(draft)
+    elif temporal:
+        yield from _list_statements(attempt.checked.source.units[-1].proof)
+
+
+def _list_statements(draft: Draft | None) -> Iterator[str]:
+    """The statements of the steps, and the formulas that are cited as facts."""
+    if isinstance(draft, ByProof):
+        yield from (fact for fact in draft.facts if not fact.replace("!", "").isidentifier())
+    elif isinstance(draft, StepsProof):
+        for step in draft.steps:
+            yield step.statement
+            yield from _list_statements(step.proof)

@@ -25,8 +25,7 @@ from tlaverify.language.syntax import ast
 from tlaverify.models.modelcheck.results import CheckKind
 from tlaverify.models.states.tlc.find import toolbox_specification
 from tlaverify.search.answers.answer import InferReport, ProvedAttempt
-from tlaverify.search.answers.collect import collect_proofs, simplify_lemmas
-from tlaverify.search.answers.joined_names import NameClash
+from tlaverify.search.answers.collect import NameClash, collect_proofs, simplify_lemmas
 from tlaverify.search.invariance.checked import check_module
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.repair.citations import add_citations, expand_new_definitions
