@@ -21,8 +21,7 @@ from tlaverify.kernel.term import Term
 from tlaverify.models.traces.trace import breaking_step
 from tlaverify.models.traces.walks import FAILURES, Walks
 from tlaverify.search.infer.mining.mine import Mine
-from tlaverify.search.invariance.apart import tell_apart
-from tlaverify.search.invariance.open_step import OpenStep
+from tlaverify.search.invariance.open_step import OpenStep, tell_apart
 from tlaverify.search.invariance.outcome import Inconclusive
 from tlaverify.search.invariance.stages.state import InferenceRun
 
