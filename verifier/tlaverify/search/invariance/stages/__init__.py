@@ -1,6 +1,6 @@
 """Prove a property in stages, the cheapest first. If a stage fails, the next one follows.
 
-``sources.py`` lists each once, and ``order.py`` tells which run in the first round.
+``sources.py`` lists each once, and tells which run in the first round.
 No stage proves anything: ``decide_proposals`` does that for all.
 Before each, the property is proposed as a consequence of what other goals have proved meanwhile.
 

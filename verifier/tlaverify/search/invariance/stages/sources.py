@@ -1,20 +1,32 @@
-"""The one list of all that is tried for a goal: sources of lemmas, and searches for violations."""
+"""The one list of all that is tried for a goal: sources of lemmas, and searches for violations.
+
+It also tells which sources run in the first round.  Where the learners are fast, they find the plainest
+lemmas.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
 from dataclasses import KW_ONLY, dataclass
 from typing import Final, TypeAlias
 
 from tlaverify.induction.engine.turns import Cost, pause
+from tlaverify.induction.graph.facts.operators import find_uses
+from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.induction.problem.problem import Problem
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import Bind, Level, conjunction
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.walks import Walks
+from tlaverify.search.infer.learn.strategy import STRATEGIES
+from tlaverify.search.infer.learn.written import list_true_definitions
 from tlaverify.search.infer.mining import walks
 from tlaverify.search.invariance.candidates import select_predicates
 from tlaverify.search.invariance.proposal import Proposals
 from tlaverify.search.invariance.stages.from_cells import CELLS, propose_from_cells, propose_holding
 from tlaverify.search.invariance.stages.mined import propose_mined
-from tlaverify.search.invariance.stages.order import suits_circuits, suits_general_learner, suits_mining
 from tlaverify.search.invariance.stages.state import LEARNER, MINING, InferenceRun
 from tlaverify.search.invariance.stages.with_lemmas import (
     propose_after_long_search,
@@ -27,6 +39,9 @@ from tlaverify.search.invariance.stages.without_search import (
     propose_proved_conjuncts,
     propose_table,
 )
+
+_OWN_LEMMAS: Final = 3
+"""Many modules have one or two invariants that their model does not check."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,19 +113,80 @@ def _explore_one_more_process(run: InferenceRun) -> Iterable[Walks]:
     return () if run.is_large else walks.explore_one_more_process(run.problem)
 
 
+def _suits_circuits(run: InferenceRun) -> bool:
+    """Whether the system is large, or computes with numbers."""
+    if run.has_many_slow_goals:
+        return True
+    if _has_own_learner(run):
+        return False
+    goals, system = conjunction([run.problem.goal, *run.problem.related]), run.problem.system
+    # The learner states the number of processes at some labels in a form that is much easier to prove.
+    counted = (unfold_head(members, system.own) for members in list_counted_sets(goals, system.definitions))
+    has_plain_count = any(isinstance(members, Bind) for members in counted) and not find_uses(goals, system)
+    adds = any(symbol.name in ("+", "-") for symbol in symbols_in(system.next, system.own))
+    return run.is_large or (adds and not has_plain_count) or (run.has_many_goals and _suits_mining(run))
+
+
+def _suits_mining(run: InferenceRun) -> bool:
+    """Whether the learners' circuits would be impossible or huge, or the states obey an equation."""
+    problem, system = run.problem, run.problem.system
+    if run.has_many_slow_goals or run.shared.learns_slowly:
+        return True
+    if _has_own_learner(run):
+        return False
+    if run.is_large or run.has_large_helpers or problem.typing.missing:
+        return True
+    if any(find_uses(text, system) for text in (problem.searched, system.next)):
+        return True
+    if not run.has_arithmetic:
+        return False
+    pause(Cost.WRITTEN)
+    mine = run.find_mine()
+    return mine is not None and bool(mine.conjectures.shifted or mine.conjectures.laws)
+
+
+def _suits_general_learner(run: InferenceRun) -> bool:
+    """It is slow with quorums and sequences.  It also keeps all types, where mining chooses among them."""
+    return not run.shared.open_types and not _has_quorums_and_sequences(run)
+
+
+def _has_quorums_and_sequences(run: InferenceRun) -> bool:
+    with suppress(NotExplored):
+        return STRATEGIES["quorum-sequences"].applies(run.problem)
+    return False
+
+
+def _has_own_learner(run: InferenceRun) -> bool:
+    """One strategy is made for quorums with sequences, and one for the lemmas that a module defines."""
+    with suppress(NotExplored):
+        return _has_quorums_and_sequences(run) or _has_own_lemmas(run)
+    return False
+
+
+def _has_own_lemmas(run: InferenceRun) -> bool:
+    """Whether the module defines several true predicates, but checks few.  They are meant for a proof."""
+    problem, system = run.problem, run.problem.system
+    used = symbols_in(conjunction([system.specification, problem.goal, *problem.related]), system.definitions)
+    unused = {s for s in system.own if not s.arity and s.level is Level.STATE and s not in used}
+    if len(unused) < _OWN_LEMMAS or len(problem.related) >= _OWN_LEMMAS:
+        return False
+    true = list_true_definitions(run.get_small_space().get_instances(problem))
+    return sum(term.op in unused for term in true) >= _OWN_LEMMAS
+
+
 STAGES: Final[tuple[Stage, ...]] = (
     LemmaSource("no-lemmas", propose_no_lemmas, for_steps=True),
     LemmaSource("table", propose_table, is_early=lambda run: not run.has_open_types),
     LemmaSource("hints", _propose_hints, for_steps=True, is_quick=True),
     Refuter("corner-cases", lambda run: walks.walk_corner_cases(run.problem), for_steps=True),
-    LemmaSource(CELLS, propose_from_cells, is_early=suits_circuits),
+    LemmaSource(CELLS, propose_from_cells, is_early=_suits_circuits),
     Refuter("other-constants", _walk_other_constants, is_early=lambda run: run.has_many_slow_goals),
     Refuter("constants-from-numerals", lambda run: walks.walk_to_numerals(run.problem, run.budget)),
-    LemmaSource(MINING, propose_mined, is_quick=True, is_early=suits_mining),
-    LemmaSource("holding", propose_holding, is_early=suits_circuits),
+    LemmaSource(MINING, propose_mined, is_quick=True, is_early=_suits_mining),
+    LemmaSource("holding", propose_holding, is_early=_suits_circuits),
     LemmaSource("quorum-sequences", _propose_for_quorums, for_steps=True),
     LemmaSource("own-predicates", propose_own_predicates, for_steps=True),
-    LemmaSource(LEARNER, propose_until_late, for_steps=True, is_early=suits_general_learner),
+    LemmaSource(LEARNER, propose_until_late, for_steps=True, is_early=_suits_general_learner),
 )
 """``python -m bench ablate`` measures these and the last stages by their names."""
 LAST_STAGES: Final[tuple[Stage, ...]] = (
