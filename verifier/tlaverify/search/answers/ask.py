@@ -34,10 +34,9 @@ from tlaverify.search.answers.answer import (
     UnstartedAttempt,
 )
 from tlaverify.search.invariance.checked import Checked
-from tlaverify.search.invariance.model_graph import ModelGraph
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
 from tlaverify.search.invariance.partial_proof import write_partial_proof
-from tlaverify.search.invariance.proof import GraphView
+from tlaverify.search.invariance.proof import GraphView, ModelGraph
 from tlaverify.search.invariance.stages import infer
 from tlaverify.search.invariance.stages.state import SharedState
 from tlaverify.search.invariance.stages.stuck import describe_obstacle

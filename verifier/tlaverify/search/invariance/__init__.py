@@ -3,8 +3,7 @@
 ``infer`` suggests lemmas, and ``proof_search`` fills in the few steps that stay open.  The SMT portfolio
 checks the written proof, so nothing in this package is trusted.
 
-    model_graph  what is proved about a model, and under which assumptions
-    proof        enters a proposed invariant into the graph of the model
+    proof        the graph of a model: what is proved under which assumptions, and how a proposal enters it
     checked      checks the module of a finished proof
     proposal     what a source of lemmas yields, and the feedback that it gets
     decide       the one loop that proves the cells of proposals
