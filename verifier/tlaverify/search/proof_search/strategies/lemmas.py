@@ -17,12 +17,16 @@ from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Level, Symbol, Term, builtin, is_builtin
 from tlaverify.language.semantics.levels import level_of
-from tlaverify.search.proof_search.constructions import collect_building_blocks, find_space
 from tlaverify.search.proof_search.facts import collect_symbols, select_relevant
 from tlaverify.search.proof_search.lemma import HornClause, read_lemma
 from tlaverify.search.proof_search.problem import Subgoal, add_qed, number_steps
 from tlaverify.search.proof_search.shapes import expose_head
-from tlaverify.search.proof_search.strategies.constructions import WitnessPlace, define_witness
+from tlaverify.search.proof_search.strategies.constructions import (
+    WitnessPlace,
+    collect_building_blocks,
+    define_witness,
+    find_space,
+)
 
 _MAX_MATCH_ATTEMPTS: Final = 200
 _MAX_PRIMED_THEOREMS: Final = 4
