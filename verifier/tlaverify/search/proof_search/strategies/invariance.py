@@ -1,31 +1,43 @@
 """Prove ``Spec => []P``: P holds initially, and every step preserves it.
 
-Source: L. Lamport, "The Temporal Logic of Actions", rules INV1 and TLA2.
+To find the invariant of a loop, replace a constant in its result by the variable that reaches the constant.
+Before: ``i = N => sum = Sum(N)``, or ``pc = "done" => sum = Sum(N)`` with the guard ``i <= N``.
+After:  ``sum = Sum(i)`` or ``sum = Sum(i - 1)``, and ``i <= N`` or ``i <= N + 1``.
+
+Sources: L. Lamport, "The Temporal Logic of Actions", rules INV1 and TLA2;
+D. Gries, "The Science of Programming", 1981, chapter 16: "replacing a constant by a variable".
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
+from itertools import islice
 from typing import Final
 
 from tlaverify.check.proofs.draft import DraftStep, OpenLeaf, StepsProof
-from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.mentions import reached_subterms, variables_in
+from tlaverify.kernel.rewrite import children, conjuncts, expand_call, replace_terms, subterms
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Level, Term, builtin, conjunction, is_builtin, is_builtin_of, ref
+from tlaverify.kernel.term import (
+    Apply,
+    Kind,
+    Level,
+    Num,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.printing import ONE_LINE, show
-from tlaverify.models.systems.unfold import all_conjuncts
+from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.search.proof_search.inferred import GuessedInvariant
 from tlaverify.search.proof_search.problem import Subgoal, number_steps
 from tlaverify.search.proof_search.prover import OutOfBudget
-from tlaverify.search.proof_search.shapes import TemporalGoal, build_implication, claim_of
-from tlaverify.search.proof_search.strategies.generalise import (
-    generalise_goals,
-    guess_conserved,
-    guess_shrinking,
-)
+from tlaverify.search.proof_search.shapes import Definitions, TemporalGoal, build_implication, claim_of
 from tlaverify.search.proof_search.strategies.strengthen import (
     InvarianceGoal,
     add_primed,
@@ -47,6 +59,8 @@ _LONG_INVARIANT_CHARS: Final = 50
 
 A step states it twice, which would not fit into a line.
 """
+_MAX_CANDIDATES: Final = 8
+"""The largest number of candidates.  Each round of the selection has a query for each."""
 
 
 def prove_invariance(problem: Subgoal) -> Iterator[StepsProof]:
@@ -113,9 +127,9 @@ def _prove_from_guesses(goal: InvarianceGoal) -> Iterator[StepsProof]:
 def _list_guesses(goal: InvarianceGoal) -> Iterator[GuessedInvariant]:
     inferred, definitions, initially = goal.problem.inferred, goal.problem.definitions, goal.initially
     yield GuessedInvariant(inferred.choose_domains(goal.states))
-    for conserved in guess_conserved(goal.states, initially, definitions):
+    for conserved in _guess_conserved(goal.states, initially, definitions):
         types = inferred.choose_types([*goal.states, conserved])
-        yield GuessedInvariant(types, [*guess_shrinking(types.formulas, initially, definitions), conserved])
+        yield GuessedInvariant(types, [*_guess_shrinking(types.formulas, initially, definitions), conserved])
     yield from inferred.guess_in_slices(goal.claim.always)
 
 
@@ -146,7 +160,7 @@ def _list_extra_predicates(goal: InvarianceGoal) -> Iterator[tuple[float, tuple[
     yield _STRENGTHENING_SHARES[0], ()
     if goal.claim.always and (types := goal.problem.inferred.types):
         yield _STRENGTHENING_SHARES[1], types
-        for results in generalise_goals(goal.states, goal.claim.steps, goal.problem.definitions):
+        for results in _generalise_goals(goal.states, goal.claim.steps, goal.problem.definitions):
             yield _STRENGTHENING_SHARES[1], (*types, *results)
 
 
@@ -277,3 +291,80 @@ def list_known_invariants(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, 
     """The state predicates P for which a theorem proves ``[]P`` under assumptions that ``claim`` also has."""
     always = (p for proved in list_proved_claims(problem, claim) for p in proved.always)
     return tuple(dict.fromkeys(problem.select_states(always)))
+
+
+def _generalise_goals(
+    goals: Iterable[Term], steps: Sequence[Term], definitions: Definitions
+) -> Iterator[tuple[Term, ...]]:
+    """Derive groups of candidate invariants from the conclusions of ``goals``. Candidates may be false.
+
+    steps  the formulas that all steps satisfy, such as ``[Next]_vars``.
+    """
+    results = [unfold_head(part, definitions) for goal in goals for part in all_conjuncts(goal, definitions)]
+    implied = [t for t in results if is_builtin(t, "=>")]
+    pairs = dict.fromkeys(_find_compared_variables((*(t.args[0] for t in implied), *steps), definitions))
+    one = Num(1)
+    for before in (False, True):
+        found: dict[Term, None] = {}
+        for variable, end in pairs:
+            for result in implied:
+                conclusion = result.args[1]
+                if end not in subterms(conclusion):
+                    conclusion = unfold_head(conclusion, definitions)
+                if end in subterms(conclusion):
+                    reached = builtin("-", variable, one) if before else variable
+                    last = builtin("+", end, one) if before else end
+                    found[replace_terms(conclusion, {end: reached})] = None
+                    found[builtin("<=", variable, last)] = None
+        if found:
+            yield tuple(islice(found, _MAX_CANDIDATES))
+
+
+def _guess_conserved(
+    goals: Iterable[Term], initially: Iterable[Term], definitions: Definitions
+) -> Iterator[Term]:
+    """``F(x, y) = F(A, B)``, if a goal compares something with F(A, B), and x and y start at A and B.
+
+    If F is defined as ``G(H(A, B))``, the equation for H comes first: it needs no reasoning about G.
+    """
+    starts = _find_starts(initially, definitions)
+    parts = (unfold_head(part, definitions) for goal in goals for part in all_conjuncts(goal, definitions))
+    sides = (side for part in parts for t in subterms(part) if is_builtin(t, "=") for side in t.args)
+    for result in dict.fromkeys(s for s in sides if not s.free and not variables_in(s, definitions)):
+        inner: Sequence[Term] = ()
+        if isinstance(result, Apply) and result.op in definitions and not definitions[result.op].recursive:
+            inner = [t for t in children(expand_call(definitions[result.op], result.args)) if not t.free]
+        for value in (*inner, result):
+            if value not in starts and (now := replace_terms(value, starts)) != value:
+                yield builtin("=", now, value)
+
+
+def _guess_shrinking(
+    types: Iterable[Term], initially: Iterable[Term], definitions: Definitions
+) -> Iterator[Term]:
+    r"""``x \in SUBSET A`` for each set x that starts at A.  In a sample, another constant may equal A."""
+    sets = {t.args[0] for t in types if is_builtin(t, "\\in") and is_builtin(t.args[1], "SUBSET")}
+    for start, variable in _find_starts(initially, definitions).items():
+        if variable in sets:
+            yield builtin("\\in", variable, builtin("SUBSET", start))
+
+
+def _find_starts(initially: Iterable[Term], definitions: Definitions) -> dict[Term, Term]:
+    """For some constants, a variable that has it as its initial value."""
+    equations = (p for t in initially for p in all_conjuncts(t, definitions) if is_builtin(p, "="))
+    return {
+        value: variable
+        for variable, value in (equation.args for equation in equations)
+        if isinstance(value, Apply) and value.op.kind is Kind.CONSTANT and variables_in(variable, {})
+    }
+
+
+def _find_compared_variables(
+    formulas: Iterable[Term], definitions: Definitions
+) -> Iterator[tuple[Term, Term]]:
+    """The variables that are compared with constant terms, each with this term; definitions are expanded."""
+    for term in reached_subterms(formulas, definitions):
+        for own, end in (term.args, term.args[::-1]) if is_builtin_of(term, ("=", "<", "<=")) else ():
+            is_variable = isinstance(own, Apply) and own.op.kind is Kind.VARIABLE
+            if is_variable and isinstance(end, Apply) and not end.free and not variables_in(end, definitions):
+                yield own, end
