@@ -25,8 +25,7 @@ from tlaverify.induction.engine.turns import get_seconds_spent
 from tlaverify.induction.graph.cells import CellKey
 from tlaverify.induction.table.loop import CHEAP, COSTLY, FIRST, PATIENT, WITH_CORES, CellLoop, CellTactic
 from tlaverify.models.traces.trace import Violated
-from tlaverify.search.infer.grammar.grammar import Grammar
-from tlaverify.search.infer.grammar.sources import SOURCES
+from tlaverify.search.infer.grammar.grammar import SOURCES, Grammar
 from tlaverify.search.infer.samples.atoms import Atom
 from tlaverify.search.invariance import stages
 from tlaverify.search.invariance.outcome import Synthesised

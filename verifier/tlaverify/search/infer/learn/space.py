@@ -12,8 +12,7 @@ from tlaverify.induction.problem.problem import Problem
 from tlaverify.models.states.explore import State
 from tlaverify.search.infer.cti.oracle import CtiOracle
 from tlaverify.search.infer.cti.refusal import build_refusal
-from tlaverify.search.infer.grammar.grammar import Grammar
-from tlaverify.search.infer.grammar.sources import GrammarContext
+from tlaverify.search.infer.grammar.grammar import Grammar, GrammarContext
 from tlaverify.search.infer.grammar.vocabulary import AtomTable
 from tlaverify.search.infer.learn.strategy import InferenceStrategy
 from tlaverify.search.infer.samples.instances import Instances
