@@ -20,9 +20,8 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, builtin, conjunction, is_builtin, ref
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
-from tlaverify.search.infer.mining.mine import Mine
+from tlaverify.search.infer.mining.mine import Mine, add_positions
 from tlaverify.search.infer.mining.oracles import CircuitOracle
-from tlaverify.search.infer.mining.strengthening import add_positions
 from tlaverify.search.infer.mining.support import OutOfTime, Supply, Support, SupportSearch
 from tlaverify.search.infer.mining.types import make_candidates
 from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals
