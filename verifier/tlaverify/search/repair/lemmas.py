@@ -17,14 +17,7 @@ from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.results import Check, CheckKind, Status
 from tlaverify.models.systems.read import claims, read_system
 from tlaverify.search.repair.citations import add_citations, expand_new_definitions
-from tlaverify.search.repair.merge import (
-    Donor,
-    append_conjuncts,
-    can_grow,
-    has_steps_for_conjuncts,
-    strengthen_invariant,
-    weaken_invariant,
-)
+from tlaverify.search.repair.merge import Donor, append_conjuncts, strengthen_invariant, weaken_invariant
 from tlaverify.search.repair.statements import (
     Induction,
     collect_names,
@@ -80,9 +73,9 @@ class _InvariantRepair(Struct, frozen=True):
         induction = self._find_induction(version)
         if not any(self._fails(version, side) for side in induction.sides):
             return version
-        if induction.name in self.protected or not can_grow(induction):
+        if induction.name in self.protected or not induction.can_grow:
             return self._add_support(version, induction)
-        if not has_steps_for_conjuncts(induction):
+        if not induction.has_steps_for_conjuncts:
             return self._repair_as_a_whole(version, induction)
         for number in range(len(list(self._list_theorems(version, induction)))):
             version = self._repair_for_theorem(version, number)

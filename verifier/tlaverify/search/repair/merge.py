@@ -138,16 +138,6 @@ def _normalise(unit: NamedUnit, names: Mapping[str, str]) -> str:
     return re.sub(r"(?<=Name\(name=')\w+", lambda found: names.get(found[0], found[0]), text)
 
 
-def has_steps_for_conjuncts(induction: Induction) -> bool:
-    return induction.initiation is not None and all(map(induction.find_steps, induction.sides))
-
-
-def can_grow(induction: Induction) -> bool:
-    """Whether the invariant is defined in the module in a form to which conjuncts can be added."""
-    body = None if induction.definition is None else induction.definition.body
-    return body is not None and bool(len(list_conjuncts(body)) > 1 or name_of(body))
-
-
 def strengthen_invariant(
     version: Version, into: Induction, donor: Donor, wanted: Set[str], stale: Set[str] = frozenset()
 ) -> tuple[list[Edit], list[str]]:
@@ -241,10 +231,10 @@ def merge_theorem(
     unless an assumption fixes the value of a constant: it would then restrict them all.
     """
     editor, found = version.editor, ModuleEditor(text).tree
-    into = next((i for i in list_inductions(editor.tree) if has_steps_for_conjuncts(i) and can_grow(i)), None)
+    into = next((i for i in list_inductions(editor.tree) if i.has_steps_for_conjuncts and i.can_grow), None)
     theirs = list_inductions(found)
     shares = into is not None and into.name not in protected and isinstance(into.consecution, ast.Theorem)
-    shares = shares and len(theirs) == 1 and has_steps_for_conjuncts(theirs[0]) and can_grow(theirs[0])
+    shares = shares and len(theirs) == 1 and theirs[0].has_steps_for_conjuncts and theirs[0].can_grow
     if into is None or not shares or _fixes_constants(found) or _fixes_constants(editor.tree, *into.sides):
         return append_units(version, text, name), []
     donor = Donor(version, text, into, name, protected)

@@ -153,6 +153,15 @@ class Induction(Struct, frozen=True):
     def sides(self) -> tuple[Provable, ...]:
         return (self.consecution,) if self.initiation is None else (self.initiation, self.consecution)
 
+    @property
+    def has_steps_for_conjuncts(self) -> bool:
+        return self.initiation is not None and all(map(self.find_steps, self.sides))
+
+    @property
+    def can_grow(self) -> bool:
+        """Whether the invariant is defined in the module in a form to which conjuncts can be added."""
+        return self.definition is not None and bool(len(self.conjuncts) > 1 or name_of(self.definition.body))
+
     def find_steps(self, side: Provable) -> dict[str, ast.Step]:
         """The steps of the initiation or the consecution that prove one conjunct each, by its name."""
         names = set(map(name_of, self.conjuncts)) - {""}
