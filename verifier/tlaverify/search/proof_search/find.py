@@ -54,13 +54,12 @@ from tlaverify.search.proof_search.strategies.inner_recursion import prove_by_in
 from tlaverify.search.proof_search.strategies.instances import add_instances
 from tlaverify.search.proof_search.strategies.invariance import prove_invariance
 from tlaverify.search.proof_search.strategies.lemmas import apply_lemmas, prove_by_premises, use_in_next_state
-from tlaverify.search.proof_search.strategies.liveness import prove_liveness
+from tlaverify.search.proof_search.strategies.liveness import prove_by_ranking_function, prove_liveness
 from tlaverify.search.proof_search.strategies.parts import (
     split_into_parts,
     split_primed_conjunction,
     split_properties,
 )
-from tlaverify.search.proof_search.strategies.ranking_function import prove_by_ranking_function
 from tlaverify.search.proof_search.strategies.smallest import pick_smallest
 from tlaverify.search.proof_search.strategies.step_lemma import prove_by_step_lemma
 from tlaverify.search.proof_search.strategies.witnesses import try_witnesses

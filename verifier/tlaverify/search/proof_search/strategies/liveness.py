@@ -1,25 +1,32 @@
-"""Prove ``P ~> Q`` from the fairness of an action that leads from P to Q.
+r"""Prove ``P ~> Q`` from the fairness of an action that leads from P to Q.
 
-Source: L. Lamport, "The Temporal Logic of Actions", rules WF1 and SF1.
+Or prove it by a ranking function: a natural number f that fair steps decrease.
+``H(n) == Spec => (P /\ f < n ~> Q)`` is proved by induction.  ``H(0)`` holds because f is never negative,
+and ``H(n) => H(n + 1)`` by rule WF1.
+
+Source: L. Lamport, "The Temporal Logic of Actions", rules WF1, SF1 and LATTICE.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from functools import partial
-from typing import Final
+from typing import Final, NamedTuple
 
 from msgspec import Struct
 
-from tlaverify.check.proofs.draft import DraftStep, StepsProof
-from tlaverify.kernel.binders import instantiate, map_body, open_bind
+from tlaverify.check.proofs.draft import ByProof, DraftStep, StepsProof
+from tlaverify.kernel.binders import forall, fresh, instantiate, map_body, open_bind
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import New, Sequent
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Bind,
     Binder,
+    Bound,
     Kind,
+    Num,
     Term,
     builtin,
     conjunction,
@@ -38,7 +45,7 @@ from tlaverify.search.proof_search.strategies.strengthen import add_primed
 _FAIRNESS: Final = ("WF_", "SF_")
 
 
-class LeadsTo(Struct, frozen=True):
+class _LeadsTo(Struct, frozen=True):
     """The goal ``given => (before ~> after)``; ``known`` are state predicates that always hold."""
 
     claim: TemporalGoal
@@ -61,7 +68,7 @@ class LeadsTo(Struct, frozen=True):
         return problem.prove_implication((self.before,), optional, builtin("ENABLED", step))
 
 
-class FairnessCondition(Struct, frozen=True):
+class _FairnessCondition(Struct, frozen=True):
     """``WF_v(A)`` or ``SF_v(A)``.
 
     follows  the step that derives it, if fairness is assumed for all processes and A is an action of one.
@@ -102,7 +109,7 @@ def _apply_rules(problem: Subgoal, claim: TemporalGoal) -> Iterator[StepsProof]:
         yield add_qed(problem.write_step("", for_one, keyword="SUFFICES"))
         return
     stays = leads_to_operands(claim.other[0], "[]")
-    if goal := read_leads_to(problem, claim):
+    if goal := _read_leads_to(problem, claim):
         yield from _prove_by_fairness(problem, goal)
     elif stays is not None and problem.are_states(stays):
         before, after = stays
@@ -119,12 +126,12 @@ def read_liveness_claim(problem: Subgoal) -> TemporalGoal | None:
     return claim if claim and not claim.always and len(claim.other) == 1 and claim.steps else None
 
 
-def read_leads_to(problem: Subgoal, claim: TemporalGoal) -> LeadsTo | None:
+def _read_leads_to(problem: Subgoal, claim: TemporalGoal) -> _LeadsTo | None:
     """The claim as ``P ~> Q``, if P and Q are state predicates."""
     ends = leads_to_operands(claim.other[0], "<>")
     if ends is None or not problem.are_states(ends):
         return None
-    return LeadsTo(claim, list_invariants(problem, claim), *ends)
+    return _LeadsTo(claim, list_invariants(problem, claim), *ends)
 
 
 def list_invariants(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
@@ -137,14 +144,14 @@ def list_invariants(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
     return tuple(dict.fromkeys(known)) or problem.inferred.offer_types(claim.other)
 
 
-def _prove_by_fairness(problem: Subgoal, goal: LeadsTo) -> Iterator[StepsProof]:
+def _prove_by_fairness(problem: Subgoal, goal: _LeadsTo) -> Iterator[StepsProof]:
     """The premises of rules WF1 and SF1, for each fair action whose steps lead from P to Q."""
     claim, before, after = goal.claim, goal.before, goal.after
     now = builtin("'", after)
     not_yet = goal.not_yet
     stays = goal.prove_effect(problem, (before, *claim.steps), builtin("\\/", builtin("'", before), now))
     if stays.is_proved:
-        for fair in list_fairness(problem, claim):
+        for fair in _list_fairness(problem, claim):
             step = state_fair_step(fair.formula)
             taken = goal.prove_effect(problem, (before, *claim.steps, step), now)
             if taken.is_proved:
@@ -174,14 +181,14 @@ def _list_recurrent(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
     return tuple(problem.select_states(e[1] for e in ends if e is not None and e[0] == negation(e[1])))
 
 
-def list_fairness(problem: Subgoal, claim: TemporalGoal) -> Iterator[FairnessCondition]:
+def _list_fairness(problem: Subgoal, claim: TemporalGoal) -> Iterator[_FairnessCondition]:
     """Collect the fairness assumptions. Quantified assumptions are instantiated with each proof constant."""
     definitions = problem.definitions
     own = (s for s in problem.obligation.declared if "!" in s.scope and not s.arity)
     constants = [s for s in own if s.kind is Kind.CONSTANT]
     for given in claim.given:
         if is_builtin_of(given, _FAIRNESS):
-            yield FairnessCondition(given)
+            yield _FairnessCondition(given)
         if not isinstance(given, Bind) or given.binder is not Binder.FORALL or len(given.bounds) > 1:
             continue
         (bound,) = given.bounds
@@ -192,7 +199,7 @@ def list_fairness(problem: Subgoal, claim: TemporalGoal) -> Iterator[FairnessCon
             instance = unfold_head(instantiate(given, (value,)), definitions)
             for part in (unfold_head(t, definitions) for t in conjuncts(instance)):
                 if is_builtin_of(part, _FAIRNESS):
-                    yield FairnessCondition(part, problem.write_step("", builtin("=>", given, part)))
+                    yield _FairnessCondition(part, problem.write_step("", builtin("=>", given, part)))
 
 
 def leads_to_operands(goal: Term, later: str) -> tuple[Term, Term] | None:
@@ -214,3 +221,96 @@ def leads_to_operands(goal: Term, later: str) -> tuple[Term, Term] | None:
         if is_builtin(then, later):
             return before, then.args[0]
     return None
+
+
+class RankingFunction(NamedTuple):
+    """``0 <= value < above``; fair steps decrease ``value``, and no step increases it."""
+
+    value: Term
+    above: Term
+
+
+def prove_by_ranking_function(problem: Subgoal) -> Iterator[StepsProof]:
+    """Try ranking functions ``x`` and ``N - x`` for variables x in an interval; NatInduction is needed."""
+    claim = read_liveness_claim(problem) if any(f.name == "NatInduction" for f in problem.facts) else None
+    if claim is None or (goal := _read_leads_to(problem, claim)) is None:
+        return
+    for fair in _list_fairness(problem, goal.claim):
+        for ranking in _list_ranking_functions(problem, goal.known):
+            if _decreases(problem, goal, fair, ranking):
+                yield _write_proof_by_rank(problem, goal, ranking)
+                return
+
+
+def _list_ranking_functions(problem: Subgoal, known: tuple[Term, ...]) -> Iterator[RankingFunction]:
+    """Ranking functions from the types of variables: for ``x \\in 0..N``, these are ``N - x`` and ``x``."""
+    definitions = problem.definitions
+    for predicate in known:
+        for part in conjuncts(unfold_head(predicate, definitions)):
+            if not is_builtin(part, "\\in"):
+                continue
+            value, domain = part.args[0], unfold_head(part.args[1], definitions)
+            if is_builtin(domain, ".."):
+                least, most = domain.args
+                above = builtin("+", most if least == Num(0) else builtin("-", most, least), Num(1))
+                yield RankingFunction(builtin("-", most, value), above)
+                yield RankingFunction(value if least == Num(0) else builtin("-", value, least), above)
+
+
+def _decreases(problem: Subgoal, goal: _LeadsTo, fair: _FairnessCondition, ranking: RankingFunction) -> bool:
+    """Whether the fair action is provably enabled and decreases the rank, and no step raises it."""
+    step = state_fair_step(fair.formula)
+
+    def state_next_rank(relation: str) -> Term:
+        stays = conjunction(
+            (builtin("'", goal.before), builtin(relation, builtin("'", ranking.value), ranking.value))
+        )
+        return builtin("\\/", stays, builtin("'", goal.after))
+
+    return (
+        goal.prove_effect(problem, (goal.before, *goal.claim.steps, step), state_next_rank("<")).is_proved
+        and goal.prove_effect(problem, (goal.before, *goal.claim.steps), state_next_rank("<=")).is_proved
+        and goal.prove_enabled(problem, step).is_proved
+    )
+
+
+def _write_proof_by_rank(problem: Subgoal, goal: _LeadsTo, ranking: RankingFunction) -> StepsProof:
+    """The induction over the rank. Any strategy may prove its open steps."""
+    number, rank, claim = problem.declare("n"), problem.declare("Rank"), problem.declare("H", 1)
+    each = Bound(fresh(number.name), builtin("Nat"))
+    n, more, top = ref(number), builtin("+", ref(number), Num(1)), ranking.above
+
+    def state_below(bound: Term) -> Term:
+        return builtin("<", ref(rank), bound)
+
+    def leads(bound: Term, to: Term) -> Term:
+        return build_implication(
+            goal.claim.assumed, builtin("~>", conjunction((goal.before, state_below(bound))), to)
+        )
+
+    def holds(value: Term) -> Term:
+        return Apply(claim, (value,))
+
+    # Each inferred type must be proved, so a variable keeps only its first and narrowest one.
+    types = [t for t in goal.known if is_builtin(t, "\\in") and t in problem.inferred.types]
+    wider = [t for n, t in enumerate(types) if any(u.args[0] == t.args[0] for u in types[:n])]
+    goal = replace(goal, known=tuple(t for t in goal.known if t not in wider))
+    known = goal.known
+    within = conjunction((negation(state_below(Num(0))), state_below(top)))
+    nearer = builtin("\\/", conjunction((goal.before, state_below(n))), goal.after)
+    following = Sequent((New(number, builtin("Nat")),), builtin("=>", holds(n), holds(more)))
+    at = f"<{problem.level}>"
+    step = partial(problem.write_step, "")
+    steps = [
+        step(build_implication(goal.claim.assumed, builtin("[]", conjunction(known)))),
+        problem.define(rank.name, ranking.value),
+        problem.define(f"{claim.name}({number.name})", leads(n, goal.after)),
+        DraftStep("", f"HIDE DEF {claim.name}"),
+        step(build_implication((*known, goal.before, *goal.not_yet), within)),
+        step(holds(Num(0)), ByProof((f"{at}1", f"{at}2", "PTL"), (claim.name,))),
+        step(following, add_qed(problem.write_step(1, leads(more, nearer)))),
+        step(forall([each], holds(ref(each.symbol))), ByProof((f"{at}3", f"{at}4", "NatInduction"))),
+        step(builtin("\\in", top, builtin("Nat"))),
+        step(holds(top), ByProof((f"{at}5", f"{at}6"))),
+    ]
+    return number_steps(steps)
