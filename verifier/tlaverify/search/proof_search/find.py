@@ -38,7 +38,7 @@ from tlaverify.search.proof_search.minimisation import CitationHistory
 from tlaverify.search.proof_search.problem import OPEN, Strategy, Subgoal
 from tlaverify.search.proof_search.prover import LONG, BudgetedProver, OutOfBudget
 from tlaverify.search.proof_search.shapes import is_recursive, list_assumed_terms, strip_context
-from tlaverify.search.proof_search.strategies.bridges import propose_bridges
+from tlaverify.search.proof_search.strategies.bridges import propose_bridges, spell_out_fairness
 from tlaverify.search.proof_search.strategies.cases import split_into_actions, split_into_disjuncts
 from tlaverify.search.proof_search.strategies.constructions import (
     combines_witnesses,
@@ -46,7 +46,6 @@ from tlaverify.search.proof_search.strategies.constructions import (
     try_constructions,
     try_picks,
 )
-from tlaverify.search.proof_search.strategies.enabling import spell_out_fairness
 from tlaverify.search.proof_search.strategies.finiteness import prove_finiteness
 from tlaverify.search.proof_search.strategies.frames import add_frames
 from tlaverify.search.proof_search.strategies.induction import induct_over_sequences, prove_by_induction

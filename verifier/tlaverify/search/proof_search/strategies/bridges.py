@@ -1,7 +1,12 @@
-"""Prove a liveness property by chaining proved leads-to theorems with implications.
+r"""Prove a temporal goal from implications between state predicates.
 
+A liveness property follows by chaining proved leads-to theorems with implications.
 Before: the goal ``P ~> R``, and a theorem that says ``P ~> Q``.
 After:  the step ``Q => R``; the rest is propositional temporal logic.
+
+In the same way, a fairness condition is related to one that is spelled out.
+Before: ``WF_v(A) <=> (<>[]P => []<><<A>>_v)``.
+After:  ``P => ENABLED <<A>>_v`` and its converse; the rest is propositional temporal logic.
 """
 
 from __future__ import annotations
@@ -13,10 +18,18 @@ from typing import Final
 from tlaverify.check.proofs.draft import StepsProof
 from tlaverify.kernel.hypotheses import theorem
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Term, builtin, is_builtin, is_builtin_of, negation
+from tlaverify.kernel.term import Apply, Level, Term, builtin, is_builtin, is_builtin_of, negation
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.proof_search.inferred import InferredInvariants
 from tlaverify.search.proof_search.problem import Subgoal, number_steps
-from tlaverify.search.proof_search.shapes import TemporalGoal, build_implication, state_fair_step
+from tlaverify.search.proof_search.shapes import (
+    Definitions,
+    TemporalGoal,
+    build_implication,
+    list_assumed_terms,
+    state_fair_step,
+)
 from tlaverify.search.proof_search.strategies.invariance import list_proved_claims
 from tlaverify.search.proof_search.strategies.liveness import (
     leads_to_operands,
@@ -26,6 +39,8 @@ from tlaverify.search.proof_search.strategies.liveness import (
 
 _MAX_THEOREMS: Final = 4
 """Maximum number of theorems to chain. The latest theorems are preferred.  Each pair costs a query."""
+_MAX_PAIRS: Final = 16
+"""Each pair of an action and a predicate costs two queries."""
 
 
 def propose_bridges(problem: Subgoal) -> Iterator[StepsProof]:
@@ -41,10 +56,10 @@ def propose_bridges(problem: Subgoal) -> Iterator[StepsProof]:
         pairs = [(a, b) for a, b in product((own[0], *ends), (*starts, own[1])) if a != b and (a, b) != own]
     else:
         return
-    yield from prove_by_implications(problem, claim, pairs)
+    yield from _prove_by_implications(problem, claim, pairs)
 
 
-def prove_by_implications(
+def _prove_by_implications(
     problem: Subgoal, claim: TemporalGoal, pairs: Sequence[tuple[Term, Term]]
 ) -> Iterator[StepsProof]:
     """Prove a temporal goal from those implications ``a => b`` in ``pairs`` that hold in all states."""
@@ -74,3 +89,27 @@ def _list_proved_leads_to(problem: Subgoal) -> Iterator[tuple[Term, Term]]:
     for claim in reversed(list_proved_claims(problem)):
         found = (leads_to_operands(part, "<>") for part in claim.other)
         yield from (ends for ends in found if ends and problem.are_states(ends))
+
+
+def spell_out_fairness(problem: Subgoal) -> Iterator[StepsProof]:
+    """Compare the goal's predicates with ENABLED of each fair action that also occurs as ``<<A>>_v``."""
+    if (claim := problem.read_claim()) is None:
+        return
+    stated, definitions = (problem.goal, *list_assumed_terms(problem.obligation)), problem.definitions
+    atoms = dict.fromkeys(atom for t in stated for atom in _list_atoms(t, definitions))
+    steps = (state_fair_step(atom) for atom in atoms if is_builtin_of(atom, ("WF_", "SF_")))
+    enabled = [builtin("ENABLED", step) for step in steps if step in atoms]
+    guards = [atom for atom in atoms if level_of(atom, definitions) is Level.STATE]
+    if pairs := list(islice(product([*guards, *map(negation, guards)], enabled), _MAX_PAIRS)):
+        yield from _prove_by_implications(problem, claim, [*pairs, *((b, a) for a, b in pairs)])
+
+
+def _list_atoms(formula: Term, definitions: Definitions, is_eventual: bool = False) -> Iterator[Term]:
+    """The fairness conditions, and the largest formulas without temporal operators below ``<>`` or ``~>``."""
+    if level_of(formula, definitions) is not Level.TEMPORAL:
+        yield from [formula] if is_eventual else []
+    elif is_builtin_of(shown := unfold_head(formula, definitions), ("WF_", "SF_")):
+        yield shown
+    elif isinstance(shown, Apply):
+        for part in shown.args:
+            yield from _list_atoms(part, definitions, is_eventual or is_builtin_of(shown, ("<>", "~>")))
