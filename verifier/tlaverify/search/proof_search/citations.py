@@ -22,7 +22,6 @@ from tlaverify.kernel.term import Bind, Binder, Level, Symbol, Term, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.printing import called
 from tlaverify.obligations.replace import terms_of
-from tlaverify.search.proof_search.divide import is_divisible
 from tlaverify.search.proof_search.facts import Citable, collect_symbols, select_relevant
 from tlaverify.search.proof_search.premise_selection import (
     Selection,
@@ -35,7 +34,12 @@ from tlaverify.search.proof_search.premise_selection import (
     select_helpful_steps,
 )
 from tlaverify.search.proof_search.prover import BRIEF, LONG, QUICK, SHALLOW, TYPED, WHOLE, BudgetedProver
-from tlaverify.search.proof_search.shapes import list_assumed_terms, needs_induction, strip_context
+from tlaverify.search.proof_search.shapes import (
+    is_divisible,
+    list_assumed_terms,
+    needs_induction,
+    strip_context,
+)
 
 _COMPLETE_INDEX: Final = 1
 """Index of the selection that has all assumptions. A counterexample to it refutes the goal itself."""

@@ -1,4 +1,9 @@
-"""Take goals apart: their assumptions, their conclusion, and the temporal properties that they claim."""
+"""Take goals apart: their assumptions, their conclusion, and the temporal properties that they claim.
+
+A goal is *divisible* if it can be divided into cases or conjuncts.
+The parts of a long goal are often proved in milliseconds, while the whole goal exhausts any budget. A
+divisible goal therefore gets only a few short queries; the thorough search for citations runs on its parts.
+"""
 
 from __future__ import annotations
 
@@ -226,3 +231,29 @@ def needs_induction(obligation: Obligation) -> bool:
 def is_recursive(definition: Definition) -> bool:
     """Whether it is a recursive operator, or a function such as ``f[n \\in Nat] == ... f[n - 1] ...``."""
     return definition.recursive or is_recursive_function(definition.body)
+
+
+def is_divisible(obligation: Obligation) -> bool:
+    """Whether a goal about states or steps is a conjunction, or is about several actions."""
+    definitions = obligation.definitions
+    sequent = open_goal(obligation.goal, definitions, lambda _: False)
+    premises = [t for t in sequent.context if isinstance(t, Term)]
+    stated = (sequent.goal, *premises, *list_assumed_terms(obligation))
+    if all(level_of(t, definitions) is Level.CONSTANT for t in stated):
+        return False
+    if is_builtin(expose_head(sequent.goal, definitions), "/\\") or any(list_action_disjuncts(obligation)):
+        return True
+    cases = (h.statement for h in list_enclosing_assumptions(obligation))
+    in_case = any(isinstance(t, Term) and level_of(t, definitions) is Level.ACTION for t in cases)
+    return not in_case and any(is_builtin(t, "[]_") for t in stated[1:])
+
+
+def list_action_disjuncts(obligation: Obligation) -> Iterator[tuple[Term, ...]]:
+    """List the disjuncts of each undecided disjunction in an assumed action."""
+    definitions, given = obligation.definitions, dict.fromkeys(list_given(obligation))
+    for t in given:
+        if not is_builtin(t, "[]_") and level_of(t, definitions) is Level.ACTION:
+            for part in conjuncts(unfold_head(t, definitions)):
+                way = unfold_head(part, definitions)
+                if is_builtin(way, "\\/") and not any(a in given for a in way.args):
+                    yield way.args

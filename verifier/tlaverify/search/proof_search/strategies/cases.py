@@ -12,9 +12,13 @@ from tlaverify.kernel.sequent import New, Sequent
 from tlaverify.kernel.term import Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.systems.actions import actions_of
 from tlaverify.models.systems.system import Action
-from tlaverify.search.proof_search.divide import list_action_disjuncts
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
-from tlaverify.search.proof_search.shapes import declare_constant, list_given, open_goal
+from tlaverify.search.proof_search.shapes import (
+    declare_constant,
+    list_action_disjuncts,
+    list_given,
+    open_goal,
+)
 
 
 def split_into_actions(problem: Subgoal) -> Iterator[StepsProof]:

@@ -8,9 +8,8 @@ from tlaverify.check.proofs.draft import StepsProof
 from tlaverify.kernel.binders import map_body
 from tlaverify.kernel.term import Bind, Binder, Level, builtin, is_builtin
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.proof_search.divide import is_divisible
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
-from tlaverify.search.proof_search.shapes import build_implication, expose_head, open_goal
+from tlaverify.search.proof_search.shapes import build_implication, expose_head, is_divisible, open_goal
 
 
 def split_primed_conjunction(problem: Subgoal) -> Iterator[StepsProof]:
