@@ -15,7 +15,7 @@ from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.trace import Trace
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.clauses.sentence import write_sentence
-from tlaverify.search.infer.learn.reasons import TYPES, Reason
+from tlaverify.search.infer.learn.proof_graph import TYPES, Reason
 from tlaverify.search.invariance.checked import Checked
 from tlaverify.search.invariance.open_step import OpenStep
 from tlaverify.search.invariance.proof import InvariantProof

@@ -18,8 +18,7 @@ from tlaverify.induction.graph.cells import CellKey
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
-from tlaverify.search.infer.learn.proof_graph import LemmaProposal
-from tlaverify.search.infer.learn.reasons import Reason
+from tlaverify.search.infer.learn.proof_graph import LemmaProposal, Reason
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.invariance.proof import InvariantProof
 

@@ -1,4 +1,7 @@
-"""Inductive proof graphs: starting from the goal, find a minimal set of supporting lemmas for each lemma."""
+"""Inductive proof graphs: starting from the goal, find a minimal set of supporting lemmas for each lemma.
+
+A ``Reason`` explains why a lemma is needed: what would become false without it, and by which action.
+"""
 
 from __future__ import annotations
 
@@ -11,12 +14,15 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.models.systems.houdini import houdini
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
+from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.cti.oracle import Consecution, CtiOracle
 from tlaverify.search.infer.learn.learner import SynthesisState
 from tlaverify.solvers.minimal import minimal
 
 _MAX_MINIMISED: Final = 30
 """More lemmas are not minimised, because each removal may cost a whole run of Houdini."""
+TYPES: Final = Lemma((), (), ())
+"""Stands for the type invariant as a target."""
 
 
 class LemmaProposal(Struct, frozen=True):
@@ -151,3 +157,26 @@ def shrink_proposal(state: SynthesisState, graph: LemmaProposal, types_of: Types
             if not any(has_cti(state.oracles, [*state.proved, *rest], root) for root in roots):
                 lemmas = rest
     return graph if lemmas == own else select_lemmas(state, lemmas, types_of)
+
+
+class Reason(Struct, frozen=True):
+    """Without ``lemma``, a step of ``action`` could make ``target`` false; None stands for the goal."""
+
+    lemma: Lemma
+    target: Lemma | None
+    action: str
+
+
+def find_reasons(oracles: Sequence[CtiOracle], graph: LemmaProposal, goal: Term) -> list[Reason]:
+    """A reason for each dependency in the graph, if an instance has a step that shows it."""
+    out = []
+    for target, needs in graph.needs.items():
+        own = () if target is None else (target,)
+        for lemma in needs:
+            others = [x for x in needs if x != lemma]
+            for oracle in oracles:
+                if cti := oracle.find_counterexample((*own, *others), target):
+                    action = oracle.find_breaking_action(cti, goal if target is None else state_lemma(target))
+                    out.append(Reason(lemma, TYPES if isinstance(target, TypeLemma) else target, action))
+                    break
+    return list(dict.fromkeys(out))

@@ -29,8 +29,7 @@ from tlaverify.models.traces.trace import Trace, Violated, search_instance, sear
 from tlaverify.search.infer.clauses.lemma import TypeLemma
 from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.clauses.without_numbers import make_readable
-from tlaverify.search.infer.learn.proof_graph import LemmaProposal, split_by_action
-from tlaverify.search.infer.learn.reasons import find_reasons
+from tlaverify.search.infer.learn.proof_graph import LemmaProposal, find_reasons, split_by_action
 from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.search.infer.learn.synthesis import Stop, Synthesis
 from tlaverify.search.invariance.assumptions import refute_without_assumptions
