@@ -23,7 +23,7 @@ from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.cti.oracle import CTI, Consecution, CtiOracle
 from tlaverify.search.infer.grammar.call_stacks import guess_call_stacks
 from tlaverify.search.infer.grammar.windows import guess_windows
-from tlaverify.search.infer.learn.labels import widen_labels
+from tlaverify.search.infer.learn.generalise import widen_labels
 from tlaverify.search.infer.learn.learner import SynthesisState
 from tlaverify.search.infer.learn.proof_graph import (
     LemmaProposal,
