@@ -1,12 +1,15 @@
-"""The events of a check of proofs and models."""
+"""The events of a check of proofs and models, and those of the gate."""
 
 from __future__ import annotations
 
-from contextlib import AbstractContextManager, nullcontext
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, contextmanager, nullcontext
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tlaverify.check.session.run import Observer
 from tlaverify.check.session.selection.project import Project
+from tlaverify.kernel.diagnostic import Diagnostic
 
 if TYPE_CHECKING:
     from tlaverify.api.exploring import ExploredModel
@@ -32,3 +35,21 @@ class CheckObserver(Observer):
     def protect_results(self) -> AbstractContextManager[None]:
         """Results are collected inside this context, so a time limit should wait for its end."""
         return nullcontext()
+
+
+class GateObserver(Observer):
+    """Receives the events of the gate.  This class ignores them; subclasses display them."""
+
+    def on_read(self, project: Project) -> None:
+        """The modules have been read."""
+
+    def on_false(self, violation: Diagnostic) -> None:
+        """A property is false, and other modules are still to be checked.  The report will repeat it."""
+
+    def on_proving(self, project: Project) -> None:
+        """The proofs are about to be checked."""
+
+    @contextmanager
+    def watch_model(self, configuration: Path) -> Iterator[Callable[[str], None]]:
+        """Yields a function that is called with the progress of the model's exploration."""
+        yield lambda line: None

@@ -12,9 +12,8 @@ from pathlib import Path
 import preloaded
 import pytest
 
+from tlaverify.api.settings import Settings
 from tlaverify.check.session.selection.project import open_project
-from tlaverify.frontends.cli.config import Settings
-from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.kernel.exact import exact_queries
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Answer, Outcome, prove, text_digest
@@ -189,7 +188,7 @@ def asked(folder: Path, cache: SqliteCache) -> set[str]:
     settings = Settings(paths=(folder,), base=folder, budget=0.1, jobs=1)
     project = open_project([], settings.folders)
     assert not project.unreadable
-    results = run(project.obligations, options_of(settings, parts=True), cache=cache).results
+    results = run(project.obligations, settings.make_options(parts=True), cache=cache).results
     return {r.id for r in results if any(a.outcome is not None and not a.cached for a in r.attempts)}
 
 
@@ -223,7 +222,7 @@ def test_only_what_changed_is_proved_again(project: Path, tmp_path: Path) -> Non
 def forge(project: Path, cache: Path) -> None:
     """Put a record in which the false theorem is proved, made with this program's own functions."""
     settings = Settings(base=project, budget=0.1, jobs=1)
-    level = ModuleCache(SqliteCache(cache), options_of(settings, parts=True))
+    level = ModuleCache(SqliteCache(cache), settings.make_options(parts=True))
     # As the command line, run in the project's folder, names the file and the folders to look in.
     path, roots = Path("Main.tla"), [Path()]
     record = level.find(path, roots)

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
+from tlaverify.api.settings import Settings
 from tlaverify.frontends.cli.check.run import run_checks
-from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.flags import Flags
 from tlaverify.solvers.pool import WorkerJob
 from tlaverify.solvers.schedule.worker_pool import WorkerPool

@@ -9,8 +9,9 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct, field
 
-from tlaverify.api.gate.settings import Gate, GateObserver
+from tlaverify.api.check_observer import GateObserver
 from tlaverify.api.job import Job
+from tlaverify.api.settings import Settings
 from tlaverify.api.tables import answer_table, describe_failure, find_tables
 from tlaverify.check.ledger.compare import Change
 from tlaverify.check.ledger.files import LedgerProblem, inductive_ledger_files, read_ledger
@@ -62,29 +63,30 @@ class InductiveSelection(Struct):
         return [f"{plural(counts.total(), 'inductive check')}: {parts}"] if counts else []
 
 
-def select_inductive(texts: Sequence[str], project: Project, gate: Gate) -> InductiveSelection:
+def select_inductive(texts: Sequence[str], project: Project, settings: Settings) -> InductiveSelection:
     """The tables and ledgers about the selected modules; without paths, all of them."""
     selection, modules = InductiveSelection(), [module.path for module in project.modules]
     paths = [*map(Path, texts), *modules]
-    for file in inductive_ledger_files(gate.ledger_folder):
+    for file in inductive_ledger_files(settings.ledger_folder):
         try:
             ledger = read_ledger(file, InductiveLedger)
         except LedgerProblem as problem:
             message = f"the ledger {shown_path(str(file))} {problem}"
             selection.damaged.append(Change("ledger", file.stem, message, hints=(problem.hint,)))
             continue
-        if is_inside(module := named_path(gate.ledger_folder / ledger.path), paths) or not texts:
+        if is_inside(module := named_path(settings.ledger_folder / ledger.path), paths) or not texts:
             selection.listed[module] = file, ledger
-    near = (gate.ledger_folder, *modules, *selection.listed)
+    near = (settings.ledger_folder, *modules, *selection.listed)
     selection.records = find_tables(near, paths if texts else None)
     return selection
 
 
-def check_inductive(selection: InductiveSelection, gate: Gate, observer: GateObserver) -> None:
+def check_inductive(selection: InductiveSelection, settings: Settings, observer: GateObserver) -> None:
     """Answer each table, without a cache.  Raises KeyboardInterrupt."""
+    options = settings.make_options(parts=True)
     for record in selection.records:
         with observer.watch_model(record.module) as progress:
-            result = answer_table(record, Job(gate.options, gate.folders.roots, on_progress=progress))
+            result = answer_table(record, Job(options, settings.roots, on_progress=progress))
         observer.warn(result.diagnostics)
         selection.exit_code = first_of([selection.exit_code, result.exit_code])
         if result.exit_code is Exit.PROVED and result.table is not None:
@@ -92,7 +94,7 @@ def check_inductive(selection: InductiveSelection, gate: Gate, observer: GateObs
         else:
             line = InductiveLine(record.title, "failed")
             selection.failures.append(describe_failure(record, result))
-        empty = InductiveLedger(record.module.stem, relative_path(record.module, gate.ledger_folder))
+        empty = InductiveLedger(record.module.stem, relative_path(record.module, settings.ledger_folder))
         ledger = selection.recorded.get(record.module, empty)
         selection.recorded[record.module] = replace(ledger, checks=(*ledger.checks, line))
 

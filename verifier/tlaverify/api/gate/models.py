@@ -10,10 +10,11 @@ from typing import Final
 from msgspec import Struct, field
 
 from tlaverify.api.accounting import left_out_models, selection_notes
+from tlaverify.api.check_observer import GateObserver
 from tlaverify.api.check_request import roots_beside
 from tlaverify.api.configurations import configurations
 from tlaverify.api.gate.inductive import InductiveSelection, check_inductive
-from tlaverify.api.gate.settings import Gate, GateObserver
+from tlaverify.api.settings import Settings
 from tlaverify.check.ledger.compare import ACCEPT, Change
 from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel, models_exit, theorems_of
 from tlaverify.check.ledger.files import LedgerProblem, model_ledger_files, read_ledger
@@ -128,10 +129,10 @@ class ModelSelection(Struct):
         ] + [failure for failure in self.inductive.failures if failure.code == "unfinished"]
 
 
-def select_models(texts: Sequence[str], gate: Gate) -> ModelSelection:
+def select_models(texts: Sequence[str], settings: Settings) -> ModelSelection:
     """The models in the paths; without paths, those in the configured ones and all that the ledgers list."""
-    folder = gate.ledger_folder
-    selection = ModelSelection(configurations(texts, gate.folders, gate.skip_models))
+    folder = settings.ledger_folder
+    selection = ModelSelection(configurations(texts, settings.folders, settings.skip_models))
     for file in model_ledger_files(folder):
         try:
             ledger = read_ledger(file, ModelLedger)
@@ -144,27 +145,27 @@ def select_models(texts: Sequence[str], gate: Gate) -> ModelSelection:
         is_selected = real in selection.files or is_inside(real, paths) or is_inside(module_for(real), paths)
         if not texts or is_selected:
             selection.listed[real] = file, ledger
-            if real.is_file() and not is_inside(real, gate.skip_models):
+            if real.is_file() and not is_inside(real, settings.skip_models):
                 selection.files.setdefault(real, real)
-    selection.left_out = left_out_models(texts, gate.folders, selection.files)
+    selection.left_out = left_out_models(texts, settings.folders, selection.files)
     return selection
 
 
 def check_models(
-    selection: ModelSelection, project: Project, run: Run, gate: Gate, observer: GateObserver
+    selection: ModelSelection, project: Project, run: Run, settings: Settings, observer: GateObserver
 ) -> None:
     """Cover and test each check of each model.  Raises KeyboardInterrupt."""
     theorems = theorems_of(project, run) if selection.files else []
-    resources = resources_of(gate.options.jobs, gate.options.memory, gate.options.cluster)
+    resources = resources_of(settings.jobs, settings.memory, settings.cluster)
     for real, file in selection.files.items():
         try:
-            roots = roots_beside(file, project, gate.folders.roots)
+            roots = roots_beside(file, project, settings.roots)
             model = ConfiguredModel(project.workspace(), file, roots, resources)
         except DiagnosticError as error:
             selection.unreadable[real] = error.diagnostics[0]
             continue
         with observer.watch_model(file) as progress:
-            outcomes = model.outcomes(theorems, gate.max_states, progress)
-        selection.recorded[real] = record_model(model, outcomes, gate.ledger_folder)
+            outcomes = model.outcomes(theorems, settings.state_limit, progress)
+        selection.recorded[real] = record_model(model, outcomes, settings.ledger_folder)
         observer.warn(model.warnings)
-    check_inductive(selection.inductive, gate, observer)
+    check_inductive(selection.inductive, settings, observer)

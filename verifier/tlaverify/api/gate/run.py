@@ -6,19 +6,19 @@ import time
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
-from msgspec import Struct, field
+from msgspec import Struct
 
 from tlaverify.api.accounting import unchecked_arguments
+from tlaverify.api.check_observer import GateObserver
 from tlaverify.api.checking import cached_workers, check_project
 from tlaverify.api.gate.inductive import select_inductive
 from tlaverify.api.gate.models import ModelSelection, check_models, select_models
-from tlaverify.api.gate.settings import Gate, GateObserver
 from tlaverify.api.gate.triage import Triage, triage_changes
 from tlaverify.api.job import Job
+from tlaverify.api.settings import Settings
 from tlaverify.check.ledger.files import LedgerProblem, ledger_files, read_ledger
 from tlaverify.check.ledger.model import Ledger, Recorded
 from tlaverify.check.ledger.record import record
-from tlaverify.check.session.caching import open_caches
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.outcome.results import Run
 from tlaverify.check.session.selection.cited import add_cited, with_cited
@@ -51,10 +51,10 @@ class GateRun(Struct):
     listed: list[Listed]
     project: Project
     run: Run
-    missing: list[Listed] = field(default_factory=list)
-    models: ModelSelection = field(default_factory=ModelSelection)
-    job: Job = field(default_factory=Job)
-    triage: Triage = field(default_factory=Triage)
+    missing: list[Listed]
+    models: ModelSelection
+    job: Job
+    triage: Triage
 
     @property
     def open_theorems(self) -> list[str]:
@@ -63,40 +63,39 @@ class GateRun(Struct):
 
 
 def run_gate(
-    texts: Sequence[str], gate: Gate, observer: GateObserver | None = None, thorough: bool = False
+    texts: Sequence[str], settings: Settings, observer: GateObserver, thorough: bool = False
 ) -> GateRun:
     """Read the ledgers, prove the selected modules with those that they cite, and check the TLC models.
 
     texts     the selected paths; if empty, the configured paths and all modules in the ledgers.
     thorough  whether all steps of a newly broken theorem get the whole portfolio.
 
-    Raises UsageProblem if a part of a module is selected.
+    Raises UsageProblem if a part of a module is selected, or if the solvers cannot be used.
     """
-    started, observer = time.perf_counter(), observer or GateObserver()
+    started, options = time.perf_counter(), replace(settings.make_options(parts=True), fail_fast=False)
     if any(not isinstance(parse_selector(text), PathSelector) for text in texts):
         raise UsageProblem(
             "a ledger covers whole modules", "name files or folders, or leave them out to select everything"
         )
-    listed = [read_listed(file) for file in ledger_files(gate.ledger_folder)]
-    models = select_models(texts, gate)
-    paths = _module_paths(texts, listed, models, gate.folders)
-    project = add_cited(with_cited(open_project(paths, gate.folders), paths, gate.folders))
+    listed = [read_listed(file) for file in ledger_files(settings.ledger_folder)]
+    models = select_models(texts, settings)
+    paths = _module_paths(texts, listed, models, settings.folders)
+    project = add_cited(with_cited(open_project(paths, settings.folders), paths, settings.folders))
     if texts:
         read = {m.path.resolve() for m in project.modules}
         listed = [
             one
             for one in listed
-            if one.module is None or one.module in read or _is_selected(one.module, texts, gate.folders)
+            if one.module is None or one.module in read or _is_selected(one.module, texts, settings.folders)
         ]
-    models.inductive = select_inductive(texts, project, gate)
+    models.inductive = select_inductive(texts, project, settings)
     observer.on_read(project)
-    options = replace(gate.options, fail_fast=False)
-    caches = open_caches(gate.cache_dir, options, observer.warn) if gate.cache else None
+    caches = settings.open_caches(options, observer.warn)
     job = Job(options, cache=caches.outcomes if caches else None)
     ledgers = [one.ledger for one in listed if one.ledger is not None]
     known = Triage()
     if not thorough:
-        known = triage_changes(project, ledgers, gate.ledger_folder, job, observer.on_false)
+        known = triage_changes(project, ledgers, settings.ledger_folder, job, observer.on_false)
     observer.on_proving(project)
     with cached_workers(options, caches) as pool:
         run = check_project(
@@ -105,14 +104,14 @@ def run_gate(
             pool,
             observer,
             caches,
-            confirm=gate.confirm,
+            confirm=settings.confirm,
             started=started,
             known=lambda o: known.results.get(o.id),
             test=True,
         ).run
     try:
         if not run.interrupted:
-            check_models(models, project, run, gate, observer)
+            check_models(models, project, run, settings, observer)
     except KeyboardInterrupt:
         run = replace(run, interrupted=True)
     if not (run.interrupted or models.unreadable or models.gone):
@@ -125,7 +124,9 @@ def run_gate(
         run = replace(run, diagnostics=(*run.diagnostics, *unchecked.values()))
     readable = {m.path.resolve() for m in project.modules if m.info is not None}
     missing = [one for one in listed if one.module is not None and one.module not in readable]
-    return GateRun(gate.ledger_folder, listed, project, run, missing, models=models, job=job, triage=known)
+    return GateRun(
+        settings.ledger_folder, listed, project, run, missing, models=models, job=job, triage=known
+    )
 
 
 def _module_paths(

@@ -9,9 +9,7 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
-from msgspec import Struct
-
-from tlaverify.check.session.selection.folders import Folders
+from tlaverify.api.settings import Settings
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import list_fields, replace
@@ -22,73 +20,6 @@ FORMATS = ("text", "json", "jsonl", "github", "junit", "sarif", "markdown")
 _FLAGS = {"timeout": "--query-timeout"}
 """The flags that are not named after their settings."""
 _PATH_LISTS = ("paths", "roots", "skip_models")
-
-
-class Settings(Struct, frozen=True):
-    """The settings of a command.
-
-    paths          the modules and folders to verify if the command line names none.
-    roots          more folders in which EXTENDS and INSTANCE look for modules (``-I``).
-    base           the folder of the configuration file, or else the working directory.
-    jobs           the number of worker processes; None for the number of cores.
-    budget         multiplies the portfolio's budgets of solver resources, which do not depend on time.
-    timeout        an additional time limit for each query, in seconds; None for the portfolio's own limit.
-    memory         the memory limit of a worker, and of an exploration, in MiB.
-    seed           the solvers' random seed.
-    solver         the solvers to use, by driver name.
-    encoding       the encodings to use, by strategy name; empty for all.
-    portfolio      the name of a portfolio, or the path of a TOML file.
-    cache          whether to use the cache of solver results.
-    cache_dir      the folder of the cache; None for the user's cache folder.
-    hints          whether to use hints: what earlier proofs needed, which makes new ones faster.
-    recheck        the share (0 to 1) of the cached results that are computed again.
-    cluster        the address of a Dask scheduler whose workers prove; empty for local workers.
-    ledgers        the folder of the committed ledgers; None for ``ledgers`` in ``base``.
-    max_states     the number of states that a check, the gate and a repair explore in a TLC model.
-    skip_models    TLC configurations, or folders with them, that are checked only if they are named.
-    strict         whether an unconfirmed proof fails the run; for the gate, also any unproved theorem.
-    confirm        whether to prove each obligation a second time, with another solver and another encoding.
-    """
-
-    paths: tuple[Path, ...] = ()
-    roots: tuple[Path, ...] = ()
-    base: Path = Path()
-    jobs: int | None = None
-    budget: float = 1.0
-    timeout: float | None = None
-    memory: int = 2048
-    seed: int = 0
-    solver: tuple[str, ...] = ("z3", "cvc5")
-    encoding: tuple[str, ...] = ()
-    portfolio: str = "default"
-    cache: bool = True
-    cache_dir: Path | None = None
-    hints: bool = True
-    recheck: float = 0.0
-    cluster: str = ""
-    ledgers: Path | None = None
-    max_states: int | None = None
-    skip_models: tuple[Path, ...] = ()
-    fail_fast: bool = False
-    strict: bool = False
-    confirm: bool = False
-    output_format: str = "text"
-    quiet: bool = False
-    color: bool = True
-
-    @property
-    def state_limit(self) -> int:
-        """``max_states`` for the commands that always have a limit."""
-        return self.max_states or 1_000_000
-
-    @property
-    def ledger_folder(self) -> Path:
-        return self.ledgers if self.ledgers is not None else self.base / "ledgers"
-
-    @property
-    def folders(self) -> Folders:
-        """Where to look for modules."""
-        return Folders(self.paths, self.roots)
 
 
 def find_configuration(folder: Path, confined: bool = False) -> tuple[Path, Mapping[str, Any]] | None:

@@ -6,10 +6,9 @@ from collections.abc import Container, Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
 
+from tlaverify.api.settings import Settings
 from tlaverify.check.session.outcome.results import Run
-from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.output.console import Console
-from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.kernel.diagnostic import Diagnostic
 
 
@@ -40,7 +39,7 @@ def diagnose_module(
     from tlaverify.check.session.modules.workspace import Workspace
 
     snapshot, found = Workspace().snapshot(path, roots), None
-    job = Job(options_of(settings), on_progress=console.activity)
+    job = Job(settings.make_options(), on_progress=console.activity)
     with suppress(KeyboardInterrupt), console.during(f"checking the invariants of {path.stem}"):
         found = diagnose_regression(
             snapshot, unproved, settings.ledger_folder, job, list_proved(run) if run else ()

@@ -56,7 +56,7 @@ class Flags:
 
     def settings(self) -> dict[str, Any]:
         """The given flags, by the names of the settings that they override.  Raises UsageProblem."""
-        from tlaverify.frontends.cli.config import Settings
+        from tlaverify.api.settings import Settings
 
         said = {name: getattr(self, name) for name in list_fields(self) if name in list_fields(Settings)}
         said["roots"] = [str(r) for r in self.roots] if self.roots else None
@@ -255,12 +255,6 @@ def run_command(command: Callable[[Sequence[str], Any], int], selectors: Sequenc
         raise UsageProblem(f"--time-limit: must be positive, not {limit:g}")
     listen(limit)
     return command(tuple(selectors), flags)
-
-
-def require_format(formats: Sequence[str], chosen: str) -> None:
-    """Raise UsageProblem for a format that the command does not support."""
-    if chosen not in formats:
-        raise UsageProblem(f"this command cannot print {chosen}", f"formats: {', '.join(formats)}")
 
 
 def _refuse_idle_flags(flags: Flags) -> None:

@@ -19,7 +19,6 @@ def command(
     """Run the language server: verdicts, diagnostics and quick fixes in your editor (docs/editors.md)."""
     from tlaverify.check.session.caching import user_cache_folder
     from tlaverify.frontends.cli.config import read_settings
-    from tlaverify.frontends.cli.solver_options import options_of
     from tlaverify.frontends.lsp.checker import Setup
     from tlaverify.frontends.lsp.serve import serve
 
@@ -28,5 +27,5 @@ def command(
     log.setLevel(logging.DEBUG if log_io else logging.WARNING)
     settings = read_settings({})
     cache = (settings.cache_dir or user_cache_folder()) if settings.cache else None
-    serve(Setup(options_of(settings, parts=True), cache, settings.folders.roots, settings.ledger_folder))
+    serve(Setup(settings.make_options(parts=True), cache, settings.roots, settings.ledger_folder))
     return 0

@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from tlaverify.api.documents.project import selected_ids
+from tlaverify.api.settings import Settings
 from tlaverify.check.session.selection.cited import add_cited
 from tlaverify.check.session.selection.project import Project, open_project
 from tlaverify.check.session.usage import UsageProblem
-from tlaverify.frontends.cli.config import Settings, read_settings
+from tlaverify.frontends.cli.config import read_settings
 from tlaverify.frontends.cli.flags import Flags
-from tlaverify.frontends.cli.output.console import Console, make_console
+from tlaverify.frontends.cli.output.console import Console, open_console
 from tlaverify.frontends.cli.output.reply import asked_for
 
 
@@ -29,7 +30,7 @@ def open_selected(
     settings = read_settings(flags.settings())
     if (given := getattr(flags, "output_format", None)) not in (None, "text", "json", "github"):
         raise UsageProblem(f"this command cannot print {given}", "formats: text, json")
-    console = make_console(settings.output_format not in ("text", "github"), settings.quiet, settings.color)
+    console = open_console(settings)
     project = open_project(selectors, settings.folders, flags.keywords)
     if with_cited:
         project = add_cited(project)

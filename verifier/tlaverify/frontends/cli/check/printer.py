@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from tlaverify.api.check_observer import CheckObserver
 from tlaverify.api.documents.project import goals, selected_ids
+from tlaverify.api.settings import Settings
 from tlaverify.check.audit.dependencies import DependencyGraph
 from tlaverify.check.session import run as session
 from tlaverify.check.session.exits import Exit
@@ -15,7 +16,6 @@ from tlaverify.check.session.outcome.results import ModuleRun, TheoremRun
 from tlaverify.check.session.outcome.transcribe import checked, checked_theorem
 from tlaverify.check.session.selection.cited import in_citation_order
 from tlaverify.check.session.selection.project import Project, SelectedModule
-from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.flags import RunFlags
 from tlaverify.frontends.cli.output.console import Console
 from tlaverify.frontends.cli.output.reply import asked_for

@@ -8,26 +8,24 @@ from collections.abc import Sequence
 from tlaverify.api.check_request import CheckRequest
 from tlaverify.api.checking import check_selection
 from tlaverify.api.selection import select_paths
-from tlaverify.check.session.caching import Caches, open_caches, user_cache_folder
+from tlaverify.api.settings import Settings
+from tlaverify.check.session.caching import user_cache_folder
 from tlaverify.check.session.outcome.results import Run
 from tlaverify.check.session.outcome.transcript import Transcript
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.check.printer import CheckPrinter
-from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.diagnoses import list_diagnoses
 from tlaverify.frontends.cli.flags import Flags, RunFlags
-from tlaverify.frontends.cli.output.console import Console, make_console
+from tlaverify.frontends.cli.output.console import Console, open_console
 from tlaverify.frontends.cli.output.reply import reply
 from tlaverify.frontends.cli.output.reports import formats_of, sequents_of, write_text
 from tlaverify.frontends.cli.output.transcripts import transcript_of
 from tlaverify.frontends.cli.signals import final_exit, reporting, stop_requested
-from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.kernel.structs import replace
 from tlaverify.report.confirmed import confirmation_lines, tested_lines
 from tlaverify.report.formats import document
 from tlaverify.report.not_proved import not_proved
 from tlaverify.report.tree import rests_on_lines, result_lines, should_fold
-from tlaverify.solvers.schedule.options import Options
 
 
 def run_checks(
@@ -46,11 +44,11 @@ def run_checks(
     """
     run_flags = flags if isinstance(flags, RunFlags) else RunFlags()
     wanted = formats_of(run_flags.reports or ())
-    console = make_console(settings.output_format not in ("text", "github"), settings.quiet, settings.color)
+    console = open_console(settings)
     if not with_remarks:
         console.limit_remarks()
     request = _make_request(run_flags, settings, console.text_width)
-    caches = caches_of(settings, request.options, console)
+    caches = settings.open_caches(request.options, console.diagnostics)
     selection = select_paths(
         texts,
         settings.folders,
@@ -69,9 +67,7 @@ def run_checks(
         request = replace(request, checkpoints=(settings.cache_dir or user_cache_folder()) / "checkpoints")
     with console.during(""):
         result = check_selection(selection, request, CheckPrinter(settings, run_flags, console), caches)
-    diagnoses = (
-        [] if settings.fail_fast else [*list_diagnoses(result.run, settings.folders.roots, settings, console)]
-    )
+    diagnoses = [] if settings.fail_fast else [*list_diagnoses(result.run, settings.roots, settings, console)]
     with reporting():
         console.lines(console.rendered(diagnoses))
         run, project = replace(result.run, interrupted=result.interrupted or stop_requested()), result.project
@@ -97,7 +93,7 @@ def _make_request(flags: RunFlags, settings: Settings, width: int) -> CheckReque
     if flags.require_confirmed and not (settings.confirm or flags.confirm_tlapm):
         raise UsageProblem("--require-confirmed needs a second opinion", "add --confirm, or --confirm tlapm")
     return CheckRequest(
-        options_of(settings, parts=True),
+        settings.make_options(parts=True),
         flags.task(settings.max_states, settings.fail_fast),
         confirm=settings.confirm,
         confirm_tlapm=flags.confirm_tlapm,
@@ -106,11 +102,6 @@ def _make_request(flags: RunFlags, settings: Settings, width: int) -> CheckReque
         reuse_models=not (flags.itf or flags.graph),
         width=width,
     )
-
-
-def caches_of(settings: Settings, options: Options, console: Console) -> Caches | None:
-    """The caches according to ``settings``; None with ``--no-cache``."""
-    return open_caches(settings.cache_dir, options, console.diagnostics) if settings.cache else None
 
 
 def print_conclusion(

@@ -29,13 +29,12 @@ def verify_stability(selectors: Sequence[str], flags: StabilityFlags) -> int:
     from tlaverify.frontends.cli.check.run import print_conclusion
     from tlaverify.frontends.cli.output.transcripts import transcript_of
     from tlaverify.frontends.cli.selected import open_selected
-    from tlaverify.frontends.cli.solver_options import options_of
     from tlaverify.report.tree import should_fold
     from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
     started = time.perf_counter()
     settings, console, project = open_selected(selectors, flags, with_cited=True)
-    options = replace(options_of(settings), hints=False)  # a hint would hide that a proof is hard
+    options = replace(settings.make_options(), hints=False)  # a hint would hide that a proof is hard
     seeds = range(settings.seed, settings.seed + flags.seeds + 1)
     observer = ConsoleObserver(settings, console, should_fold(project.modules))
     with WorkerPool(options) as pool:

@@ -14,7 +14,7 @@ from tlaverify.frontends.cli.signals import forget_stop, stop_requested
 from tlaverify.kernel.structs import replace
 
 if TYPE_CHECKING:
-    from tlaverify.frontends.cli.config import Settings
+    from tlaverify.api.settings import Settings
 
 _POLL_SECONDS: Final = 0.2
 """The interval in seconds at which the files are checked."""

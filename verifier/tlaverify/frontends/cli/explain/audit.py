@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from tlaverify.check.session.exits import Exit, exit_code, first_of
 from tlaverify.check.session.usage import UsageProblem
-from tlaverify.frontends.cli.flags import ProofFlags, option, require_format
+from tlaverify.frontends.cli.flags import ProofFlags, option
 from tlaverify.frontends.cli.output.reply import asked_for, reply
 from tlaverify.kernel.structs import replace
 
@@ -40,21 +40,18 @@ def verify_audit(selectors: Sequence[str], flags: AuditFlags) -> int:
     from tlaverify.check.session.selection.cited import add_cited
     from tlaverify.check.session.selection.project import open_project
     from tlaverify.frontends.cli.check.printer import ConsoleObserver
-    from tlaverify.frontends.cli.check.run import caches_of
     from tlaverify.frontends.cli.config import read_settings
-    from tlaverify.frontends.cli.output.console import make_console
-    from tlaverify.frontends.cli.solver_options import options_of
+    from tlaverify.frontends.cli.output.console import open_console
     from tlaverify.report.tree import should_fold
 
     started = time.perf_counter()
     denied = _kinds(flags.deny)
     settings = replace(read_settings(flags.settings()), quiet=True, fail_fast=False)
-    require_format(("text", "json", "github"), settings.output_format)
-    console = make_console(settings.output_format == "json", settings.quiet, settings.color)
+    console = open_console(settings, "text", "json", "github")
     project = add_cited(open_project(selectors, settings.folders, flags.keywords))
     console.diagnostics(project.diagnostics)
-    options = options_of(settings, parts=True)
-    caches = caches_of(settings, options, console)
+    options = settings.make_options(parts=True)
+    caches = settings.open_caches(options, console.diagnostics)
     asked_for(selected_ids(project))
     observer = ConsoleObserver(settings, console, should_fold(project.modules))
     with cached_workers(options, caches) as pool:

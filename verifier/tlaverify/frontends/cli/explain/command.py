@@ -18,8 +18,8 @@ from tlaverify.kernel.structs import replace
 
 if TYPE_CHECKING:
     from tlaverify.api.explaining import ExplainResult
+    from tlaverify.api.settings import Settings
     from tlaverify.check.session.advice.explanation import Explanation
-    from tlaverify.frontends.cli.config import Settings
     from tlaverify.frontends.cli.output.console import Console
 
 
@@ -45,7 +45,6 @@ def verify_explain(selectors: Sequence[str], flags: ExplainFlags) -> int:
     from tlaverify.api.explaining import explain_project
     from tlaverify.frontends.cli.explain.findings import ShownFindings
     from tlaverify.frontends.cli.selected import open_selected
-    from tlaverify.frontends.cli.solver_options import options_of
     from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
     check_module_file(flags.tla, "--tla")
@@ -55,7 +54,7 @@ def verify_explain(selectors: Sequence[str], flags: ExplainFlags) -> int:
     shown = ShownFindings(
         console, project, width, lambda one: _write_files(flags, [one], console), verbose=flags.verbose
     )
-    options = replace(options_of(settings), refuter="")  # the search is wider than that of the workers
+    options = replace(settings.make_options(), refuter="")  # the search is wider than that of the workers
     with WorkerPool(options) as pool, console.during(""):
         found = explain_project(project, options, pool, shown, quick_citations=not console.machine)
     explained = found.explanations

@@ -8,16 +8,15 @@ from typing import TYPE_CHECKING, Final
 
 from tlaverify.api.induction import InductiveResult, inductive
 from tlaverify.api.job import Job
+from tlaverify.api.settings import Settings
 from tlaverify.check.session.caching import user_cache_folder
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.module_files import check_module_name
 from tlaverify.check.session.usage import UsageProblem, usage_problems
-from tlaverify.frontends.cli.config import Settings, find_configuration, read_settings
-from tlaverify.frontends.cli.flags import require_format
-from tlaverify.frontends.cli.output.console import Console, make_console
+from tlaverify.frontends.cli.config import find_configuration, read_settings
+from tlaverify.frontends.cli.output.console import Console, open_console
 from tlaverify.frontends.cli.output.reply import reply
 from tlaverify.frontends.cli.signals import final_exit, reporting
-from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.induction.table.table import Cell, InductionTable, LiveCells
 from tlaverify.induction.table.written.target import ProofTarget
 from tlaverify.kernel.structs import replace
@@ -41,14 +40,14 @@ _REPORTS: Final = (".html", ".json")
 def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
     """Answer the question of the command line. Raises UsageProblem."""
     settings = read_settings(flags.settings())
-    file, target = _checked_files(selectors, flags, settings)
+    console = open_console(settings, "text", "json")
+    file, target = _checked_files(selectors, flags)
     proof_file = None if target is None else ProofTarget.read(target)
-    console = make_console(settings.output_format == "json", settings.quiet, settings.color)
     cells: LiveCells = {}
     columns: list[str] = []
     job = Job(
-        replace(options_of(settings), fail_fast=False),
-        settings.folders.roots,
+        replace(settings.make_options(), fail_fast=False),
+        settings.roots,
         on_progress=lambda line: console.status(line, live_lines(cells, columns)),
     )
     printed: list[str] = []
@@ -105,9 +104,7 @@ def _describe(
     return inductive_document(result, asked, written)
 
 
-def _checked_files(
-    selectors: Sequence[str], flags: InductiveFlags, settings: Settings
-) -> tuple[Path, Path | None]:
+def _checked_files(selectors: Sequence[str], flags: InductiveFlags) -> tuple[Path, Path | None]:
     """The module, and the file for its proof. Raises UsageProblem for flags that cannot be obeyed."""
     if len(selectors) != 1 or not selectors[0].endswith(".tla"):
         raise UsageProblem("name exactly one .tla file", "verify inductive specs/Lock.tla --invariant Inv")
@@ -116,7 +113,6 @@ def _checked_files(
         raise UsageProblem(f"{file}: no such file")
     if flags.fixed_constants and target is not None:
         raise UsageProblem("--fixed-constants gives no proof to write", "leave it out, or leave out --write")
-    require_format(("text", "json"), settings.output_format)
     for report in flags.reports or ():
         if report.suffix.lower() not in _REPORTS:
             raise UsageProblem(

@@ -18,7 +18,6 @@ def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
     from tlaverify.frontends.cli.infer.write import is_generated_file
     from tlaverify.frontends.cli.output.console import make_console
     from tlaverify.frontends.cli.output.reports import ENDINGS, PICTURE, formats_of
-    from tlaverify.frontends.cli.solver_options import options_of
 
     if not selectors:
         raise UsageProblem("name a module, a .cfg file or a folder", "verify infer specs/Lock.tla")
@@ -33,7 +32,7 @@ def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
     check_module_file(flags.tla, "--tla")
     formats_of(flags.reports or (), ENDINGS | PICTURE)
     settings = read_settings(flags.settings())
-    options_of(settings)  # a wrong solver is one error, not one for each model
+    settings.make_options()  # a wrong solver is one error, not one for each model
     console = make_console(settings.output_format != "text", settings.quiet, settings.color)
     paths = [Path(selector) for selector in selectors]
     folder = flags.write if flags.write is not None and flags.write.is_dir() else Path()

@@ -12,6 +12,7 @@ from msgspec import Struct
 from tlaverify.api.accounting import left_out_models, selection_notes
 from tlaverify.api.documents.infer import infer_document, infer_exit, models_document, unanswered_model
 from tlaverify.api.inferring import infer_question
+from tlaverify.api.settings import Settings
 from tlaverify.check.session.exits import Exit, first_of, refusal_exit
 from tlaverify.check.session.modules.find_model import resources_of
 from tlaverify.check.session.modules.workspace import Workspace
@@ -19,8 +20,6 @@ from tlaverify.check.session.outcome.transcript import CheckRow, CheckTable
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.explain.render.trace_text import trace_lines
-from tlaverify.frontends.cli.check.run import caches_of
-from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.infer.printer import Printer
 from tlaverify.frontends.cli.infer.write import (
     prepare_proofs,
@@ -34,7 +33,6 @@ from tlaverify.frontends.cli.output.console import Console
 from tlaverify.frontends.cli.output.reply import reply
 from tlaverify.frontends.cli.output.traces import write_trace
 from tlaverify.frontends.cli.signals import final_exit, reporting
-from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.induction.question.subject import Question
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.structs import replace
@@ -87,12 +85,12 @@ def answer_model(
     question = question if earlier is None else with_earlier_checks(question, earlier, settings)
     printer, workspace = Printer(question, flags.verbose, console, writes=target is not None), Workspace()
     try:
-        with Prover(options_of(settings)) as prover, ExitStack() as after_search:
-            caches = caches_of(settings, prover.options, console)
+        with Prover(settings.make_options()) as prover, ExitStack() as after_search:
+            caches = settings.open_caches(prover.options, console.diagnostics)
             if caches is not None:
                 after_search.callback(caches.outcomes.close)
             options = InferOptions(
-                settings.folders.roots,
+                settings.roots,
                 settings.budget,
                 flags.max_states,
                 target,

@@ -24,10 +24,10 @@ from msgspec import Struct, field
 
 from tlaverify.api.accounting import selection_notes
 from tlaverify.api.configurations import pair_module
+from tlaverify.api.settings import Settings
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.internal import internal_error
 from tlaverify.check.session.usage import UsageProblem
-from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.infer.flags import InferFlags
 from tlaverify.frontends.cli.infer.model import ModelResult, answer_model, failed_model
 from tlaverify.frontends.cli.output.console import Console
@@ -208,7 +208,7 @@ def _in_parallel(tasks: Sequence[_Task], jobs: int, cluster: str) -> Iterator[tu
 def _with_files(task: _Task) -> _Task:
     """The task with the modules that it may read: those beside its own, and those in the roots."""
     config = task.flags.config or task.file
-    folders = (task.file.parent, *record_of(config).include, *task.settings.folders.roots)
+    folders = (task.file.parent, *record_of(config).include, *task.settings.roots)
     paths = [*(p for folder in folders for p in folder.glob("*.tla")), *filter(None, [task.flags.config])]
     paths += (settings.file for settings in settings_above(config))
     return replace(task, files={Path(os.path.abspath(p)): p.read_bytes() for p in paths})  # noqa: PTH100
@@ -275,5 +275,5 @@ def _unpack_task(task: _Task, root: Path) -> _Task:
         moved(path).write_bytes(content)
     moved(task.folder).mkdir(parents=True, exist_ok=True)
     flags = replace(task.flags, config=task.flags.config and moved(task.flags.config))
-    settings = replace(task.settings, roots=tuple(map(moved, task.settings.folders.roots)))
+    settings = replace(task.settings, roots=tuple(map(moved, task.settings.roots)))
     return _Task(moved(task.file), flags, settings, moved(task.folder))

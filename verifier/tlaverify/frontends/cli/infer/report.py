@@ -6,13 +6,13 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from tlaverify.api.documents.infer import infer_command
+from tlaverify.api.settings import Settings
 from tlaverify.check.audit.dependencies import DependencyGraph
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.outcome.results import ModuleRun, Run, TheoremRun
 from tlaverify.check.session.outcome.transcribe import transcribe
 from tlaverify.check.session.outcome.transcript import CheckTable, Transcript
 from tlaverify.explain.render.picture import picture_of
-from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.output.console import Console
 from tlaverify.frontends.cli.output.reports import ENDINGS, PICTURE, formats_of, write_text
 from tlaverify.frontends.cli.output.transcripts import circumstances

@@ -10,13 +10,13 @@ from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeGuard
 
+from tlaverify.api.settings import Settings
 from tlaverify.check.proofs.digests import collect_generated, is_proof_file
 from tlaverify.check.proofs.recipe import Recipe, is_from_table, is_generated, recipe_of, with_question
 from tlaverify.check.session.module_files import write_generated
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.usage import UsageProblem
-from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.output.console import Console
 from tlaverify.induction.question.subject import Question, read_subject
 from tlaverify.kernel.diagnostic import DiagnosticError
@@ -95,7 +95,7 @@ def with_earlier_checks(question: Question, target: ProofTarget, settings: Setti
         return replace(question, properties=properties, hints=hints)
     whole = replace(question, properties=(), hints=hints)
     with suppress(DiagnosticError):
-        subject = read_subject(whole, Workspace(), whole.list_roots(settings.folders.roots))
+        subject = read_subject(whole, Workspace(), whole.list_roots(settings.roots))
         if {*question.properties} <= {check.name for check in subject.checks}:
             return whole
     return question

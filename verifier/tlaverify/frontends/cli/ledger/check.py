@@ -6,7 +6,6 @@ from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.session.exits import Exit
-from tlaverify.frontends.cli.flags import require_format
 from tlaverify.frontends.cli.ledger.flags import CheckFlags, LedgerFlags, gate_settings
 from tlaverify.frontends.cli.output.reply import reply
 from tlaverify.frontends.cli.signals import final_exit, reporting
@@ -49,8 +48,8 @@ def _print_comparison(selectors: Sequence[str], flags: LedgerFlags) -> int:
     from tlaverify.api.checking import CheckResult
     from tlaverify.api.gate.compare import compare_with_ledgers
     from tlaverify.api.gate.run import run_gate
-    from tlaverify.frontends.cli.ledger.console import BriefGateObserver, gate_of
-    from tlaverify.frontends.cli.output.console import MAX_REMARKS, make_console
+    from tlaverify.frontends.cli.ledger.console import BriefGateObserver
+    from tlaverify.frontends.cli.output.console import MAX_REMARKS, open_console
     from tlaverify.frontends.cli.output.reports import formats_of, sequents_of, write_text
     from tlaverify.frontends.cli.output.transcripts import transcript_of
     from tlaverify.kernel.words import plural
@@ -61,11 +60,10 @@ def _print_comparison(selectors: Sequence[str], flags: LedgerFlags) -> int:
     brief = isinstance(flags, CheckFlags) and not flags.verbose
     reports = flags.reports if isinstance(flags, CheckFlags) else None
     settings, wanted = gate_settings(flags), formats_of(reports or ())
-    require_format(("text", "json", "github"), settings.output_format)
-    console = make_console(settings.output_format == "json", settings.quiet, settings.color)
+    console = open_console(settings, "text", "json", "github")
     console.limit_remarks(MAX_REMARKS if brief else None)
     observer = BriefGateObserver(console, postpone=not console.machine)
-    work = run_gate(selectors, gate_of(settings), observer)
+    work = run_gate(selectors, settings, observer)
     comparison = compare_with_ledgers(work, settings.strict)
     comparison = replace(comparison, exit=final_exit(comparison.exit, [work.models.exit_code]))
     failures = comparison.failures

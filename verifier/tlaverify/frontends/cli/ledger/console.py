@@ -1,4 +1,4 @@
-"""What the ledger commands share: the gate for their settings, and its progress on the console."""
+"""What the ledger commands share: the progress of the gate on the console."""
 
 from __future__ import annotations
 
@@ -7,30 +7,15 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
 
+from tlaverify.api.check_observer import GateObserver
 from tlaverify.api.documents.project import selected_ids
-from tlaverify.api.gate.settings import Gate, GateObserver
+from tlaverify.api.settings import Settings
 from tlaverify.check.session.selection.project import Project, SelectedModule
 from tlaverify.frontends.cli.check.printer import ConsoleObserver
-from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.output.console import Console
 from tlaverify.frontends.cli.output.reply import asked_for
-from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.solvers.schedule.result import Result
-
-
-def gate_of(settings: Settings) -> Gate:
-    """Raises UsageProblem for a solver, an encoding or a portfolio that cannot be used."""
-    return Gate(
-        ledger_folder=settings.ledger_folder,
-        folders=settings.folders,
-        options=options_of(settings, parts=True),
-        max_states=settings.state_limit,
-        skip_models=settings.skip_models,
-        confirm=settings.confirm,
-        cache=settings.cache,
-        cache_dir=settings.cache_dir,
-    )
 
 
 class BriefGateObserver(GateObserver):

@@ -11,7 +11,7 @@ from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.flags import ConfirmFlags, ReportFlags, option, switch
 
 if TYPE_CHECKING:
-    from tlaverify.frontends.cli.config import Settings
+    from tlaverify.api.settings import Settings
 
 
 @dataclass(frozen=True, slots=True)

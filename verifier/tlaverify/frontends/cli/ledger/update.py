@@ -6,7 +6,6 @@ from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.session.exits import Exit
-from tlaverify.frontends.cli.flags import require_format
 from tlaverify.frontends.cli.ledger.flags import UpdateFlags, gate_settings
 from tlaverify.frontends.cli.output.reply import reply
 from tlaverify.kernel.structs import replace
@@ -38,17 +37,15 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     from tlaverify.api.gate.run import run_gate
     from tlaverify.api.gate.update import Refusal, find_hints, plan_update, run_exit, write_ledgers
     from tlaverify.check.session.files import shown_path
-    from tlaverify.frontends.cli.ledger.console import FullGateObserver, gate_of
-    from tlaverify.frontends.cli.output.console import make_console
+    from tlaverify.frontends.cli.ledger.console import FullGateObserver
+    from tlaverify.frontends.cli.output.console import open_console
     from tlaverify.frontends.cli.output.transcripts import transcript_of
-    from tlaverify.frontends.cli.solver_options import options_of
 
     settings = gate_settings(flags)
-    require_format(("text", "json"), settings.output_format)
-    console = make_console(settings.output_format == "json", settings.quiet, settings.color)
+    console = open_console(settings, "text", "json")
     console.limit_remarks()
     observer = FullGateObserver(settings, console)
-    work = run_gate(selectors, gate_of(settings), observer, thorough=flags.accept_regressions)
+    work = run_gate(selectors, settings, observer, thorough=flags.accept_regressions)
     transcript = transcript_of(CheckResult(work.run, work.project), settings, run_exit(work))
     files: list[LedgerFile] = []
 
@@ -72,7 +69,7 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     if settings.hints and work.run.results and not settings.quiet:
         console.text("recording proof hints")
     try:
-        hints = find_hints(work, options_of(replace(settings, confirm=False))) if settings.hints else None
+        hints = find_hints(work, replace(settings, confirm=False).make_options()) if settings.hints else None
     except KeyboardInterrupt:
         console.text("interrupted: no ledger was written")
         return Exit.INTERRUPTED

@@ -14,12 +14,14 @@ from typing import TYPE_CHECKING, Final, TextIO
 
 from msgspec import Struct, field
 
+from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.signals import check_stop
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.words import plural
 from tlaverify.report.diagnostics import Lines, render_diagnostic, source_lines
 
 if TYPE_CHECKING:
+    from tlaverify.api.settings import Settings
     from tlaverify.frontends.cli.output.waiting import Waiting
 
 _TEXT_WIDTH: Final = 96
@@ -205,3 +207,11 @@ def make_console(machine: bool = False, quiet: bool = False, colour: bool = True
         colour=terminal and wanted,
         width=max(20, shutil.get_terminal_size().columns) if terminal else None,
     )
+
+
+def open_console(settings: Settings, *formats: str) -> Console:
+    """The console for these settings.  Raises UsageProblem if the command supports only other ``formats``."""
+    chosen = settings.output_format
+    if formats and chosen not in formats:
+        raise UsageProblem(f"this command cannot print {chosen}", f"formats: {', '.join(formats)}")
+    return make_console(chosen not in ("text", "github"), settings.quiet, settings.color)

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
+from tlaverify.api.settings import Settings
 from tlaverify.check.session.files import write_atomically
 from tlaverify.check.session.selection.project import Project, open_project
 from tlaverify.check.session.usage import UsageProblem, writing
-from tlaverify.frontends.cli.config import Settings
 from tlaverify.kernel.sequent import Obligation
 
 ENDINGS = {

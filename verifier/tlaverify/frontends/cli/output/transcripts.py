@@ -11,11 +11,11 @@ from pathlib import Path
 
 from tlaverify.api.checking import CheckResult
 from tlaverify.api.documents.project import transcribe_check
+from tlaverify.api.settings import Settings
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.internal import version
 from tlaverify.check.session.outcome.transcript import Circumstances, Transcript
 from tlaverify.check.session.selection.project import Project
-from tlaverify.frontends.cli.config import Settings
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.language.syntax.source import read_source
 

@@ -31,16 +31,14 @@ def verify_find(selectors: Sequence[str], flags: FindFlags) -> int:
     """Find proofs of theorems, check them, and print them as TLA+ text."""
     from tlaverify.api.documents.prove import prove_document, prove_exit
     from tlaverify.api.proving import collect_proofs, prove_project
-    from tlaverify.frontends.cli.check.run import caches_of
     from tlaverify.frontends.cli.selected import open_selected
-    from tlaverify.frontends.cli.solver_options import options_of
     from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
     if flags.depth < 0:
         raise UsageProblem("--depth must not be negative")
     settings, console, project = open_selected(selectors, flags, "a theorem, or FILE:LINE")
-    options = replace(options_of(settings), fail_fast=False)
-    caches = caches_of(settings, options, console)
+    options = replace(settings.make_options(), fail_fast=False)
+    caches = settings.open_caches(options, console.diagnostics)
     outcomes = None if caches is None else caches.outcomes
 
     def show(one: FoundProof) -> None:

@@ -41,16 +41,14 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
     from tlaverify.check.proofs.edit import ModuleEditor
     from tlaverify.check.session.prove import Prover
     from tlaverify.check.session.suggestions import explain_failure
-    from tlaverify.frontends.cli.check.run import caches_of
     from tlaverify.frontends.cli.selected import open_selected
-    from tlaverify.frontends.cli.solver_options import options_of
     from tlaverify.report.document import Document, next_steps
     from tlaverify.search.proof_search.shorten import minimise_steps
 
     example = "a module, a theorem, a step or FILE:LINE"
     settings, console, project = open_selected(selectors, flags, example)
-    options = replace(options_of(settings), refuter="", fail_fast=False)
-    caches = caches_of(settings, options, console)
+    options = replace(settings.make_options(), refuter="", fail_fast=False)
+    caches = settings.open_caches(options, console.diagnostics)
     cache = caches.outcomes if caches is not None else None
 
     failed: list[str] = []

@@ -12,6 +12,7 @@ from tlaverify.api.documents.project import diff_lines
 from tlaverify.api.documents.repair import repair_document, repair_exit
 from tlaverify.api.job import Job
 from tlaverify.api.repairing import has_counterexample
+from tlaverify.api.settings import Settings
 from tlaverify.check.ledger.causes import Causes
 from tlaverify.check.ledger.files import definition_digests
 from tlaverify.check.ledger.violations import violation_diagnostic
@@ -25,13 +26,10 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.selection.find_modules import ModuleFile, find_modules
 from tlaverify.check.session.selection.selectors import PathSelector
 from tlaverify.check.session.usage import UsageProblem
-from tlaverify.frontends.cli.check.run import caches_of
-from tlaverify.frontends.cli.config import Settings, read_settings
+from tlaverify.frontends.cli.config import read_settings
 from tlaverify.frontends.cli.diagnoses import list_diagnoses
-from tlaverify.frontends.cli.flags import require_format
-from tlaverify.frontends.cli.output.console import Console, make_console
+from tlaverify.frontends.cli.output.console import Console, open_console
 from tlaverify.frontends.cli.output.reply import asked_for, reply
-from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.words import plural
@@ -53,10 +51,9 @@ _THEOREM: Final = re.compile(r"\b(?:THEOREM|LEMMA|PROPOSITION|COROLLARY)\b")
 def repair_paths(selectors: Sequence[str], flags: RepairFlags) -> int:
     """Repair the selected modules and those that extend them.  Raises UsageProblem."""
     settings = read_settings(flags.settings())
-    require_format(("text", "json"), settings.output_format)
     if bad := [pair for pair in flags.rename or () if not re.fullmatch(r"\w+=\w+", pair)]:
         raise UsageProblem(f"--rename {bad[0]}: expected two names", "--rename OLD=NEW")
-    console = make_console(settings.output_format == "json", settings.quiet, settings.color)
+    console = open_console(settings, "text", "json")
     every = (
         [f.path for f in find_modules([], settings.folders).files] if settings.paths or not selectors else []
     )
@@ -70,8 +67,8 @@ def repair_paths(selectors: Sequence[str], flags: RepairFlags) -> int:
         settings.state_limit,
         skipped=settings.skip_models,
     )
-    proving = replace(options_of(settings), fail_fast=False)
-    caches = caches_of(settings, proving, console)
+    proving = replace(settings.make_options(), fail_fast=False)
+    caches = settings.open_caches(proving, console.diagnostics)
     results: list[tuple[ModuleRepair, bytes]] = []
     with Prover(proving, None if caches is None else caches.outcomes) as prover:
         job = Job(proving, on_progress=console.status)
