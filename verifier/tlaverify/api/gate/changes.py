@@ -10,12 +10,12 @@ from typing import Final
 from msgspec import Struct, field
 
 from tlaverify.api.gate.models import SKIP
-from tlaverify.api.gate.run import GateRun, new_ledgers, read_listed
+from tlaverify.api.gate.run import GateRun, Listed, new_ledgers
 from tlaverify.api.suggest_infer import without_theorems
 from tlaverify.check.ledger.causes import Causes, list_causes
 from tlaverify.check.ledger.compare import Change, compare, new_module, theorem_of
 from tlaverify.check.ledger.coverage import CheckOutcome, SpecTheorem, theorems_of
-from tlaverify.check.ledger.files import ledger_files
+from tlaverify.check.ledger.files import read_ledgers
 from tlaverify.check.ledger.model import Ledger, Recorded
 from tlaverify.check.ledger.models import model_assumptions
 from tlaverify.check.ledger.outcomes import NEEDS_REPAIR, needs_repair
@@ -44,20 +44,18 @@ _FIRST_STATES: Final = 200
 def find_changes(work: GateRun) -> list[Change]:
     """All differences from the ledgers; those that make the check fail come first."""
     out: list[Change] = []
-    for one in work.listed:
-        if one.problem is not None:
-            where = Place(str(one.file), 1, 1, 1, 1)
-            message = f"the ledger {shown_path(str(one.file))} {one.problem}"
-            out.append(Change("ledger", one.file.stem, message, (), where, hints=(one.problem.hint,)))
+    for file, problem in (work.damaged | work.models.damaged | work.models.inductive.damaged).items():
+        message, place = f"the ledger {shown_path(str(file))} {problem}", Place(str(file), 1, 1, 1, 1)
+        out.append(Change("ledger", file.stem, message, (), place, hints=(problem.hint,)))
     out += work.models.changes()
-    if not work.listed and not work.models.ledger_count:
+    if not work.ledger_count:
         out = [c for c in out if c.code != "ledger-model"]
         nothing = () if work.project.unreadable or work.models else without_theorems(work.project.modules)
         shown, hints = shown_path(str(work.folder)), tuple(nothing) or (write_ledgers(),)
         out.append(Change("ledger", shown, f"there is no ledger in {shown}", hints=hints))
     found = list(new_ledgers(work))
     out += _compare_modules(work, found)
-    known = {one.file.stem for one in work.listed if one.problem is not None}
+    known = {file.stem for file in work.damaged}
     for now in found:
         if _ledger_of(work, now) is None and now.ledger.module not in known:
             out += _new_module_changes(work, now)
@@ -74,7 +72,7 @@ def find_regressions(work: GateRun) -> list[Change]:
     """
     kept = {module.name for module in work.run.modules if module.refused or not module.readable}
     kept -= {module.name for module in work.run.modules if module.readable and not module.refused}
-    confirmed = any(o.confirmed for one in work.listed if one.ledger for o in one.ledger.obligations)
+    confirmed = any(o.confirmed for one in work.listed for o in one.ledger.obligations)
     lost = (c for c in work.models.changes() if c.code in ("ledger-missing", "ledger-weaker"))
     return [
         c
@@ -87,9 +85,7 @@ def find_regressions(work: GateRun) -> list[Change]:
 
 def _new_module_changes(work: GateRun, now: Recorded) -> list[Change]:
     """The changes of a module without a ledger.  Ledgers that were not selected may know its assumptions."""
-    others = [
-        ledger for file in ledger_files(work.folder) if (ledger := read_listed(file).ledger) is not None
-    ]
+    others = [*read_ledgers(work.folder, Ledger)[0].values()]
     models = [ledger for _, ledger in work.models.listed.values()]
     if not others and not models:  # that is an error of its own
         return new_module(now, [now.ledger], ())
@@ -102,32 +98,27 @@ def _ledger_of(work: GateRun, now: Recorded) -> Ledger | None:
 
 
 def _compare_modules(work: GateRun, found: Sequence[Recorded]) -> list[Change]:
-    out: list[Change] = []
-    for one in work.missing:
-        if one.ledger is not None and one.module is not None:
-            how = "cannot be read" if one.module.exists() else "is gone"
-            message = f"module {one.ledger.module} {how}: {shown_path(str(one.module))}"
-            notes = (
-                f"{shown_path(str(one.file))} lists {plural(len(one.ledger.theorems), 'theorem')} of it",
-            )
-            name_errors = (
-                d for d in work.project.diagnostics if d.code in ("unknown-identifier", "redefinition")
-            )
-            places = [a.place for d in name_errors for a in d.annotations[:1]]
-            place = next((p for p in places if Path(p.path).resolve() == one.module), None)
-            hints = (
-                () if place is None else (f"{NEEDS_REPAIR}: {repair_proofs(shown_path(str(one.module)))}",)
-            )
-            out.append(Change("ledger-missing", one.ledger.module, message, notes, place, hints=hints))
+    out = [_describe_missing(one, work.project.diagnostics) for one in work.missing]
     for now in found:
         if (before := _ledger_of(work, now)) is not None:
             out.extend(compare(before, now))
     seen = {(now.ledger.module, (work.folder / now.ledger.path).resolve()) for now in found}
     for one in work.listed:
-        if one.ledger is not None and one not in work.missing and (one.ledger.module, one.module) not in seen:
+        if one not in work.missing and (one.ledger.module, one.module) not in seen:
             message = f"module {one.ledger.module} was renamed, or has no theorems left"
             out.append(Change("ledger-missing", one.ledger.module, message))
     return out
+
+
+def _describe_missing(one: Listed, diagnostics: Sequence[Diagnostic]) -> Change:
+    path, how = shown_path(str(one.module)), "cannot be read" if one.module.exists() else "is gone"
+    message = f"module {one.ledger.module} {how}: {path}"
+    notes = (f"{shown_path(str(one.file))} lists {plural(len(one.ledger.theorems), 'theorem')} of it",)
+    name_errors = (d for d in diagnostics if d.code in ("unknown-identifier", "redefinition"))
+    places = [a.place for d in name_errors for a in d.annotations[:1]]
+    place = next((p for p in places if Path(p.path).resolve() == one.module), None)
+    hints = () if place is None else (f"{NEEDS_REPAIR}: {repair_proofs(path)}",)
+    return Change("ledger-missing", one.ledger.module, message, notes, place, hints=hints)
 
 
 class Explanations(Struct):

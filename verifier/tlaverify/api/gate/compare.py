@@ -119,7 +119,7 @@ def _exit_code(work: GateRun, found: Sequence[Change], strict: bool) -> Exit:
 
     An error, an open cell or a vacuous proof fails the check even if it is listed.
     """
-    listed = {one.ledger.module for one in work.listed if one.ledger is not None}
+    listed = {one.ledger.module for one in work.listed}
     lost = any(c.code in ("ledger", "ledger-missing", "ledger-weaker") for c in found) or any(
         m.refused and m.name in listed for m in work.run.modules
     )

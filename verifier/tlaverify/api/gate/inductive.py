@@ -14,7 +14,7 @@ from tlaverify.api.job import Job
 from tlaverify.api.settings import Settings
 from tlaverify.api.tables import answer_table, describe_failure, find_tables
 from tlaverify.check.ledger.compare import Change
-from tlaverify.check.ledger.files import LedgerProblem, inductive_ledger_files, read_ledger
+from tlaverify.check.ledger.files import LedgerProblem, read_ledgers
 from tlaverify.check.ledger.inductive import compare_inductive
 from tlaverify.check.ledger.model import InductiveLedger, InductiveLine
 from tlaverify.check.ledger.record import relative_path
@@ -35,14 +35,14 @@ if TYPE_CHECKING:
 class InductiveSelection(Struct):
     """The selected ``[[inductive]]`` tables, and by module their old and new ledgers.
 
-    damaged   the changes for ledgers that cannot be read.
+    damaged   the ledgers that cannot be read.
     failures  an error for each table that does not pass.  No ledger excuses it.
     """
 
     records: list[InductiveRecord] = field(default_factory=list)
     listed: dict[Path, tuple[Path, InductiveLedger]] = field(default_factory=dict)
     recorded: dict[Path, InductiveLedger] = field(default_factory=dict)
-    damaged: list[Change] = field(default_factory=list)
+    damaged: dict[Path, LedgerProblem] = field(default_factory=dict)
     failures: list[Diagnostic] = field(default_factory=list)
     exit_code: Exit = Exit.PROVED
 
@@ -50,7 +50,6 @@ class InductiveSelection(Struct):
         return bool(self.records or self.listed or self.damaged)
 
     def changes(self) -> Iterator[Change]:
-        yield from self.damaged
         for module in dict.fromkeys((*self.listed, *self.recorded)):
             old = self.listed[module][1].checks if module in self.listed else ()
             new = self.recorded[module].checks if module in self.recorded else ()
@@ -67,13 +66,8 @@ def select_inductive(texts: Sequence[str], project: Project, settings: Settings)
     """The tables and ledgers about the selected modules; without paths, all of them."""
     selection, modules = InductiveSelection(), [module.path for module in project.modules]
     paths = [*map(Path, texts), *modules]
-    for file in inductive_ledger_files(settings.ledger_folder):
-        try:
-            ledger = read_ledger(file, InductiveLedger)
-        except LedgerProblem as problem:
-            message = f"the ledger {shown_path(str(file))} {problem}"
-            selection.damaged.append(Change("ledger", file.stem, message, hints=(problem.hint,)))
-            continue
+    ledgers, selection.damaged = read_ledgers(settings.ledger_folder, InductiveLedger)
+    for file, ledger in ledgers.items():
         if is_inside(module := named_path(settings.ledger_folder / ledger.path), paths) or not texts:
             selection.listed[module] = file, ledger
     near = (settings.ledger_folder, *modules, *selection.listed)

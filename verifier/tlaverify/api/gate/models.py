@@ -17,7 +17,7 @@ from tlaverify.api.gate.inductive import InductiveSelection, check_inductive
 from tlaverify.api.settings import Settings
 from tlaverify.check.ledger.compare import ACCEPT, Change
 from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel, models_exit, theorems_of
-from tlaverify.check.ledger.files import LedgerProblem, model_ledger_files, read_ledger
+from tlaverify.check.ledger.files import LedgerProblem, read_ledgers
 from tlaverify.check.ledger.model import ModelLedger
 from tlaverify.check.ledger.models import RecordedModel, compare_models, record_model
 from tlaverify.check.ledger.outcomes import unfinished_diagnostic
@@ -28,7 +28,6 @@ from tlaverify.check.session.outcome.results import Run
 from tlaverify.check.session.selection.folders import is_inside
 from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
-from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.files import named_path
 from tlaverify.models.states.tlc.find import module_for
@@ -39,7 +38,7 @@ SKIP: Final = "if this model is not meant to be checked, add it to the skip_mode
 class ModelSelection(Struct):
     """The selected TLC configurations with their ledgers, by ``named_path``, and later their results.
 
-    damaged     the changes for ledgers that cannot be read.
+    damaged     the ledgers that cannot be read.
     unreadable  the errors of the configurations that cannot be read.
     left_out    the configurations that belong to the selected paths, but are not checked.
     inductive   the inductive invariants, which pass or fail along with the models.
@@ -47,7 +46,7 @@ class ModelSelection(Struct):
 
     files: dict[Path, Path] = field(default_factory=dict)
     listed: dict[Path, tuple[Path, ModelLedger]] = field(default_factory=dict)
-    damaged: list[Change] = field(default_factory=list)
+    damaged: dict[Path, LedgerProblem] = field(default_factory=dict)
     unreadable: dict[Path, Diagnostic] = field(default_factory=dict)
     recorded: dict[Path, RecordedModel] = field(default_factory=dict)
     left_out: list[Path] = field(default_factory=list)
@@ -55,10 +54,6 @@ class ModelSelection(Struct):
 
     def __bool__(self) -> bool:
         return bool(self.files or self.listed or self.damaged or self.inductive)
-
-    @property
-    def ledger_count(self) -> int:
-        return len(self.listed) + len(self.inductive.listed)
 
     @property
     def has_results(self) -> bool:
@@ -88,7 +83,6 @@ class ModelSelection(Struct):
                 yield model, outcomes
 
     def changes(self) -> Iterator[Change]:
-        yield from self.damaged
         yield from self.inductive.changes()
         for real, problem in self.unreadable.items():
             name, place = shown_path(str(real)), next((a.place for a in problem.annotations), None)
@@ -133,13 +127,8 @@ def select_models(texts: Sequence[str], settings: Settings) -> ModelSelection:
     """The models in the paths; without paths, those in the configured ones and all that the ledgers list."""
     folder = settings.ledger_folder
     selection = ModelSelection(configurations(texts, settings.folders, settings.skip_models))
-    for file in model_ledger_files(folder):
-        try:
-            ledger = read_ledger(file, ModelLedger)
-        except LedgerProblem as problem:
-            message, place = f"the ledger {shown_path(str(file))} {problem}", Place(str(file), 1, 1, 1, 1)
-            selection.damaged.append(Change("ledger", file.stem, message, (), place, hints=(problem.hint,)))
-            continue
+    ledgers, selection.damaged = read_ledgers(folder, ModelLedger)
+    for file, ledger in ledgers.items():
         real = named_path(folder / ledger.path)
         paths = [*map(Path, texts)]
         is_selected = real in selection.files or is_inside(real, paths) or is_inside(module_for(real), paths)

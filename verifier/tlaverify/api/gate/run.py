@@ -16,7 +16,7 @@ from tlaverify.api.gate.models import ModelSelection, check_models, select_model
 from tlaverify.api.gate.triage import Triage, triage_changes
 from tlaverify.api.job import Job
 from tlaverify.api.settings import Settings
-from tlaverify.check.ledger.files import LedgerProblem, ledger_files, read_ledger
+from tlaverify.check.ledger.files import LedgerProblem, read_ledgers
 from tlaverify.check.ledger.model import Ledger, Recorded
 from tlaverify.check.ledger.record import record
 from tlaverify.check.session.files import shown_path
@@ -32,23 +32,23 @@ from tlaverify.models.states.tlc.find import module_for
 
 
 class Listed(Struct, frozen=True):
-    """A ledger file.  If it cannot be read, ``ledger`` is None and ``problem`` says why."""
+    """A readable ledger with its file.  ``module`` is the module's file, according to the ledger."""
 
     file: Path
-    ledger: Ledger | None
-    problem: LedgerProblem | None = None
-
-    @property
-    def module(self) -> Path | None:
-        """The path of the module's file, according to the ledger."""
-        return None if self.ledger is None else (self.file.parent / self.ledger.path).resolve()
+    ledger: Ledger
+    module: Path
 
 
 class GateRun(Struct):
-    """The selected ledgers, with the project and its run.  ``missing`` are those of unreadable modules."""
+    """The selected ledgers, with the project and its run.
+
+    damaged  the ledgers of modules that are unusable themselves.
+    missing  those of unreadable modules.
+    """
 
     folder: Path
     listed: list[Listed]
+    damaged: dict[Path, LedgerProblem]
     project: Project
     run: Run
     missing: list[Listed]
@@ -60,6 +60,10 @@ class GateRun(Struct):
     def open_theorems(self) -> list[str]:
         """The theorems of the run that are unproved, or proved only under a condition."""
         return [t.outline.id for m in self.run.modules for t in m.theorems if t.verdict != "proved"]
+
+    @property
+    def ledger_count(self) -> int:
+        return sum(map(len, (self.listed, self.damaged, self.models.listed, self.models.inductive.listed)))
 
 
 def run_gate(
@@ -77,25 +81,24 @@ def run_gate(
         raise UsageProblem(
             "a ledger covers whole modules", "name files or folders, or leave them out to select everything"
         )
-    listed = [read_listed(file) for file in ledger_files(settings.ledger_folder)]
+    folder = settings.ledger_folder
+    ledgers, damaged = read_ledgers(folder, Ledger)
+    listed = [Listed(file, ledger, (folder / ledger.path).resolve()) for file, ledger in ledgers.items()]
     models = select_models(texts, settings)
     paths = _module_paths(texts, listed, models, settings.folders)
     project = add_cited(with_cited(open_project(paths, settings.folders), paths, settings.folders))
     if texts:
         read = {m.path.resolve() for m in project.modules}
         listed = [
-            one
-            for one in listed
-            if one.module is None or one.module in read or _is_selected(one.module, texts, settings.folders)
+            one for one in listed if one.module in read or _is_selected(one.module, texts, settings.folders)
         ]
     models.inductive = select_inductive(texts, project, settings)
     observer.on_read(project)
     caches = settings.open_caches(options, observer.warn)
     job = Job(options, cache=caches.outcomes if caches else None)
-    ledgers = [one.ledger for one in listed if one.ledger is not None]
     known = Triage()
     if not thorough:
-        known = triage_changes(project, ledgers, settings.ledger_folder, job, observer.on_false)
+        known = triage_changes(project, [one.ledger for one in listed], folder, job, observer.on_false)
     observer.on_proving(project)
     with cached_workers(options, caches) as pool:
         run = check_project(
@@ -116,14 +119,14 @@ def run_gate(
         run = replace(run, interrupted=True)
     if not (run.interrupted or models.unreadable or models.gone):
         used = [*map(str, models.files), *(f for one in models.recorded.values() for f in one.model.files)]
-        used += (str(one.module) for one in listed if one.module)
+        used += (str(one.module) for one in listed)
         used += map(str, (*models.inductive.recorded, *models.inductive.listed))
         unchecked = dict(unchecked_arguments(texts, project, used))
         observer.warn(unchecked.values())
         project = replace(project, unmatched=(*project.unmatched, *unchecked))
         run = replace(run, diagnostics=(*run.diagnostics, *unchecked.values()))
     readable = {m.path.resolve() for m in project.modules if m.info is not None}
-    missing = [one for one in listed if one.module is not None and one.module not in readable]
+    missing = [one for one in listed if one.module not in readable]
     return GateRun(
         settings.ledger_folder, listed, project, run, missing, models=models, job=job, triage=known
     )
@@ -136,15 +139,8 @@ def _module_paths(
     if not texts:
         return _all_paths(listed, folders)
     selected = [str(module_for(Path(t))) if t.endswith(".cfg") else t for t in texts]
-    covering = (one.module for one in listed if one.ledger and one.ledger.module in models.provers)
-    return [*selected, *(shown_path(str(file)) for file in covering if file is not None and file.is_file())]
-
-
-def read_listed(file: Path) -> Listed:
-    try:
-        return Listed(file, read_ledger(file, Ledger))
-    except LedgerProblem as problem:
-        return Listed(file, None, problem)
+    covering = (one.module for one in listed if one.ledger.module in models.provers)
+    return [*selected, *(shown_path(str(file)) for file in covering if file.is_file())]
 
 
 def _is_selected(module: Path, texts: Sequence[str], folders: Folders) -> bool:
@@ -159,7 +155,7 @@ def _all_paths(listed: Sequence[Listed], folders: Folders) -> list[str]:
     """The configured paths, and the modules outside them that the ledgers list."""
     words = [str(p) for p in folders.paths or (Path(),) if p.exists()]
     tops = [Path(w).resolve() for w in words]
-    modules = (one.module for one in listed if one.module is not None and one.module.exists())
+    modules = (one.module for one in listed if one.module.exists())
     words += (str(module) for module in modules if not any(map(module.is_relative_to, tops)))
     return words
 

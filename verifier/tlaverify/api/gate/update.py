@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from enum import Enum
 from pathlib import Path
 from typing import Literal
 
@@ -11,20 +10,15 @@ from msgspec import Struct
 
 from tlaverify.api.gate.changes import explain_regressions, find_regressions, repair_commands
 from tlaverify.api.gate.run import GateRun, new_ledgers
-from tlaverify.check.ledger.files import (
-    inductive_ledger_file,
-    ledger_file,
-    model_ledger_file,
-    write_hints,
-    write_ledger,
-)
-from tlaverify.check.ledger.model import Ledger
+from tlaverify.check.ledger.files import ledger_file, model_ledger_file, write_hints, write_ledger
+from tlaverify.check.ledger.model import InductiveLedger, Ledger, ModelLedger
 from tlaverify.check.ledger.outcomes import condense_changes
 from tlaverify.check.ledger.record import relative_path
 from tlaverify.check.session.exits import Exit, exit_code, first_of
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.words import plural
 from tlaverify.solvers.schedule.options import Options
 
@@ -32,18 +26,10 @@ Hints = Mapping[str, Sequence[str]]
 """The lines of the hint files, by module."""
 
 
-class Refusal(Enum):
-    """The reasons for which no ledger is written."""
-
-    UNRELIABLE = "the run was interrupted, or had an internal error"
-    FALSE = "a property is false"
-    REGRESSED = "the new ledgers would be weaker"
-
-
 class UpdatePlan(Struct, frozen=True):
     """Whether the ledgers may be written.
 
-    refusal      why they may not; None if they may.
+    is_refused   whether they may not: the run is unreliable, a property is false, or they would be weaker.
     violations   the false properties, with their behaviours.
     unfinished   the tests of models that have not ended.
     regressions  the number of regressions that prevent the update; ``losses`` describes them in short.
@@ -51,7 +37,7 @@ class UpdatePlan(Struct, frozen=True):
 
     work: GateRun
     exit: Exit
-    refusal: Refusal | None
+    is_refused: bool
     violations: Sequence[Diagnostic] = ()
     unfinished: Sequence[Diagnostic] = ()
     regressions: int = 0
@@ -81,20 +67,20 @@ def plan_update(work: GateRun, accept_regressions: bool = False) -> UpdatePlan:
     """
     code = run_exit(work)
     if code is Exit.INTERRUPTED:
-        return UpdatePlan(work, code, Refusal.UNRELIABLE)
+        return UpdatePlan(work, code, is_refused=True)
     if code is Exit.INTERNAL:
-        return UpdatePlan(work, code, Refusal.UNRELIABLE, explain_regressions(work, ()).violations)
+        return UpdatePlan(work, code, is_refused=True, violations=explain_regressions(work, ()).violations)
     regressions = find_regressions(work)
     why = explain_regressions(work, () if accept_regressions else regressions)
     violations, refuted = why.violations, why.counterexamples
     unfinished = work.models.unfinished()
     if accept_regressions or not (regressions or violations):
-        return UpdatePlan(work, code, None, violations, unfinished)
+        return UpdatePlan(work, code, is_refused=False, violations=violations, unfinished=unfinished)
     losses = condense_changes(regressions, repair_commands(work), [*why.false, *refuted])
     return UpdatePlan(
         work,
         exit=first_of([code, Exit.FAILED if violations else Exit.REGRESSED]),
-        refusal=Refusal.FALSE if violations else Refusal.REGRESSED,
+        is_refused=True,
         violations=violations,
         unfinished=unfinished,
         regressions=len(regressions),
@@ -103,12 +89,21 @@ def plan_update(work: GateRun, accept_regressions: bool = False) -> UpdatePlan:
 
 
 def find_hints(work: GateRun, options: Options) -> Hints:
-    """Find out what each proof needs, so that it is found faster next time.  Raises KeyboardInterrupt."""
-    from tlaverify.check.session.learning import learn_hints
+    """Find out which hypotheses each proof needs, so that it is found faster next time (``schedule.hints``).
 
+    A proved obligation without a hint is proved again to find one.  Obligations that still have no hint are
+    omitted.  Raises KeyboardInterrupt.
+    """
+    from tlaverify.solvers.schedule.run import run_or_raise
+
+    hints = {r.id: r.hint for r in work.run.results if r.proved}
+    if unknown := [o for o in work.project.obligations if hints.get(o.id) == ""]:
+        learning = replace(options, learn=True, refuter="", parts=False, fail_fast=False, recheck=0.0)
+        hints |= {r.id: r.hint for r in run_or_raise(unknown, learning)}
     lines: dict[str, list[str]] = {}
-    for name, line in learn_hints(work.project.obligations, work.run.results, options).items():
-        lines.setdefault(name.partition("!")[0], []).append(line)
+    for name, line in hints.items():
+        if line:
+            lines.setdefault(name.partition("!")[0], []).append(line)
     return lines
 
 
@@ -121,23 +116,23 @@ def write_ledgers(plan: UpdatePlan, hints: Hints | None = None) -> Iterator[Ledg
 
     Raises UsageProblem if a file cannot be written, or if a newer version of the program has written it.
     """
-    if plan.refusal is not None:
-        raise ValueError(f"no ledger may be written: {plan.refusal.value}")
+    if plan.is_refused:
+        raise ValueError("no ledger may be written")
     work = plan.work
     with_errors = {relative_path(Path(m.path), work.folder): m.name for m in work.run.modules if m.refused}
     ledgers = [now.ledger for now in new_ledgers(work) if now.ledger.path not in with_errors]
-    files = [ledger_file(work.folder, ledger.module, ledger.path).name for ledger in ledgers]
-    _refuse_newer_formats(work, files)
+    for path in (ledger_file(work.folder, ledger.module, ledger.path) for ledger in ledgers):
+        if (problem := work.damaged.get(path)) is not None and problem.newer:
+            raise UsageProblem(f"{shown_path(str(path))} {problem}", problem.hint)
     try:
         written = set()
         for ledger in ledgers:
             file = _write_module(work.folder, ledger, hints)
             written.add(file.path.name)
             yield file
-        for path, name in sorted(with_errors.items()):
-            yield LedgerFile(
-                ledger_file(work.folder, name, path), "not written", f"proofs of {name} have errors"
-            )
+        for module, name in sorted(with_errors.items()):
+            path = ledger_file(work.folder, name, module)
+            yield LedgerFile(path, "not written", f"proofs of {name} have errors")
         yield from _remove_gone_modules(work, written)
         yield from _write_models(work)
         yield from _write_inductive(work)
@@ -145,28 +140,23 @@ def write_ledgers(plan: UpdatePlan, hints: Hints | None = None) -> Iterator[Ledg
         raise UsageProblem(f"cannot write the ledgers: {error}", f"they are in {work.folder}") from None
 
 
-def _refuse_newer_formats(work: GateRun, names: Sequence[str]) -> None:
-    """Raise UsageProblem if one of the files with these names is a ledger from a newer version."""
-    listed = {one.file.name: one for one in work.listed}
-    for one in (listed[name] for name in names if name in listed):
-        if one.problem is not None and one.problem.newer:
-            raise UsageProblem(f"{shown_path(str(one.file))} {one.problem}", one.problem.hint)
+def _write(file: Path, ledger: Ledger | ModelLedger | InductiveLedger, note: str) -> LedgerFile:
+    return LedgerFile(file, "written" if write_ledger(file, ledger) else "unchanged", note)
 
 
 def _write_module(folder: Path, ledger: Ledger, hints: Hints | None) -> LedgerFile:
-    file = ledger_file(folder, ledger.module, ledger.path)
-    changed = write_ledger(file, ledger)
-    if hints is not None:
-        write_hints(folder / f"{ledger.module}.hints", hints.get(ledger.module, ()))
     proved = sum(o.verdict == "proved" for o in ledger.obligations)
     note = f"{plural(len(ledger.obligations), 'obligation')}, {proved} proved"
-    return LedgerFile(file, "written" if changed else "unchanged", note)
+    file = _write(ledger_file(folder, ledger.module, ledger.path), ledger, note)
+    if hints is not None:
+        write_hints(folder / f"{ledger.module}.hints", hints.get(ledger.module, ()))
+    return file
 
 
 def _remove_gone_modules(work: GateRun, written: set[str]) -> Iterator[LedgerFile]:
     """Remove the ledgers of modules whose files no longer exist, unless a moved module reuses them."""
     for one in work.missing:
-        if one.module is not None and not one.module.exists() and one.file.name not in written:
+        if not one.module.exists() and one.file.name not in written:
             one.file.unlink()
             one.file.with_suffix(".hints").unlink(missing_ok=True)
             yield LedgerFile(one.file, "removed", "its module is gone")
@@ -177,12 +167,10 @@ def _write_models(work: GateRun) -> Iterator[LedgerFile]:
     for file, _ in work.models.gone:
         file.unlink()
         yield LedgerFile(file, "removed", "its model is gone")
-    for model in work.models.recorded.values():
-        file, checks = model_ledger_file(work.folder, model.ledger), model.ledger.checks
-        changed = write_ledger(file, model.ledger)
-        proved = sum(check.verdict == "proved" for check in checks)
-        note = f"{plural(len(checks), 'check')}, {proved} proved"
-        yield LedgerFile(file, "written" if changed else "unchanged", note)
+    for ledger in (model.ledger for model in work.models.recorded.values()):
+        proved = sum(check.verdict == "proved" for check in ledger.checks)
+        note = f"{plural(len(ledger.checks), 'check')}, {proved} proved"
+        yield _write(model_ledger_file(work.folder, ledger), ledger, note)
 
 
 def _write_inductive(work: GateRun) -> Iterator[LedgerFile]:
@@ -192,6 +180,4 @@ def _write_inductive(work: GateRun) -> Iterator[LedgerFile]:
             file.unlink()
             yield LedgerFile(file, "removed", "its checks are gone")
     for ledger in selection.recorded.values():
-        file = inductive_ledger_file(work.folder, ledger)
-        changed = write_ledger(file, ledger)
-        yield LedgerFile(file, "written" if changed else "unchanged", plural(len(ledger.checks), "check"))
+        yield _write(model_ledger_file(work.folder, ledger), ledger, plural(len(ledger.checks), "check"))

@@ -25,6 +25,7 @@ from tlaverify.solvers.schedule.stored import list_omissible, structure
 REWRITE: Final = "verify ledger update rewrites it; review the diff before you commit it"
 
 _Ledger = TypeVar("_Ledger", Ledger, ModelLedger, InductiveLedger)
+_SUBFOLDERS: Final = {Ledger: "", ModelLedger: "models", InductiveLedger: "inductive"}
 
 
 class LedgerProblem(Exception):
@@ -34,16 +35,6 @@ class LedgerProblem(Exception):
         super().__init__(message)
         self.hint: Final = hint
         self.newer: Final = newer
-
-
-def ledger_files(folder: Path) -> list[Path]:
-    """The ledgers in ``folder``, sorted by name."""
-    return sorted(folder.glob("*.json"))
-
-
-def model_ledger_files(folder: Path) -> list[Path]:
-    """The ledgers of TLC models that belong to the ledgers in ``folder``, sorted by name."""
-    return ledger_files(folder / "models")
 
 
 def ledger_file(folder: Path, module: str, path: str) -> Path:
@@ -65,17 +56,9 @@ def _flat_name(path: str) -> str:
     return ".".join(part for part in path.split("/") if part != "..") + ".json"
 
 
-def model_ledger_file(folder: Path, ledger: ModelLedger) -> Path:
+def model_ledger_file(folder: Path, ledger: ModelLedger | InductiveLedger) -> Path:
     """The file for a model's ledger: ``models/specs.Queue.cfg.json`` for ``../specs/Queue.cfg``."""
-    return folder / "models" / _flat_name(ledger.path)
-
-
-def inductive_ledger_files(folder: Path) -> list[Path]:
-    return ledger_files(folder / "inductive")
-
-
-def inductive_ledger_file(folder: Path, ledger: InductiveLedger) -> Path:
-    return folder / "inductive" / _flat_name(ledger.path)
+    return folder / _SUBFOLDERS[type(ledger)] / _flat_name(ledger.path)
 
 
 def read_ledger(file: Path, kind: type[_Ledger]) -> _Ledger:
@@ -87,16 +70,22 @@ def read_ledger(file: Path, kind: type[_Ledger]) -> _Ledger:
     return parse_ledger(text, kind)
 
 
+def read_ledgers(folder: Path, kind: type[_Ledger]) -> tuple[dict[Path, _Ledger], dict[Path, LedgerProblem]]:
+    """The ledgers of one kind that belong to ``folder``, and the unusable ones; by their sorted files."""
+    ledgers, damaged = {}, {}
+    for file in sorted((folder / _SUBFOLDERS[kind]).glob("*.json")):
+        try:
+            ledgers[file] = read_ledger(file, kind)
+        except LedgerProblem as problem:
+            damaged[file] = problem
+    return ledgers, damaged
+
+
 def definition_digests(folder: Path) -> dict[str, str]:
     """The digests of the definitions in all readable ledgers of the folder, by ``Module!Name``."""
-    found: dict[str, str] = {}
-    for file in ledger_files(folder):
-        with suppress(LedgerProblem):
-            found.update((d.definition, d.statement) for d in read_ledger(file, Ledger).definitions)
-    for file in model_ledger_files(folder):
-        with suppress(LedgerProblem):
-            found.update((d.definition, d.statement) for d in read_ledger(file, ModelLedger).definitions)
-    return found
+    of_modules, of_models = read_ledgers(folder, Ledger)[0], read_ledgers(folder, ModelLedger)[0]
+    ledgers: list[Ledger | ModelLedger] = [*of_modules.values(), *of_models.values()]
+    return {d.definition: d.statement for ledger in ledgers for d in ledger.definitions}
 
 
 def parse_ledger(text: str, kind: type[_Ledger]) -> _Ledger:

@@ -145,26 +145,25 @@ def _verdict_lines(comparison: Comparison) -> Iterator[str]:
     if comparison.exit is Exit.INTERNAL:
         yield "an internal error occurred: do not rely on these results"
         return
-    against = plural(len(work.listed) + work.models.ledger_count, "ledger")
+    against = plural(work.ledger_count, "ledger")
     worse, unproved = sum(c.regression for c in found), work.open_theorems
     yield from work.models.summary()
     if not worse and unproved:
         more = ", ..." if len(unproved) > _MAX_NAMED else ""
         names = ", ".join(unproved[:_MAX_NAMED])
         yield f"{plural(len(unproved), 'theorem')} not proved, as the ledgers say: {names}{more}"
-    if outcome is GateOutcome.FALSE:
-        yield "a property is false: the specification needs a fix, not the proof"
-    elif outcome is GateOutcome.NOT_INDUCTIVE:
-        yield "an invariant is no longer inductive: this may be a bug, so read the counterexample first"
-    elif outcome is GateOutcome.STALE:
-        yield "the invariants still hold, and only their proofs are stale: verify repair"
-    elif outcome is GateOutcome.NEEDS_REPAIR:
-        yield f"{NEEDS_REPAIR}: verify repair"
-    elif outcome is GateOutcome.REGRESSED:
-        yield f"{plural(worse, 'regression')} against {against}"
-    elif outcome is GateOutcome.UNFINISHED:
-        yield "an unfinished test does not count as passed"
-    elif outcome is GateOutcome.RESTATED:
-        yield f"{'the specification changed' if unproved else RESTATED}; {ACCEPT}"
+    verdicts = {
+        GateOutcome.FALSE: "a property is false: the specification needs a fix, not the proof",
+        GateOutcome.NOT_INDUCTIVE: (
+            "an invariant is no longer inductive: this may be a bug, so read the counterexample first"
+        ),
+        GateOutcome.STALE: "the invariants still hold, and only their proofs are stale: verify repair",
+        GateOutcome.NEEDS_REPAIR: f"{NEEDS_REPAIR}: verify repair",
+        GateOutcome.REGRESSED: f"{plural(worse, 'regression')} against {against}",
+        GateOutcome.UNFINISHED: "an unfinished test does not count as passed",
+        GateOutcome.RESTATED: f"{'the specification changed' if unproved else RESTATED}; {ACCEPT}",
+    }
+    if outcome in verdicts:
+        yield verdicts[outcome]
     elif not found:
         yield f"nothing differs from {against}"

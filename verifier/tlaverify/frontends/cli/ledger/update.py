@@ -35,7 +35,7 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     """
     from tlaverify.api.checking import CheckResult
     from tlaverify.api.gate.run import run_gate
-    from tlaverify.api.gate.update import Refusal, find_hints, plan_update, run_exit, write_ledgers
+    from tlaverify.api.gate.update import find_hints, plan_update, run_exit, write_ledgers
     from tlaverify.check.session.files import shown_path
     from tlaverify.frontends.cli.ledger.console import FullGateObserver
     from tlaverify.frontends.cli.output.console import open_console
@@ -59,10 +59,10 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     console.conclude([*_summary_lines(work, transcript, settings.quiet)])
     plan = plan_update(work, flags.accept_regressions)
     console.lines(console.rendered([*plan.violations, *plan.unfinished, *plan.losses]))
-    if plan.refusal is Refusal.UNRELIABLE:
+    if plan.exit in (Exit.INTERRUPTED, Exit.INTERNAL):
         console.text("no ledger was written")
         return plan.exit
-    if plan.refusal is not None:
+    if plan.is_refused:
         update_reply([*plan.violations, *plan.losses])
         console.lines(_refusal_lines(plan))
         return plan.exit
