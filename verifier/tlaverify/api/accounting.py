@@ -57,8 +57,8 @@ def left_out_models(texts: Sequence[str], folders: Folders, selected: Iterable[P
 
 def selection_notes(left_out: Collection[Path], guessed: Collection[tuple[Path, Path]]) -> list[Diagnostic]:
     """The notes for a summary.  ``guessed`` has each configuration whose module is a guess, with that."""
-    names = [shown_path(str(file)) for file in left_out]
-    pairs = [f"{shown_path(str(module))} for {shown_path(str(config))}" for config, module in guessed]
+    names = [shown_path(file) for file in left_out]
+    pairs = [f"{shown_path(module)} for {shown_path(config)}" for config, module in guessed]
     notes = []
     for title, items in (
         (f"{plural(len(names), 'model')} left out", names),

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from dataclasses import dataclass
 from pathlib import Path
@@ -21,6 +21,8 @@ from tlaverify.check.session.advice.hints import CitationSearch
 from tlaverify.check.session.caching import Caches
 from tlaverify.check.session.exits import Exit, exit_code, exit_for, first_of
 from tlaverify.check.session.outcome.results import Run
+from tlaverify.check.session.outcome.transcribe import goals, transcribe
+from tlaverify.check.session.outcome.transcript import Circumstances, Transcript
 from tlaverify.check.session.run import Observer, run_project
 from tlaverify.check.session.second_opinion.confirm import confirmed_run, disagreeing
 from tlaverify.check.session.selection.cited import add_cited
@@ -95,6 +97,16 @@ class CheckResult:
             failed=self.run.contradictory or counts["refuted"] + counts["error"] > 0,
         )
         return first_of([known, *(Exit(report.exit) for report in self.models)])
+
+    def transcribe(self, made: Circumstances, texts: Mapping[str, str]) -> Transcript:
+        """All that a report says of the proofs and models.  ``texts`` are the sources to show, by path."""
+        return replace(
+            transcribe(self.run, made, goals(self.project.modules), texts),
+            unread=self.project.unread,
+            diagnostics=self.diagnostics,
+            advice=self.advice,
+            models=tuple(report.table for report in self.models),
+        )
 
 
 def check(

@@ -56,7 +56,7 @@ class ExploredModel(Struct, frozen=True):
         record = self.model.model.record if self.model else NO_OVERRIDES
         values = () if record.is_example else record.initialised
         text = ", ".join(f"{name} = {show_value(value)}" for name, value in values)
-        return shown_path(str(self.file)) + (f" ({text})" if text else "")
+        return shown_path(self.file) + (f" ({text})" if text else "")
 
     @property
     def exit_code(self) -> Exit:
@@ -152,7 +152,7 @@ class ModelExplorer:
                 listener.violated(check, finding)
 
         try:
-            listener.status(f"reading {shown_path(str(file))}")
+            listener.status(f"reading {shown_path(file)}")
             config_state = state_of(file)
             model = ConfiguredModel(
                 self._project.workspace(),

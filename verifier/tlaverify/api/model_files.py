@@ -67,7 +67,7 @@ def _save(file: Path, output: Output, receipt: _Receipt, writable: Sequence[Path
     own = 0 if old is None else receipt.count_own_bytes(old)
     is_all_own = old is None or own == len(old)
     if not (is_all_own or (output.appends and own) or _is_below(file, writable)):
-        folder = shown_path(str(file.parent))
+        folder = shown_path(file.parent)
         return f"it has text that is not from this model; to allow the change, add --writable {folder}"
     file.parent.mkdir(parents=True, exist_ok=True)
     with file.open("ab" if output.appends else "wb") as stream:

@@ -56,7 +56,7 @@ class CheckSelection(Struct, frozen=True):
         kind = "no proof" if self.only == "proofs" else "no TLC model"
         messages = [f"{text!r} selects {kind}" for text in self.unmatched]
         has_errors = any(d.severity == "error" for d in project.diagnostics)
-        has_proofs = any(theorem.ids for module in project.modules for theorem in module.theorems)
+        has_proofs = any(theorem.ids for theorem in project.theorems)
         if not (messages or has_errors or has_proofs):
             if self.keywords:
                 messages = [f"no theorem or step matches -k {self.keywords!r}"]

@@ -41,7 +41,7 @@ def _property_hint(module: SelectedModule, info: ModuleInfo) -> str:
     from tlaverify.kernel.mentions import symbols_in
     from tlaverify.models.systems.read import read_system
 
-    path = shown_path(str(module.path))
+    path = shown_path(module.path)
     try:
         model = find_model(Workspace(), module.path, module.roots)
     except DiagnosticError:
@@ -76,7 +76,7 @@ def infer_hints(modules: Sequence[SelectedModule], broken: Sequence[str]) -> lis
         names = (invariant_to_infer(info, t) for t in theorems if info is not None and t is not None)
         name = next((n for n in names if n), "")
         if name:
-            out.append(f"hint: {infer_lemmas(shown_path(str(module.path)), name)}")
+            out.append(f"hint: {infer_lemmas(shown_path(module.path), name)}")
     return out
 
 

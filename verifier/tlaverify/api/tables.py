@@ -40,7 +40,7 @@ def answer_table(record: InductiveRecord, job: Job) -> InductiveResult:
     from tlaverify.api.induction import inductive
 
     result = inductive(
-        shown_path(str(record.module)),
+        shown_path(record.module),
         record.invariants,
         specification=record.specification,
         assume=record.assumed,
@@ -56,7 +56,7 @@ def answer_table(record: InductiveRecord, job: Job) -> InductiveResult:
 
 
 def name_table(record: InductiveRecord) -> str:
-    return f"the inductive check `{record.title}` of {shown_path(str(record.module))}"
+    return f"the inductive check `{record.title}` of {shown_path(record.module)}"
 
 
 def describe_failure(record: InductiveRecord, result: InductiveResult) -> Diagnostic:
@@ -74,7 +74,7 @@ def report_table(record: InductiveRecord, result: InductiveResult) -> ModelRepor
     """The answer in the form of a model with one check, which all reports can show."""
     from tlaverify.report.inductive.words import summary
 
-    title, table, code = f"{shown_path(str(record.module))} [[inductive]]", result.table, result.exit_code
+    title, table, code = f"{shown_path(record.module)} [[inductive]]", result.table, result.exit_code
     failures = () if code is Exit.PROVED else (describe_failure(record, result),)
     if table is None:
         lines = (f"{title}: {record.title} is not checked",)

@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 from itertools import accumulate
 from pathlib import Path
 
-from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.files import shown_place
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.sequent import Place
 
@@ -48,7 +48,7 @@ def render_diagnostic(
     previous = None
     for number, annotation in enumerate(diagnostic.annotations):
         place = annotation.place
-        where = f"{shown_path(place.path)}:{place.line}:{place.column}"
+        where = f"{shown_place(place)}:{place.column}"
         if previous != (place.path, place.line, place.column):
             out.append(f"  {paint_text('-->' if number == 0 else ':::', '1;34', colour)} {where}")
         out.extend(

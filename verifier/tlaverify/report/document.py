@@ -11,7 +11,7 @@ from typing import Annotated, Any, Final, Literal
 from msgspec import Struct
 
 from tlaverify.check.session.exits import Exit
-from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.files import shown_place
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.report.serialise import OPTIONAL, JsonObject, serialise
 
@@ -139,7 +139,7 @@ def _remedies(error: Diagnostic) -> tuple[str, ...]:
     """The error's hints; without any, a request to correct it."""
     if error.hints or error.code == "interrupted":
         return error.hints
-    places = (f" at {shown_path(a.place.path)}:{a.place.line}" for a in error.annotations)
+    places = (f" at {shown_place(a.place)}" for a in error.annotations)
     return (f"correct the error{next(places, '')}: {error.message}",)
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from tlaverify.check.audit.citations import LINK
 from tlaverify.check.session.advice.explanation import Explanation
-from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.files import shown_place
 from tlaverify.check.session.outcome.results import Run
 from tlaverify.check.session.outcome.transcribe import checked_theorem
 from tlaverify.check.session.suggestions import find_smaller_steps
@@ -21,13 +21,13 @@ def proved_line(obligation: Obligation) -> str:
     if obligation.kind != LINK:
         return f"{obligation.id}: proved"
     (proof,) = obligation.rests_on
-    where = f"{shown_path(proof.place.path)}:{proof.place.line}"
+    where = shown_place(proof.place)
     return f"{obligation.id}: its proof is that of {proof.fact} ({where})"
 
 
 def heading(obligation: Obligation) -> list[str]:
     place = obligation.place
-    return [f"{obligation.id}: not proved", f"  --> {shown_path(place.path)}:{place.line}:{place.column}", ""]
+    return [f"{obligation.id}: not proved", f"  --> {shown_place(place)}:{place.column}", ""]
 
 
 def found_lines(one: Explanation, width: int) -> list[str]:

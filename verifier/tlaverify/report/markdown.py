@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from textwrap import indent
 
-from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.files import shown_place
 from tlaverify.check.session.outcome.transcript import CheckedModule, CheckedTheorem, Transcript
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.words import plural
@@ -58,7 +58,7 @@ def _item(diagnostic: Diagnostic) -> str:
     where = ""
     if diagnostic.annotations:
         first = diagnostic.annotations[0]
-        where = f" at {_code(f'{shown_path(first.place.path)}:{first.place.line}')}"
+        where = f" at {_code(shown_place(first.place))}"
         where += f" ({_code(first.label)})" if first.label else ""
     notes = (*diagnostic.notes, *diagnostic.hints)
     rest = "; ".join(_escape(text) for text in notes if "\n" not in text)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
-from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.files import shown_path, shown_place
 from tlaverify.check.session.outcome.results import rank
 from tlaverify.check.session.outcome.transcript import (
     CheckedModule,
@@ -63,10 +63,10 @@ def _failure_lines(theorem: CheckedTheorem) -> Iterator[Line]:
             if rank(obligation.verdict) > rank(before.verdict):
                 worst[obligation.step] = obligation
     for one in worst.values():
-        place = f"{shown_path(one.place.path)}:{one.place.line}"
+        place = shown_place(one.place)
         why = one.failing or (" ".join(one.reason.split()) if one.verdict == "error" else "")
         yield Line(one.verdict, 0, f"{place}  {why or one.where}", one.where if why else "")
     if (found := conditional_diagnostic(theorem)) is not None:
         head = theorem.root.head
-        place = f"{shown_path(head.path)}:{head.line}"
+        place = shown_place(head)
         yield Line("conditional", 0, f"{place}  {found.message}", next(iter(found.hints), ""))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from itertools import groupby
 
-from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.files import shown_place
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Kind, Symbol
 from tlaverify.language.semantics.one_line import declared
@@ -23,7 +23,7 @@ def sequent_lines(obligation: Obligation) -> Iterator[str]:
     be copied into an ASSUME/PROVE that states the obligation.
     """
     place = obligation.place
-    yield f"\\* {obligation.id}  ({shown_path(place.path)}:{place.line}:{place.column})"
+    yield f"\\* {obligation.id}  ({shown_place(place)}:{place.column})"
     if obligation.refused:
         yield f"\\* {obligation.refused}"
         return

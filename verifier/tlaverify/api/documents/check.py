@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from tlaverify.api.checking import CheckResult
-from tlaverify.api.documents.project import transcribe_check
 from tlaverify.check.session.internal import version
 from tlaverify.check.session.outcome.transcript import Circumstances
 from tlaverify.report.document import Document
@@ -14,7 +13,7 @@ from tlaverify.report.json_report import OpenStepJson, RunJson, run_document
 
 def check_document(result: CheckResult, with_proved: bool = True) -> Document:
     """For ``with_proved`` see ``run_document``."""
-    transcript = transcribe_check(result, Circumstances(version(), exit=result.exit_code), {})
+    transcript = result.transcribe(Circumstances(version(), exit=result.exit_code), {})
     obligations = {o.id: o for o in result.project.obligations}
     return run_document(transcript, lambda: obligations, with_proved)
 

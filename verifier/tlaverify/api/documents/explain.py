@@ -7,12 +7,11 @@ from typing import Literal
 
 from msgspec import Struct
 
-from tlaverify.api.documents.project import goals, list_unanswered
 from tlaverify.api.explaining import ExplainResult
 from tlaverify.check.audit.citations import LINK
 from tlaverify.check.session.advice.explanation import Explanation
 from tlaverify.check.session.exits import Exit, exit_for
-from tlaverify.check.session.outcome.transcribe import checked
+from tlaverify.check.session.outcome.transcribe import checked, goals
 from tlaverify.check.session.suggestions import find_proof
 from tlaverify.explain.claim import ClaimSearch
 from tlaverify.explain.render.json_object import counterexample_object
@@ -20,7 +19,7 @@ from tlaverify.explain.render.json_types import CounterexampleObject
 from tlaverify.explain.render.text import WIDTH
 from tlaverify.explain.render.trace_text import PrintedTrace, print_trace
 from tlaverify.kernel.verdict import Error, Omitted, Proved, Refuted, word
-from tlaverify.report.document import Document, next_steps
+from tlaverify.report.document import INTERRUPTED, Document, next_steps
 from tlaverify.report.explanations import advice_lines, found_lines
 from tlaverify.report.json_report import OpenStepJson, VerdictWord, describe_open_step
 from tlaverify.solvers.schedule.result import Parts
@@ -88,7 +87,7 @@ def explain_document(found: ExplainResult) -> Document:
     settled = {r.id for r in found.results if isinstance(r.verdict, Proved | Omitted | Error)}
     answered = settled | {e.obligation.id for e in found.explanations}
     results, goal = {r.id: r for r in found.results if r.id in answered}, goals(project.modules)
-    selected = ((t.outline, o) for m in project.modules for t in m.theorems for o in t.obligations)
+    selected = ((t.outline, o) for t in project.theorems for o in t.obligations)
     body = ExplainJson(
         verdicts={name: word(result.verdict) for name, result in results.items()},
         open_steps=[
@@ -102,7 +101,7 @@ def explain_document(found: ExplainResult) -> Document:
     )
     left = [o.id for o in project.obligations if o.id not in answered]
     if found.interrupted and not left:  # their contexts and the theorems that they cite come last
-        left = [t.outline.id for m in project.modules for t in m.theorems]
+        left = [t.outline.id for t in project.theorems]
     errors = ((r.id, r.verdict.reason) for r in found.results if isinstance(r.verdict, Error))
     return Document(
         schema="explain",
@@ -110,7 +109,7 @@ def explain_document(found: ExplainResult) -> Document:
         body=body,
         diagnostics=(*project.diagnostics, *found.conditions),
         next=next_steps(_hints(found)),
-        not_checked=(*list_unanswered(project, left), *errors),
+        not_checked=(*project.unread, *((name, INTERRUPTED) for name in left), *errors),
     )
 
 

@@ -98,7 +98,7 @@ def update_document(
     work: GateRun, transcript: Transcript, files: Sequence[LedgerFile], refusals: Sequence[Diagnostic]
 ) -> Document:
     document = _gate_document("ledger-update", work, transcript, refusals)
-    written = [FileJson(shown_path(str(file.path)), file.action) for file in files]
+    written = [FileJson(shown_path(file.path), file.action) for file in files]
     return replace(document, body=UpdateJson(document.body, written, refusals))
 
 
@@ -111,9 +111,9 @@ def _gate_document(
     checks = {m.name: m.ledger.checks for m in models.recorded.values()}
     for module, ledger in models.inductive.recorded.items():
         lines = (CheckLine(line.check, line.statement, line.strength) for line in ledger.checks)
-        checks[f"{shown_path(str(module))} (inductive)"] = tuple(lines)
+        checks[f"{shown_path(module)} (inductive)"] = tuple(lines)
     left = [
-        (shown_path(str(real)), models.unreadable[real].message if real in models.unreadable else INTERRUPTED)
+        (shown_path(real), models.unreadable[real].message if real in models.unreadable else INTERRUPTED)
         for real in models.files
         if real not in models.recorded
     ]

@@ -9,7 +9,6 @@ from typing import Literal
 
 from msgspec import Struct
 
-from tlaverify.api.documents.project import list_unread
 from tlaverify.check.session.exits import exit_for
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.outcome.results import list_enclosing
@@ -67,7 +66,7 @@ class ListJson:
 
 
 def list_document(project: Project) -> Document:
-    theorems = [theorem for module in project.modules for theorem in module.theorems]
+    theorems = project.theorems
     steps = sum(len(count_obligations(theorem)) - 1 for theorem in theorems)
     body = ListJson(
         selected="partial" if project.partial else "all",
@@ -75,7 +74,7 @@ def list_document(project: Project) -> Document:
         modules=[_describe_module(module) for module in project.modules],
     )
     code = exit_for(project, nothing=not project.obligations)
-    return Document("list", code, body, project.diagnostics, not_checked=list_unread(project))
+    return Document("list", code, body, project.diagnostics, not_checked=project.unread)
 
 
 def count_obligations(theorem: SelectedTheorem) -> Counter[str]:
@@ -85,7 +84,7 @@ def count_obligations(theorem: SelectedTheorem) -> Counter[str]:
 
 def _describe_module(module: SelectedModule) -> ListedModule:
     theorems = [_describe_theorem(theorem) for theorem in module.theorems]
-    return ListedModule(module.name, shown_path(str(module.path)), module.info is not None, theorems)
+    return ListedModule(module.name, shown_path(module.path), module.info is not None, theorems)
 
 
 def _describe_theorem(theorem: SelectedTheorem) -> ListedTheorem:

@@ -8,7 +8,6 @@ from typing import Final
 
 from msgspec import Struct
 
-from tlaverify.api.documents.project import list_unread
 from tlaverify.api.proving import FoundProof, ProveResult
 from tlaverify.check.session.exits import Exit, exit_for
 from tlaverify.explain.render.json_types import CounterexampleObject
@@ -67,7 +66,7 @@ def prove_document(result: ProveResult) -> Document:
         body=ProveJson([_describe_proof(proof) for proof in result.proofs]),
         diagnostics=(*result.diagnostics, *(d for proof in result.proofs for d in proof.diagnostics)),
         next=tuple(step for proof in result.proofs for step in _next(proof)),
-        not_checked=(*list_unread(result.project), *((step, why) for step in result.unsought)),
+        not_checked=(*result.project.unread, *((step, why) for step in result.unsought)),
     )
 
 

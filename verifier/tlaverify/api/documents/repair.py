@@ -7,9 +7,9 @@ from collections.abc import Iterator, Sequence
 
 from msgspec import Struct
 
-from tlaverify.api.documents.project import diff_lines
 from tlaverify.check.session.exits import Exit, first_of
 from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.module_files import diff_lines
 from tlaverify.check.session.outcome.transcribe import checked
 from tlaverify.explain.render.trace_text import PrintedTrace, print_trace
 from tlaverify.language.semantics.printing import show
@@ -51,7 +51,7 @@ def repair_document(results: Sequence[ModuleRepair], written: Sequence[ModuleRep
     code = first_of(map(repair_exit, results)) if results else Exit.NOTHING
     saved = {result.path for result in written}
     left = (
-        (shown_path(str(r.path)), INTERRUPTED if r.interrupted else "the module has errors")
+        (shown_path(r.path), INTERRUPTED if r.interrupted else "the module has errors")
         for r in results
         if r.interrupted or (r.run is None and not r.violations)
     )
@@ -83,7 +83,7 @@ def _next(result: ModuleRepair, written: bool) -> Iterator[Suggestion]:
     for violation in result.violations:
         yield Suggestion(f"{violation.check.name} is false: the specification needs a fix, not the proof")
     if result.after != result.before and not written:
-        command = shlex.join(["verify", "repair", shown_path(str(result.path)), "--write"])
+        command = shlex.join(["verify", "repair", shown_path(result.path), "--write"])
         yield Suggestion(f"{command} makes these changes", command)
     for step in _open(result):
         command = shlex.join(["verify", "explain", step])
@@ -103,7 +103,7 @@ def _describe_repair(result: ModuleRepair, written: bool) -> RepairJson:
         return show(stated[name].goal, names=stated[name].names) if name in stated else ""
 
     return RepairJson(
-        path=shown_path(str(result.path)),
+        path=shown_path(result.path),
         proved=result.proved,
         changes=result.changes,
         diff="\n".join(diff_lines(result.path, result.before, result.after)),

@@ -6,7 +6,6 @@ from collections.abc import Iterator, Sequence
 
 from msgspec import Struct
 
-from tlaverify.api.documents.project import list_unread
 from tlaverify.check.session.exits import exit_for
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.selection.project import Project
@@ -41,7 +40,7 @@ def show_document(project: Project, smt2: bool = False, encodings: Sequence[str]
     """The selected obligations as TLA+; with ``smt2``, their ``text`` is that of ``script_lines``."""
     body = ShowJson([_describe_obligation(o, smt2, encodings) for o in project.obligations])
     code = exit_for(project, nothing=not project.obligations)
-    return Document("show", code, body, project.diagnostics, not_checked=list_unread(project))
+    return Document("show", code, body, project.diagnostics, not_checked=project.unread)
 
 
 def script_lines(obligation: Obligation, encodings: Sequence[str]) -> Iterator[str]:

@@ -8,9 +8,9 @@ from typing import Annotated, Literal
 from msgspec import Struct
 
 from tlaverify.api.documents.check import check_document, open_steps
-from tlaverify.api.documents.project import diff_lines, list_unread
 from tlaverify.api.trying import NOT_CHECKED, TriedProof, TryResult
 from tlaverify.check.session.exits import exit_for
+from tlaverify.check.session.module_files import diff_lines
 from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.structs import replace
@@ -57,7 +57,7 @@ def try_document(result: TryResult) -> Document:
         body=body,
         diagnostics=project.diagnostics,
         next=tuple(steps),
-        not_checked=(*list_unread(project), *left),
+        not_checked=(*project.unread, *left),
     )
 
 

@@ -45,13 +45,13 @@ def find_changes(work: GateRun) -> list[Change]:
     """All differences from the ledgers; those that make the check fail come first."""
     out: list[Change] = []
     for file, problem in (work.damaged | work.models.damaged | work.models.inductive.damaged).items():
-        message, place = f"the ledger {shown_path(str(file))} {problem}", Place(str(file), 1, 1, 1, 1)
+        message, place = f"the ledger {shown_path(file)} {problem}", Place(str(file), 1, 1, 1, 1)
         out.append(Change("ledger", file.stem, message, (), place, hints=(problem.hint,)))
     out += work.models.changes()
     if not work.ledger_count:
         out = [c for c in out if c.code != "ledger-model"]
         nothing = () if work.project.unreadable or work.models else without_theorems(work.project.modules)
-        shown, hints = shown_path(str(work.folder)), tuple(nothing) or (write_ledgers(),)
+        shown, hints = shown_path(work.folder), tuple(nothing) or (write_ledgers(),)
         out.append(Change("ledger", shown, f"there is no ledger in {shown}", hints=hints))
     found = list(new_ledgers(work))
     out += _compare_modules(work, found)
@@ -111,9 +111,9 @@ def _compare_modules(work: GateRun, found: Sequence[Recorded]) -> list[Change]:
 
 
 def _describe_missing(one: Listed, diagnostics: Sequence[Diagnostic]) -> Change:
-    path, how = shown_path(str(one.module)), "cannot be read" if one.module.exists() else "is gone"
+    path, how = shown_path(one.module), "cannot be read" if one.module.exists() else "is gone"
     message = f"module {one.ledger.module} {how}: {path}"
-    notes = (f"{shown_path(str(one.file))} lists {plural(len(one.ledger.theorems), 'theorem')} of it",)
+    notes = (f"{shown_path(one.file)} lists {plural(len(one.ledger.theorems), 'theorem')} of it",)
     name_errors = (d for d in diagnostics if d.code in ("unknown-identifier", "redefinition"))
     places = [a.place for d in name_errors for a in d.annotations[:1]]
     place = next((p for p in places if Path(p.path).resolve() == one.module), None)
@@ -224,4 +224,4 @@ def find_false_lemmas(work: GateRun, found: Sequence[Change], settled: Sequence[
 def repair_commands(work: GateRun) -> dict[str, str]:
     """The command that repairs each module, by its name.  Of several with one name, a broken one counts."""
     modules = sorted(work.run.modules, key=lambda m: any(t.verdict != "proved" for t in m.theorems))
-    return {module.name: repair_proofs(shown_path(str(module.path))) for module in modules}
+    return {module.name: repair_proofs(shown_path(module.path)) for module in modules}

@@ -53,7 +53,7 @@ class InductiveSelection(Struct):
         for module in dict.fromkeys((*self.listed, *self.recorded)):
             old = self.listed[module][1].checks if module in self.listed else ()
             new = self.recorded[module].checks if module in self.recorded else ()
-            yield from compare_inductive(shown_path(str(module)), old, new)
+            yield from compare_inductive(shown_path(module), old, new)
 
     def summary(self) -> list[str]:
         words = {"holds": "for fixed constants", "bounded": "within bounds"}

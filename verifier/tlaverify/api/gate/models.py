@@ -85,13 +85,13 @@ class ModelSelection(Struct):
     def changes(self) -> Iterator[Change]:
         yield from self.inductive.changes()
         for real, problem in self.unreadable.items():
-            name, place = shown_path(str(real)), next((a.place for a in problem.annotations), None)
+            name, place = shown_path(real), next((a.place for a in problem.annotations), None)
             message, hints = f"the model {name} cannot be read", (*problem.hints, SKIP)
             yield Change("ledger-missing", name, message, (problem.message,), place, hints=hints)
         for real, now in self.recorded.items():
             yield from compare_models(self.listed[real][1] if real in self.listed else None, now)
         for file, old in self.gone:
-            name = shown_path(str(file.parent.parent / old.path))
+            name = shown_path(file.parent.parent / old.path)
             notes = (f"its checks were: {', '.join(c.check for c in old.checks)}",)
             yield Change("ledger-model", name, f"the model {name} is gone", notes, hints=(ACCEPT,))
 

@@ -140,7 +140,7 @@ def _module_paths(
         return _all_paths(listed, folders)
     selected = [str(module_for(Path(t))) if t.endswith(".cfg") else t for t in texts]
     covering = (one.module for one in listed if one.ledger.module in models.provers)
-    return [*selected, *(shown_path(str(file)) for file in covering if file.is_file())]
+    return [*selected, *(shown_path(file) for file in covering if file.is_file())]
 
 
 def _is_selected(module: Path, texts: Sequence[str], folders: Folders) -> bool:

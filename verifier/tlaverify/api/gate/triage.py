@@ -141,7 +141,7 @@ def _diagnose(
     """By the paths of the modules with broken theorems: the diagnoses, and the ids of false theorems."""
     from tlaverify.api import diagnosis as table  # a green run needs none of it
 
-    outlines = [t.outline for m in project.modules for t in m.theorems]
+    outlines = [t.outline for t in project.theorems]
     proved = {t.name for t in outlines} - {t.name for t in outlines if t.id in doubtful}
     diagnoses: dict[Path, Diagnosis] = {}
     false: dict[Path, str] = {}

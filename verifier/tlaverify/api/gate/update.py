@@ -123,7 +123,7 @@ def write_ledgers(plan: UpdatePlan, hints: Hints | None = None) -> Iterator[Ledg
     ledgers = [now.ledger for now in new_ledgers(work) if now.ledger.path not in with_errors]
     for path in (ledger_file(work.folder, ledger.module, ledger.path) for ledger in ledgers):
         if (problem := work.damaged.get(path)) is not None and problem.newer:
-            raise UsageProblem(f"{shown_path(str(path))} {problem}", problem.hint)
+            raise UsageProblem(f"{shown_path(path)} {problem}", problem.hint)
     try:
         written = set()
         for ledger in ledgers:

@@ -42,7 +42,7 @@ class RecordedModel(Struct, frozen=True):
 
     @property
     def name(self) -> str:
-        return shown_path(str(self.model.file))
+        return shown_path(self.model.file)
 
 
 def record_model(model: ConfiguredModel, outcomes: Sequence[CheckOutcome], folder: Path) -> RecordedModel:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 from pathlib import Path
 
+from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.files import named_path
 
 
@@ -40,9 +41,14 @@ def write_new(file: Path, text: str) -> bool:
     return True
 
 
-def shown_path(path: str) -> str:
+def shown_path(path: str | Path) -> str:
     """``path`` relative to the working directory, if it is inside."""
     try:
         return named_path(Path(path)).relative_to(Path.cwd().resolve()).as_posix()
     except (ValueError, OSError, RuntimeError):  # a symbolic link that points to itself raises RuntimeError
-        return path
+        return str(path)
+
+
+def shown_place(place: Place) -> str:
+    """``specs/Lock.tla:12``."""
+    return f"{shown_path(place.path)}:{place.line}"

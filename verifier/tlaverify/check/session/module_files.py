@@ -6,11 +6,11 @@ import hashlib
 import os
 import re
 from collections.abc import Iterator
-from difflib import SequenceMatcher
+from difflib import SequenceMatcher, unified_diff
 from pathlib import Path
 from typing import Final
 
-from tlaverify.check.session.files import write_atomically
+from tlaverify.check.session.files import shown_path, write_atomically
 from tlaverify.check.session.usage import UsageProblem, writing
 
 _MODULE_NAME: Final = re.compile(r"[A-Za-z0-9_]*[A-Za-z][A-Za-z0-9_]*\Z")
@@ -108,3 +108,9 @@ def check_module_name(path: Path | None, flag: str) -> None:
         raise UsageProblem(
             f"{flag} {path}: this is not a valid name for a .tla file", "name it Counterexample.tla"
         )
+
+
+def diff_lines(path: Path, before: str, after: str) -> Iterator[str]:
+    """The unified diff between two texts of a module."""
+    name, old, new = shown_path(path), before.split("\n"), after.split("\n")
+    return unified_diff(old, new, f"a/{name}", f"b/{name}", n=2, lineterm="")

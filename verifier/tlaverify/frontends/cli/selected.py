@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from tlaverify.api.documents.project import selected_ids
 from tlaverify.api.settings import Settings
 from tlaverify.check.session.selection.cited import add_cited
 from tlaverify.check.session.selection.project import Project, open_project
@@ -34,6 +33,6 @@ def open_selected(
     project = open_project(selectors, settings.folders, flags.keywords)
     if with_cited:
         project = add_cited(project)
-    asked_for(selected_ids(project))
+    asked_for(project.asked)
     console.diagnostics(project.diagnostics)
     return settings, console, project

@@ -99,7 +99,7 @@ def _answer(call: ToolCall, job: api.Job) -> Document:
     text = given.pop("text")
     module = path if text is None else api.ModuleText(path, text)
     tops = (top for top in folder.paths or (folder.path,) if top.is_dir() and is_below(path, [top.resolve()]))
-    roots = [Path(shown_path(str(root))) for root in (*folder.roots, *tops)]
+    roots = [Path(shown_path(root)) for root in (*folder.roots, *tops)]
     options = api.Options(jobs=call.jobs, budget=folder.budget, seed=folder.seed)
     return _TOOLS[call.schema](module, replace(job, options=options, roots=roots), folder, **given)
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.files import shown_path, shown_place
 from tlaverify.check.session.outcome.results import VERDICTS, rank
 from tlaverify.check.session.outcome.transcript import CheckedModule, CheckedObligation, Transcript
 from tlaverify.kernel.diagnostic import Diagnostic
@@ -157,7 +157,7 @@ def _diagnostic(diagnostic: Diagnostic, lines: Lines) -> Html:
 
 def _failing(obligation: CheckedObligation, anchor: str, line: str) -> Html:
     """An entry with links to the counterexample or obligation and to its line in the text."""
-    place = f"{shown_path(obligation.place.path)}:{obligation.place.line}"
+    place = shown_place(obligation.place)
     goal = " ".join(obligation.goal.split())
     return tag(
         "li",

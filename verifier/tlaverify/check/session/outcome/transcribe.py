@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any, Final, Protocol, runtime_checkable
 
@@ -17,6 +17,7 @@ from tlaverify.check.session.outcome.transcript import (
     SourceDigest,
     Transcript,
 )
+from tlaverify.check.session.selection.project import SelectedModule
 from tlaverify.kernel.verdict import Error, Omitted, Proved, Refuted, Unknown, Verdict, text_digest, word
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.solvers.schedule.result import Result
@@ -191,3 +192,18 @@ def step_title(step: StepOutline, depth: int) -> str:
     if not depth:
         return f"{step.keyword} {step.name}"
     return step.name if step.keyword in ("", "QED") else f"{step.name} {step.keyword}"
+
+
+def goals(modules: Sequence[SelectedModule]) -> Goal:
+    """A function that prints the goal of an obligation, given its id."""
+    by_id = {o.id: o for m in modules for t in m.theorems for o in t.obligations}
+    printed = {name: text for m in modules if m.record is not None for name, text in m.record.goals.items()}
+
+    def goal(name: str) -> str:
+        if name not in by_id:
+            return printed.get(name, "")
+        from tlaverify.language.semantics.printing import show
+
+        return show(by_id[name].goal, names=by_id[name].names)
+
+    return goal

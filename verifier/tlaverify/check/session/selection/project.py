@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Final
 
 from msgspec import Struct, field
 
+from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.internal import internal_error
 from tlaverify.check.session.modules.translations import judge_staleness
 from tlaverify.check.session.selection.find_modules import (
@@ -193,7 +194,22 @@ class Project(Struct, frozen=True):
 
     @property
     def obligations(self) -> list[Obligation]:
-        return [o for m in self.modules for t in m.theorems for o in t.obligations]
+        return [o for t in self.theorems for o in t.obligations]
+
+    @property
+    def theorems(self) -> list[SelectedTheorem]:
+        return [theorem for module in self.modules for theorem in module.theorems]
+
+    @property
+    def unread(self) -> tuple[tuple[str, str], ...]:
+        """The selected things that have no obligations, each with the reason."""
+        files = ((shown_path(m.path), "the module cannot be read") for m in self.modules if not m.readable)
+        return (*files, *((text, "the selector matches nothing") for text in self.unmatched))
+
+    @property
+    def asked(self) -> list[str]:
+        """The ids of the selected obligations, after the things that have none."""
+        return [*(name for name, _ in self.unread), *(name for t in self.theorems for name in t.ids)]
 
     @property
     def unreadable(self) -> bool:

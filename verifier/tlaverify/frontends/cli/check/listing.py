@@ -35,7 +35,7 @@ def _lines(project: Project) -> Iterator[str]:
     for module in project.modules:
         if not module.theorems:
             continue
-        yield f"{module.name}  {shown_path(str(module.path))}"
+        yield f"{module.name}  {shown_path(module.path)}"
         for theorem in module.theorems:
             counts = count_obligations(theorem)
             for step, depth in _walk(theorem.outline, 0):

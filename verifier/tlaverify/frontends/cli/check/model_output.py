@@ -26,7 +26,7 @@ def write_files(result: ExploredModel, flags: RunFlags, ledgers: Path, console: 
             message = f"{file} is not written: {problem}"
             console.diagnostics([Diagnostic("output", message, severity="warning")])
         else:
-            console.text(f"the model has written {shown_path(str(file))}")
+            console.text(f"the model has written {shown_path(file)}")
     if flags.itf is not None:
         findings = [outcome.finding for outcome in result.outcomes]
         traces = [f.violation.trace for f in findings if f.violation]

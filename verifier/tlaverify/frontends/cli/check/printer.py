@@ -7,13 +7,12 @@ from contextlib import AbstractContextManager
 from typing import TYPE_CHECKING
 
 from tlaverify.api.check_observer import CheckObserver
-from tlaverify.api.documents.project import goals, selected_ids
 from tlaverify.api.settings import Settings
 from tlaverify.check.audit.dependencies import DependencyGraph
 from tlaverify.check.session import run as session
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.outcome.results import ModuleRun, TheoremRun
-from tlaverify.check.session.outcome.transcribe import checked, checked_theorem
+from tlaverify.check.session.outcome.transcribe import checked, checked_theorem, goals
 from tlaverify.check.session.selection.cited import in_citation_order
 from tlaverify.check.session.selection.project import Project, SelectedModule
 from tlaverify.frontends.cli.flags import RunFlags
@@ -99,9 +98,9 @@ class CheckPrinter(ConsoleObserver, CheckObserver):
 
     def on_read(self, project: Project) -> None:
         self._folded = should_fold(project.modules)
-        self._has_results = any(theorem.ids for module in project.modules for theorem in module.theorems)
+        self._has_results = any(theorem.ids for theorem in project.theorems)
         self._console.diagnostics(project.diagnostics)
-        asked_for(selected_ids(project))
+        asked_for(project.asked)
 
     def on_status(self, line: str) -> None:
         self._console.activity(line)

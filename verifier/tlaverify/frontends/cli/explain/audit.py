@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from tlaverify.check.session.exits import Exit, exit_code, first_of
+from tlaverify.check.session.files import shown_place
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.flags import ProofFlags, option
 from tlaverify.frontends.cli.output.reply import asked_for, reply
@@ -36,7 +37,6 @@ def verify_audit(selectors: Sequence[str], flags: AuditFlags) -> int:
     """Show what theorems depend on: assumptions, open proofs, trusted facts, solvers."""
     from tlaverify.api.checking import cached_workers, check_project
     from tlaverify.api.documents.audit import audit_document, denials
-    from tlaverify.api.documents.project import selected_ids
     from tlaverify.check.session.selection.cited import add_cited
     from tlaverify.check.session.selection.project import open_project
     from tlaverify.frontends.cli.check.printer import ConsoleObserver
@@ -52,7 +52,7 @@ def verify_audit(selectors: Sequence[str], flags: AuditFlags) -> int:
     console.diagnostics(project.diagnostics)
     options = settings.make_options(parts=True)
     caches = settings.open_caches(options, console.diagnostics)
-    asked_for(selected_ids(project))
+    asked_for(project.asked)
     observer = ConsoleObserver(settings, console, should_fold(project.modules))
     with cached_workers(options, caches) as pool:
         result = check_project(
@@ -104,8 +104,7 @@ def _lines(one: TheoremRun) -> Iterator[str]:
 
 
 def _where(dependency: Dependency) -> str:
-    from tlaverify.check.session.files import shown_path
 
     if dependency.place is None or dependency.kind in ("ptl", "trusted-library"):
         return ""
-    return f"  {shown_path(dependency.place.path)}:{dependency.place.line}"
+    return f"  {shown_place(dependency.place)}"

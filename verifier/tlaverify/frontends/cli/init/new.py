@@ -32,7 +32,7 @@ def command(
     if not written:
         raise UsageProblem(f"{file} already exists", "choose another name")
     console = make_console(json)
-    shown = shown_path(str(file))
+    shown = shown_path(file)
     console.text(f"wrote {shown}, a small system with a mistake")
     infer = f"verify infer {shlex.quote(shown)} --property SoldOnce"
     console.text(f"next: {infer}")

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.session.exits import Exit
+from tlaverify.check.session.files import shown_place
 from tlaverify.frontends.cli.ledger.flags import CheckFlags, LedgerFlags, gate_settings
 from tlaverify.frontends.cli.output.reply import reply
 from tlaverify.frontends.cli.signals import final_exit, reporting
@@ -114,10 +115,9 @@ def _is_harmless(comparison: Comparison) -> bool:
 
 def _brief_lines(unknown_names: Sequence[Diagnostic], failures: Sequence[Diagnostic]) -> Iterator[str]:
     """One line for each of the first failures, and the beginning of the first one's explanation."""
-    from tlaverify.check.session.files import shown_path
 
     def headline(problem: Diagnostic) -> str:
-        places = (f"{shown_path(a.place.path)}:{a.place.line}: " for a in problem.annotations)
+        places = (f"{shown_place(a.place)}: " for a in problem.annotations)
         return next(places, "") + problem.message
 
     yield from map(headline, unknown_names[:1])

@@ -8,7 +8,6 @@ from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
 
 from tlaverify.api.check_observer import GateObserver
-from tlaverify.api.documents.project import selected_ids
 from tlaverify.api.settings import Settings
 from tlaverify.check.session.selection.project import Project, SelectedModule
 from tlaverify.frontends.cli.check.printer import ConsoleObserver
@@ -40,7 +39,7 @@ class BriefGateObserver(GateObserver):
         self._console.progress("checking the other modules; the report follows")
 
     def on_proving(self, project: Project) -> None:
-        asked_for(selected_ids(project))
+        asked_for(project.asked)
 
     def warn(self, diagnostics: Iterable[Diagnostic]) -> None:
         self._console.diagnostics(diagnostics)

@@ -76,9 +76,9 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     try:
         files.extend(write_ledgers(plan, hints))
     finally:
-        lines = [_FILE_LINES[f.action].format(path=shown_path(str(f.path)), note=f.note) for f in files]
+        lines = [_FILE_LINES[f.action].format(path=shown_path(f.path), note=f.note) for f in files]
         brief = settings.quiet and len(lines) > 1 and plan.exit is Exit.PROVED
-        console.lines([f"updated {shown_path(str(work.folder))}"] if brief else lines)
+        console.lines([f"updated {shown_path(work.folder)}"] if brief else lines)
         update_reply()
     return plan.exit
 

@@ -10,7 +10,6 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from tlaverify.api.checking import CheckResult
-from tlaverify.api.documents.project import transcribe_check
 from tlaverify.api.settings import Settings
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.internal import version
@@ -21,7 +20,7 @@ from tlaverify.language.syntax.source import read_source
 
 
 def transcript_of(result: CheckResult, settings: Settings, code: Exit) -> Transcript:
-    return transcribe_check(result, circumstances(result.run.wall_s, settings, code), _texts(result.project))
+    return result.transcribe(circumstances(result.run.wall_s, settings, code), _texts(result.project))
 
 
 def circumstances(seconds: float, settings: Settings, code: Exit) -> Circumstances:

@@ -37,12 +37,11 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
     A step stays as it is if it is not proved, or proved from contradictory facts.
     """
     from tlaverify.api.documents.minimise import MinimiseJson, MinimiseSummary, describe_citations
-    from tlaverify.api.documents.project import list_unanswered
     from tlaverify.check.proofs.edit import ModuleEditor
     from tlaverify.check.session.prove import Prover
     from tlaverify.check.session.suggestions import explain_failure
     from tlaverify.frontends.cli.selected import open_selected
-    from tlaverify.report.document import Document, next_steps
+    from tlaverify.report.document import INTERRUPTED, Document, next_steps
     from tlaverify.search.proof_search.shorten import minimise_steps
 
     example = "a module, a theorem, a step or FILE:LINE"
@@ -96,18 +95,10 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
         hints = [explain_failure(name) for name in failed]
         if unused and not flags.write:
             hints.append(f"{shlex.join(['verify', 'minimise', *selectors])} --write makes these changes")
-        reply(
-            Document(
-                schema="minimise",
-                exit=code,
-                body=body,
-                diagnostics=(*project.diagnostics, *absurd.values()),
-                next=next_steps(hints),
-                not_checked=list_unanswered(
-                    project, (name for m in left for t in m.theorems for name in t.ids)
-                ),
-            )
-        )
+        unanswered = ((name, INTERRUPTED) for m in left for t in m.theorems for name in t.ids)
+        problems = (*project.diagnostics, *absurd.values())
+        not_checked = (*project.unread, *unanswered)
+        reply(Document("minimise", code, body, problems, next_steps(hints), not_checked=not_checked))
     return code
 
 

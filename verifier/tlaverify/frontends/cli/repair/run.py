@@ -8,7 +8,6 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from tlaverify.api.documents.project import diff_lines
 from tlaverify.api.documents.repair import repair_document, repair_exit
 from tlaverify.api.job import Job
 from tlaverify.api.repairing import has_counterexample
@@ -18,7 +17,7 @@ from tlaverify.check.ledger.files import definition_digests
 from tlaverify.check.ledger.violations import violation_diagnostic
 from tlaverify.check.session.exits import Exit, first_of
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.module_files import edited, replace_file
+from tlaverify.check.session.module_files import diff_lines, edited, replace_file
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.outcome.results import failing
 from tlaverify.check.session.outcome.transcribe import checked
@@ -58,7 +57,7 @@ def repair_paths(selectors: Sequence[str], flags: RepairFlags) -> int:
         [f.path for f in find_modules([], settings.folders).files] if settings.paths or not selectors else []
     )
     files = _proof_files(selectors, settings, every)
-    asked_for(shown_path(str(file.path)) for file in files)
+    asked_for(shown_path(file.path) for file in files)
     options = RepairOptions(
         dict(pair.split("=") for pair in flags.rename or ()),
         tuple(flags.assume or ()),
@@ -95,7 +94,7 @@ def repair_paths(selectors: Sequence[str], flags: RepairFlags) -> int:
             if write and result.after != result.before:
                 replace_file(result.path, before, edited(before, result.after))
                 written.append(result)
-                console.text(f"written to {shown_path(str(result.path))}")
+                console.text(f"written to {shown_path(result.path)}")
     finally:
         if console.machine:
             reply(repair_document(repairs, written))
@@ -151,9 +150,7 @@ def _print(result: ModuleRepair, console: Console, write: bool, shown: set[str])
             if violation.decision.contradictory:
                 console.diagnostics([contradiction(violation.check)])
     if result.changes:
-        console.lines(
-            [f"{shown_path(str(result.path))}:", *(f"  {c}" for c in dict.fromkeys(result.changes))]
-        )
+        console.lines([f"{shown_path(result.path)}:", *(f"  {c}" for c in dict.fromkeys(result.changes))])
     if not write and result.after != result.before:
         console.lines(["", *diff_lines(result.path, result.before, result.after), ""])
     for found in (list({d.message: d for d in reversed(result.errors)}.values()), _open_steps(result)):
@@ -172,7 +169,7 @@ def _summary(results: Sequence[ModuleRepair], write: bool, settings: Settings) -
     if not results:
         yield "nothing to repair: no module has a theorem"
     for result in results:
-        name = shown_path(str(result.path))
+        name = shown_path(result.path)
         theorems = () if result.run is None else result.run.theorems
         if result.interrupted:
             yield f"{name}: not repaired, because the run was interrupted"
