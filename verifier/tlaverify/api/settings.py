@@ -85,10 +85,10 @@ class Settings(Struct, frozen=True):
         return Folders(self.paths, self.roots)
 
     def make_options(self, parts: bool = False) -> Options:
-        """The options for the scheduler.  For ``parts`` see ``Options``; it is set if people read the results.
+        """The scheduler's options.  For ``parts`` see ``Options``; it is set if people read the results.
 
-        A second opinion (``--confirm``) and a check of the cache (``--recheck``) are on the whole queries, so no
-        hints are used then.
+        A second opinion (``--confirm``) and a check of the cache (``--recheck``) are on the whole queries, so
+        no hints are used then.
 
         Raises UsageProblem for a solver, an encoding or a portfolio that cannot be used.
         """

@@ -128,7 +128,7 @@ def run_gate(
     readable = {m.path.resolve() for m in project.modules if m.info is not None}
     missing = [one for one in listed if one.module not in readable]
     return GateRun(
-        settings.ledger_folder, listed, project, run, missing, models=models, job=job, triage=known
+        folder, listed, damaged, project, run, missing=missing, models=models, job=job, triage=known
     )
 
 
