@@ -25,11 +25,11 @@ from tlaverify.frontends.lsp.actions import (
 from tlaverify.frontends.lsp.apply import apply_change
 from tlaverify.frontends.lsp.arguments import line_of, path_of, uri_of
 from tlaverify.frontends.lsp.induction import induction_table
-from tlaverify.frontends.lsp.invariants import Surroundings, found_invariant, question_at
+from tlaverify.frontends.lsp.invariants import found_invariant, question_at
 from tlaverify.frontends.lsp.merge import merge_changes
 from tlaverify.frontends.lsp.proposals import (
-    EditProposal,
     NothingFound,
+    Search,
     found_proof,
     propose_decomposition,
     shorter_proofs,
@@ -44,8 +44,13 @@ if TYPE_CHECKING:
     from tlaverify.obligations.generate import ProofContext
 
 
+_Work = Callable[[Search], str]
+_Choose = Callable[[ModuleState, "ProofContext", int], _Work | None]
+"""Gives the work for a line of a theorem; None if the command does not apply there."""
+
+
 def register_edits(server: Server) -> None:
-    setup = server.checker.setup
+    checker, setup = server.checker, server.checker.setup
 
     @server.feature(types.TEXT_DOCUMENT_CODE_ACTION)
     async def actions(ls: Server, params: types.CodeActionParams) -> list[Offer]:
@@ -53,81 +58,77 @@ def register_edits(server: Server) -> None:
         state = await ls.newest(uri)
         return [] if state is None else [*offers(ls, state, uri, params.range)]
 
-    def offer(command: str, propose: _Propose) -> None:
+    def offer(command: str, title: str, choose: _Choose) -> None:
         @server.command(command)
         async def run(ls: Any, document: Any, place: Any) -> None:
-            await _propose(ls, uri_of(document), line_of(place), propose)
+            await _edit_theorem(ls, uri_of(document), line_of(place), title, choose)
 
-    def around() -> Surroundings:
-        return Surroundings(server.checker.texts, server.checker.roots, server.checker.found_lemmas)
-
-    def invariant(state: ModuleState, theorem: ProofContext, line: int) -> EditProposal | None:
+    def invariant(state: ModuleState, theorem: ProofContext, line: int) -> _Work | None:
         step = state.at(line)
         question = None if step is None else question_at(state, theorem, step)
-        return None if question is None else found_invariant(state, question, around())
+        return question and partial(found_invariant, question=question, on_lemmas=checker.found_lemmas)
 
-    offer(FIND, lambda state, theorem, line: _for_step(state, theorem, line, 4))
-    offer(SPLIT, lambda state, theorem, line: _for_step(state, theorem, line, 1))
-    offer(DROP_UNUSED, lambda state, theorem, _: shorter_proofs(state, theorem))
-    offer(INVARIANT, invariant)
+    offer(FIND, "Proof found", _for_open_step(partial(found_proof, depth=4)))
+    offer(SPLIT, "Proof found", _for_open_step(partial(found_proof, depth=1)))
+    offer(DROP_UNUSED, "Citations dropped", lambda _, theorem, line: partial(shorter_proofs, theorem=theorem))
+    offer(INVARIANT, "Invariant found", invariant)
 
     @server.command(REPAIR)
     async def repair(ls: Any, document: Any, place: Any) -> None:
         if (state := await ls.newest(uri := uri_of(document))) is not None:
-            _begin(ls, uri, state, propose_repair(state, around(), setup.ledgers), range(1))
+            _begin(ls, uri, state, "Proofs repaired", partial(propose_repair, ledgers=setup.ledgers))
 
     @server.command(INDUCTIVE)
     async def inductive(ls: Any, document: Any, place: Any, invariants: Any, choices: Any) -> None:
         if (state := await ls.newest(uri := uri_of(document))) is not None:
-            _begin(
-                ls, uri, state, induction_table(state, invariants, around(), setup.cache, choices), range(1)
-            )
+            work = partial(induction_table, invariants=invariants, cache=setup.cache, choices=choices)
+            _begin(ls, uri, state, "Invariant checked", work)
 
     @server.command(DECOMPOSE)
     async def decompose(ls: Any, document: Any, place: Any, title: str) -> None:
-        def propose(state: ModuleState, theorem: ProofContext, line: int) -> EditProposal | None:
-            step = open_step(state, theorem, line)
-            return None if step is None else propose_decomposition(state, theorem, step.outline.id, title)
-
-        await _propose(ls, uri_of(document), line_of(place), propose)
+        choose = _for_open_step(partial(propose_decomposition, title=title))
+        await _edit_theorem(ls, uri_of(document), line_of(place), title, choose)
 
 
-_Propose = Callable[[ModuleState, "ProofContext", int], EditProposal | None]
+def _for_open_step(work: Callable[[Search, ProofContext, str], str]) -> _Choose:
+    def choose(state: ModuleState, theorem: ProofContext, line: int) -> _Work | None:
+        step = open_step(state, theorem, line)
+        return None if step is None else lambda search: work(search, theorem, step.outline.id)
+
+    return choose
 
 
-def _for_step(state: ModuleState, theorem: ProofContext, line: int, depth: int) -> EditProposal | None:
-    step = open_step(state, theorem, line)
-    return None if step is None else found_proof(state, theorem, step.outline.id, depth)
-
-
-async def _propose(ls: Server, uri: str, line: int, propose: _Propose) -> None:
+async def _edit_theorem(ls: Server, uri: str, line: int, title: str, choose: _Choose) -> None:
     """Compute a new text for the theorem at a line, and apply the changes."""
     state = await ls.newest(uri)
     theorem = None if state is None else theorem_at(state, line)
-    proposal = None if state is None or theorem is None else propose(state, theorem, line)
-    if state is None or theorem is None or proposal is None:
+    if state is None or theorem is None or (work := choose(state, theorem, line)) is None:
         ls.say("this command does not apply here")
         return
     assert isinstance(theorem.unit, TheoremUnit)
     place = theorem.unit.node.span
-    _begin(ls, uri, state, proposal, range(place.line - 1, place.end_line))
+    _begin(ls, uri, state, title, work, lines=range(place.line - 1, place.end_line))
 
 
-def _begin(ls: Server, uri: str, state: ModuleState, proposal: EditProposal, lines: range) -> None:
-    """Start the proposal's work.  Its edit is dropped if these lines (from 0) change in the meantime."""
-    read = text_of(state.text)
+def _begin(
+    ls: Server, uri: str, state: ModuleState, title: str, work: _Work, lines: range = range(1)
+) -> None:
+    """Start the work.  Its edit is dropped if these lines (from 0) change in the meantime."""
+    read, texts, roots = text_of(state.text), ls.checker.texts, ls.checker.roots
 
-    def work(prover: Prover, token: Cancellation) -> None:
+    def report(text: str) -> None:
+        ls.later(lambda: ls.display.say(text))
+
+    def task(prover: Prover, token: Cancellation) -> None:
         def unless_stopped(then: Callable[[], None]) -> None:
             ls.later(lambda: None if token.cancelled else then())
 
         try:
-            new = proposal.work(prover, token, lambda text: ls.later(lambda: ls.display.say(text)))
+            new = work(Search(state, texts, roots, prover, token, report=report))
         except NothingFound as nothing:
-            said, shown, page, kind = str(nothing), nothing.shown, nothing.page, nothing.kind
-            unless_stopped(lambda: ls.say(said, shown, page, kind))
+            unless_stopped(partial(ls.say, str(nothing), nothing.shown, nothing.page, nothing.kind))
         else:
             change = partial(merge_changes, read, new, theorem=lines)
-            unless_stopped(lambda: ls.begin(apply_change(ls, uri, proposal.title, change)))
+            unless_stopped(lambda: ls.begin(apply_change(ls, uri, title, change)))
 
-    ls.checker.work(path_of(uri), work)
+    ls.checker.work(path_of(uri), task)

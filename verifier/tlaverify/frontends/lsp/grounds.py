@@ -9,7 +9,7 @@ from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.selection.cited import list_assumed
 from tlaverify.check.session.selection.project import SelectedModule
-from tlaverify.check.session.vacuity.contexts import known_contradictions, with_consistency
+from tlaverify.check.session.vacuity.contexts import with_consistency
 from tlaverify.kernel.sequent import Cited
 from tlaverify.kernel.structs import replace
 from tlaverify.solvers.schedule.module_cache import ModuleCache
@@ -48,18 +48,8 @@ def find_contradictions(
         caches = Caches(prover.cache, ModuleCache(prover.cache, prover.options))
     (module,) = with_consistency([module], assumed, results, prover.options, prover.pool, caches=caches)
     # An edit of a lemma's proof can end a contradiction, although the theorem's digests stay the same.
-    return _by_digests(snapshot, {**dict.fromkeys(proved, ()), **module.contradictions})
+    return by_digests(snapshot, {**dict.fromkeys(proved, ()), **module.contradictions})
 
 
-def recall_contradictions(
-    module: SelectedModule, cited: Sequence[SelectedModule], memory: ModuleCache
-) -> Contradictions:
-    """The contradictions that earlier runs have found for the module's theorems."""
-    snapshot = module.snapshot
-    if snapshot is None:
-        return {}
-    return _by_digests(snapshot, known_contradictions(module, list_assumed([*cited, module]), memory))
-
-
-def _by_digests(snapshot: Snapshot, found: Mapping[str, tuple[Cited, ...]]) -> Contradictions:
+def by_digests(snapshot: Snapshot, found: Mapping[str, tuple[Cited, ...]]) -> Contradictions:
     return {snapshot.theorems[name].digests: facts for name, facts in found.items()}

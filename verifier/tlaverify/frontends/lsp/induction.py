@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import Any, Final
 
-from tlaverify.check.session.prove import Cancellation, Prover
-from tlaverify.frontends.lsp.invariants import Surroundings
-from tlaverify.frontends.lsp.proposals import EditProposal, NothingFound
+from tlaverify.frontends.lsp.proposals import NothingFound, Search
 from tlaverify.frontends.lsp.state import ModuleState
 from tlaverify.induction.problem.types import extract_typing, find_typing
 from tlaverify.induction.question.subject import list_state_predicates
@@ -26,9 +24,8 @@ _WIDTH: Final = 100
 
 def candidates_at(state: ModuleState, line: int) -> Iterator[tuple[str, ...]]:
     """The state predicate that is defined at a line (from 1); then also with the types, if it lacks them."""
-    if state.snapshot is None or state.snapshot.program is None:
+    if (module := state.module) is None:
         return
-    module = state.snapshot.program.main
     units = (u for u in module.node.units if isinstance(u, ast.OpDef))
     name = next((u.name for u in units if u.span.line <= line <= u.span.end_line), "")
     if not isinstance(entry := module.exports.get(name), Defined):
@@ -45,14 +42,14 @@ def candidates_at(state: ModuleState, line: int) -> Iterator[tuple[str, ...]]:
 def list_variants(state: ModuleState, line: int) -> Iterator[tuple[str, str, dict[str, Any]]]:
     """More commands for the predicate at a line: the title, the invariant, and the choices of each."""
     candidate = next(candidates_at(state, line), None)
-    if candidate is None or state.snapshot is None or state.snapshot.program is None:
+    if candidate is None or state.module is None:
         return
-    name, exports = candidate[0], state.snapshot.program.main.exports
+    name, exports = candidate[0], state.module.exports
     yield f"Find the first counterexample to induction of {name}", name, {"fail_fast": True}
     yield f"Check {name} for the model's constants only", name, {"fixed_constants": True}
     yield f"Write the proof of {name}, with a lemma for each open cell", name, {"write": True}
     defined = {own: entry.definition for own, entry in exports.items() if isinstance(entry, Defined)}
-    for whole in list_state_predicates(state.snapshot.program.main):
+    for whole in list_state_predicates(state.module):
         if whole in defined and ref(defined[name].symbol) in conjuncts(defined[whole].body):
             yield f"Check only the row {name} of {whole}", whole, {"only": [name]}
 
@@ -64,45 +61,37 @@ def _require_saved(texts: Mapping[Path, str]) -> None:
 
 
 def induction_table(
-    state: ModuleState,
-    invariants: Sequence[str],
-    around: Surroundings,
-    cache: Path | None,
-    choices: Mapping[str, Any],
-) -> EditProposal:
-    """A proposal without an edit. It shows the table of ``verify inductive``, as text and as a page.
+    search: Search, invariants: Sequence[str], cache: Path | None, choices: Mapping[str, Any]
+) -> str:
+    """Make no edit, but show the table of ``verify inductive``, as text and as a page.
 
     choices  ``only``, ``fail_fast``, ``fixed_constants`` and ``write``, like the flags of that command.
     """
+    from tlaverify import api
+    from tlaverify.induction.table.written.target import ProofTarget
+    from tlaverify.report.inductive.page import table_page
+    from tlaverify.report.inductive.text import next_step_lines, table_text, written_lines
+    from tlaverify.report.inductive.words import summary
 
-    def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:
-        from tlaverify import api
-        from tlaverify.induction.table.written.target import ProofTarget
-        from tlaverify.report.inductive.page import table_page
-        from tlaverify.report.inductive.text import next_step_lines, table_text, written_lines
-        from tlaverify.report.inductive.words import summary
-
-        module, job = around.job(state, prover, token, on_progress)
-        file = state.path.with_name(f"{state.path.stem}Inductive.tla") if choices.get("write") else None
-        flags = {name: choices[name] for name in ("only", "fail_fast", "fixed_constants") if name in choices}
-        _require_saved(around.texts if file else {})
-        try:
-            target = ProofTarget.read(file) if file else None
-            result = api.inductive(module, invariants, cache=cache, proof_file=file, job=job, **flags)
-            table, last = result.table, None
-            if target and table and (table.proof or table.draft) and not table.interrupted:
-                last = [*target.write(table), *written_lines(table, target.path, _WIDTH)]
-        except DiagnosticError as error:
-            raise NothingFound(error.diagnostics[0].message) from None
-        if table is None:
-            raise NothingFound("\n".join(d.message for d in result.diagnostics) or "the check was stopped")
-        warnings = (f"{d.severity}: {d.message}" for d in result.diagnostics)
-        lines = (
-            *warnings,
-            *table_text(table, _WIDTH, verbose=True),
-            *(last or next_step_lines(table, _WIDTH)),
-            "",
-        )
-        raise NothingFound(summary(table), "\n".join(lines), table_page(table, result.diagnostics), "table")
-
-    return EditProposal("Invariant checked", work)
+    module, job, path = search.module_text, search.job, search.state.path
+    file = path.with_name(f"{path.stem}Inductive.tla") if choices.get("write") else None
+    flags = {name: choices[name] for name in ("only", "fail_fast", "fixed_constants") if name in choices}
+    _require_saved(search.texts if file else {})
+    try:
+        target = ProofTarget.read(file) if file else None
+        result = api.inductive(module, invariants, cache=cache, proof_file=file, job=job, **flags)
+        table, last = result.table, None
+        if target and table and (table.proof or table.draft) and not table.interrupted:
+            last = [*target.write(table), *written_lines(table, target.path, _WIDTH)]
+    except DiagnosticError as error:
+        raise NothingFound(error.diagnostics[0].message) from None
+    if table is None:
+        raise NothingFound("\n".join(d.message for d in result.diagnostics) or "the check was stopped")
+    warnings = (f"{d.severity}: {d.message}" for d in result.diagnostics)
+    lines = (
+        *warnings,
+        *table_text(table, _WIDTH, verbose=True),
+        *(last or next_step_lines(table, _WIDTH)),
+        "",
+    )
+    raise NothingFound(summary(table), "\n".join(lines), table_page(table, result.diagnostics), "table")

@@ -7,18 +7,15 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from msgspec import Struct, field
+from msgspec import Struct
 
-from tlaverify.api.job import Job, ModuleText
 from tlaverify.check.proofs.write import with_proof_module
 from tlaverify.check.session.internal import version
 from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.modules.workspace import Workspace
-from tlaverify.check.session.prove import Cancellation, Prover
 from tlaverify.explain.render.trace_text import PrintedAction, PrintedTrace, print_trace
-from tlaverify.frontends.lsp.proposals import EditProposal, NothingFound
+from tlaverify.frontends.lsp.proposals import NothingFound, Search
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState, StepState
-from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Term, is_builtin
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.language.syntax import ast
@@ -42,27 +39,6 @@ class InvariantRequest(Struct, frozen=True):
     name: str
     claimed: bool
     failing: tuple[str, ...]
-
-
-class Surroundings(Struct, frozen=True):
-    """What a search needs.
-
-    texts    the texts of the open modules.
-    roots    the folders in which to look for modules.
-    lemmas   called with the digests of obligations and the lemmas found for them, as definitions.
-    """
-
-    texts: Mapping[Path, str]
-    roots: Sequence[Path]
-    lemmas: Callable[[Sequence[str], Sequence[str]], None] = field(default=lambda digests, lemmas: None)
-
-    def job(
-        self, state: ModuleState, prover: Prover, token: Cancellation, on_progress: Callable[[str], None]
-    ) -> tuple[ModuleText, Job]:
-        """The module and the job for a function of ``tlaverify.api``."""
-        others = [ModuleText(path, text) for path, text in self.texts.items() if path != state.path]
-        options = replace(prover.options, parts=False)
-        return ModuleText(state.path, state.text), Job(options, self.roots, others, on_progress, token)
 
 
 def question_at(state: ModuleState, theorem: ProofContext, step: StepState) -> InvariantRequest | None:
@@ -109,38 +85,35 @@ def _invariant(goal: Term) -> str:
     return inner.op.name if isinstance(inner, Apply) and named else ""
 
 
-def found_invariant(state: ModuleState, question: InvariantRequest, around: Surroundings) -> EditProposal:
-    """A proposal that adds an inductive invariant and its checked proof to the module."""
+def found_invariant(
+    search: Search, question: InvariantRequest, on_lemmas: Callable[[Sequence[str], Sequence[str]], None]
+) -> str:
+    """Add an inductive invariant and its checked proof to the module.
 
-    def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:
-        assert state.snapshot is not None and state.snapshot.program is not None
-        answer, trace = _ask(question.name, *around.job(state, prover, token, on_progress))
-        lemmas = [f"{lemma.name} == {lemma.formula}" for lemma in answer.lemmas]
-        around.lemmas(question.failing, lemmas)
-        if answer.result != "proved":
-            if answer.result != "false" or trace is None:
-                raise NothingFound(_why(answer))
-            raise shown_behaviour(_why(answer), trace, state.path, "--property", question.name)
-        assert answer.proof is not None
-        main = state.snapshot.program.main
-        text = with_proof_module(main, question.theorem, answer.proof.text, question.claimed)
-        on_progress("checking the proof in context")
-        _demand_proved(state, text, around, prover)
-        return text
-
-    return EditProposal("Invariant found", work)
+    on_lemmas  called with the digests of obligations and the lemmas found for them, as definitions.
+    """
+    answer, trace = _ask(question.name, search)
+    on_lemmas(question.failing, [f"{lemma.name} == {lemma.formula}" for lemma in answer.lemmas])
+    if answer.result != "proved":
+        if answer.result != "false" or trace is None:
+            raise NothingFound(_why(answer))
+        raise shown_behaviour(_why(answer), trace, search.state.path, "--property", question.name)
+    assert answer.proof is not None and search.state.module is not None
+    text = with_proof_module(search.state.module, question.theorem, answer.proof.text, question.claimed)
+    search.report("checking the proof in context")
+    _demand_proved(search, text)
+    return text
 
 
-def _demand_proved(state: ModuleState, text: str, around: Surroundings, prover: Prover) -> None:
+def _demand_proved(search: Search, text: str) -> None:
     """Raise NothingFound unless all new theorems, and all theorems with a new proof, are proved."""
-    assert state.snapshot is not None
-    snapshot = Workspace(around.texts.items()).change(state.path, text, around.roots)
-    if snapshot.program is None or len(snapshot.diagnostics) > len(state.snapshot.diagnostics):
+    snapshot = Workspace(search.texts.items()).change(search.state.path, text, search.roots)
+    if snapshot.program is None or len(snapshot.diagnostics) > len(search.snapshot.diagnostics):
         raise NothingFound("an invariant was found, but what it needs is defined below the theorem")
-    known = {*_texts(state.snapshot, state.text)}
+    known = {*_texts(search.snapshot, search.state.text)}
     parts = zip(snapshot.theorems.values(), _texts(snapshot, text), strict=True)
     new = [o for theorem, said in parts if said not in known for o in theorem.obligations]
-    if not new or not all(prover.proved(new)):
+    if not new or not all(search.prover.proved(new)):
         raise NothingFound("an invariant was found, but not all of its proof holds here")
 
 
@@ -152,7 +125,7 @@ def _texts(snapshot: Snapshot, text: str) -> Iterator[str]:
         yield "\n".join(lines[place.line - 1 : place.end_line]).strip()
 
 
-def _ask(name: str, module: ModuleText, job: Job) -> tuple[InvariantJson, Trace | None]:
+def _ask(name: str, search: Search) -> tuple[InvariantJson, Trace | None]:
     """The answer of ``verify infer`` as in its JSON, and the violating behaviour if there is one.
 
     Raises NothingFound if there is no answer.
@@ -160,7 +133,7 @@ def _ask(name: str, module: ModuleText, job: Job) -> tuple[InvariantJson, Trace 
     from tlaverify import api
     from tlaverify.report.answers.json_types import describe_report
 
-    result = api.infer(module, name, job=job)
+    result = api.infer(search.module_text, name, job=search.job)
     if result.interrupted:
         raise NothingFound("the search for an invariant was stopped")
     if result.report is None or (answer := describe_report(result.report).only_invariant) is None:

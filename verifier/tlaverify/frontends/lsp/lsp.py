@@ -89,8 +89,7 @@ class Server(LanguageServer):
         self._cursor: tuple[Path, int] | None = None
         self._lenses: Final[dict[Path, tuple[EditorStatus, ...]]] = {}
         self._marked: Final[dict[Path, Marked]] = {}
-        self._readers: Final[list[asyncio.Future[None]]] = []
-        self._typists: Final[list[asyncio.Future[None]]] = []
+        self._waiting: Final[list[asyncio.Future[None]]] = []
         self._tasks: Final[set[asyncio.Task[None]]] = set()
 
     def report_server_error(self, error: Exception, source: Any) -> None:
@@ -102,7 +101,7 @@ class Server(LanguageServer):
 
     def _tell_soon(self, path: Path) -> None:
         """Send an update at once, but at most one for each pause; later changes are sent together."""
-        _wake(self._readers)  # requests that wait for the state are answered at once
+        self._wake()  # requests that wait for the state are answered at once
         self._dirty[path] = None
         if not self._resting and self._loop is not None:
             self._resting = True
@@ -125,8 +124,7 @@ class Server(LanguageServer):
         """The state of a module after its newest text has been read; None if it is not open."""
         path = path_of(uri)
         while not self.checker.is_read(path):
-            self._readers.append(asyncio.get_running_loop().create_future())
-            await self._readers[-1]
+            await self._wait()
         return self.checker.state(path)
 
     async def newest(self, uri: str) -> ModuleState | None:
@@ -142,8 +140,17 @@ class Server(LanguageServer):
             return self.workspace.get_text_document(self.uris[path]).version or 0
 
         while path in self.uris and current() == version:
-            self._typists.append(asyncio.get_running_loop().create_future())
-            await self._typists[-1]
+            await self._wait()
+
+    async def _wait(self) -> None:
+        self._waiting.append(asyncio.get_running_loop().create_future())
+        await self._waiting[-1]
+
+    def _wake(self) -> None:
+        """Resume all waiting tasks, so that they check their condition again."""
+        while self._waiting:
+            if not (future := self._waiting.pop()).done():
+                future.set_result(None)
 
     def begin(self, work: Coroutine[Any, Any, None]) -> None:
         """Start a task that waits for the editor."""
@@ -208,7 +215,7 @@ class Server(LanguageServer):
         path, text = path_of(uri), self.workspace.get_text_document(uri).source
         self.move_marks(path, text)
         self.checker.change(path, text, version)
-        _wake(self._typists)
+        self._wake()
 
     def close(self, path: Path) -> None:
         self.checker.forget(path)
@@ -216,8 +223,7 @@ class Server(LanguageServer):
         self._marked.pop(path, None)
         self._messages.pop(path, None)
         self._lenses.pop(path, None)
-        _wake(self._readers)
-        _wake(self._typists)
+        self._wake()
 
     def tell_step(self, state: ModuleState | None, uri: str) -> None:
         """Send the state of the step at the cursor."""
@@ -228,7 +234,7 @@ class Server(LanguageServer):
         """Show a message.
 
         shown  a longer text, which the editor opens if it can.
-        page   an HTML page, which the user can open in a browser.
+        page   the same as an HTML page, which the user can open in a browser.
         kind   what they show: "behaviour" or "table".
         """
         if shown:
@@ -239,12 +245,9 @@ class Server(LanguageServer):
             window = self.client_capabilities.window
             if window is not None and window.show_document is not None and window.show_document.support:
                 self.window_show_document(types.ShowDocumentParams(text_file.as_uri(), take_focus=False))
-                if page:
-                    self.begin(self._offer_page(text, f"Show the {in_page}", page_file))
-                    return
-            else:
-                text += f"; {in_text} in {text_file}"
-                text += f", as a {in_page} in {page_file}" if page else ""
+                self.begin(self._offer_page(text, f"Show the {in_page}", page_file))
+                return
+            text += f"; {in_text} in {text_file}, as a {in_page} in {page_file}"
         self.window_show_message(types.ShowMessageParams(types.MessageType.Info, text))
 
     async def _offer_page(self, text: str, label: str, page: Path) -> None:
@@ -266,11 +269,3 @@ class Server(LanguageServer):
         path = path_of(uri)
         self._cursor = path, line
         self.tell_step(self.checker.state(path), uri)
-
-
-def _wake(waiting: list[asyncio.Future[None]]) -> None:
-    """Resume all waiting tasks, so that they check their condition again."""
-    while waiting:
-        future = waiting.pop()
-        if not future.done():
-            future.set_result(None)

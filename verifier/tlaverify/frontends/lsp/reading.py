@@ -17,7 +17,7 @@ from tlaverify.check.session.run import in_dependency_order
 from tlaverify.check.session.selection.cited import Verdicts, add_cited, list_assumed
 from tlaverify.check.session.selection.project import Project, SelectedModule, SelectedTheorem
 from tlaverify.check.session.vacuity.contexts import known_contradictions
-from tlaverify.frontends.lsp.grounds import Contradictions, recall_contradictions
+from tlaverify.frontends.lsp.grounds import Contradictions, by_digests
 from tlaverify.frontends.lsp.renamed import Renamed, find_renamed_obligations
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
@@ -155,7 +155,9 @@ class ModuleReader:
         with self._memory() as memory:
             if memory is None:
                 return {}
-            return recall_contradictions(whole_module(read.snapshot, roots), read.cited, memory)
+            module = whole_module(read.snapshot, roots)
+            found = known_contradictions(module, list_assumed([*read.cited, module]), memory)
+        return by_digests(read.snapshot, found)
 
     def save(self, path: Path, proved: Sequence[tuple[Obligation, Result]]) -> None:
         """Save proofs of the module's obligations, so that ``recorded`` finds them."""

@@ -65,11 +65,10 @@ def register_renaming(server: Server) -> None:
 def _find_renamable_name(state: ModuleState, position: types.Position) -> Word:
     """The name at a position, if it can be renamed.  Raises an error for the editor if it cannot."""
     word = word_at(text_of(state.text), position)
-    program = None if state.snapshot is None else state.snapshot.program
-    if word is not None and program is not None:
+    if word is not None and state.module is not None:
         if word.is_step:
             return word
-        entry = program.main.scope.lookup(word.text)
+        entry = state.module.scope.lookup(word.text)
         place = place_of(entry) if isinstance(entry, Declared | Defined | FactEntry) else None
         if place is not None and place.path == str(state.path):
             return word
@@ -101,8 +100,8 @@ def _collect_edits(
 
     The new texts are checked.  Raises an error for the editor if one of them has new errors.
     """
-    assert state.snapshot is not None and state.snapshot.program is not None
-    main = state.snapshot.program.main
+    main = state.module
+    assert main is not None
     if not _NAME.fullmatch(new) or main.scope.lookup(new) is not None:
         raise JsonRpcInvalidParams(f"{new} is not a valid name, or is already in use")
     before, after = Workspace(texts.items()), Workspace()

@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Final
 
 from tlaverify.api.job import Job, ModuleText
 from tlaverify.check.ledger.record import find_ledger, find_proved_lines
 from tlaverify.check.session.modules.workspace import Workspace
-from tlaverify.check.session.prove import Cancellation, Prover
-from tlaverify.frontends.lsp.invariants import Surroundings, shown_behaviour
-from tlaverify.frontends.lsp.proposals import EditProposal, NothingFound
+from tlaverify.check.session.prove import Cancellation
+from tlaverify.frontends.lsp.invariants import shown_behaviour
+from tlaverify.frontends.lsp.proposals import NothingFound, Search
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.structs import replace
@@ -31,26 +31,21 @@ def can_repair(state: ModuleState, line: int) -> bool:
     return any(place.path == str(state.path) and place.line == line for place in unknown)
 
 
-def propose_repair(state: ModuleState, around: Surroundings, ledgers: Path) -> EditProposal:
-    """A proposal with the text that ``verify repair`` gives the module."""
+def propose_repair(search: Search, ledgers: Path) -> str:
+    """The text that ``verify repair`` gives the module."""
+    from tlaverify import api
 
-    def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:
-        from tlaverify import api
-
-        module, job = around.job(state, prover, token, on_progress)
-        result = api.repair(module, ledgers=ledgers, job=job)
-        for outcome in result.violations:
-            violation = outcome.finding.violation
-            why = f"nothing was repaired, because the check `{outcome.check.name}` is false"
-            raise (
-                NothingFound(why) if violation is None else shown_behaviour(why, violation.trace, state.path)
-            )
-        if result.after == result.before:
-            why = "all proofs hold" if result.proved else "no repair was found"
-            raise NothingFound("; ".join((why, *result.notes)))
-        return result.after
-
-    return EditProposal("Proofs repaired", work)
+    result = api.repair(search.module_text, ledgers=ledgers, job=search.job)
+    for outcome in result.violations:
+        violation = outcome.finding.violation
+        why = f"nothing was repaired, because the check `{outcome.check.name}` is false"
+        if violation is None:
+            raise NothingFound(why)
+        raise shown_behaviour(why, violation.trace, search.state.path)
+    if result.after == result.before:
+        why = "all proofs hold" if result.proved else "no repair was found"
+        raise NothingFound("; ".join((why, *result.notes)))
+    return result.after
 
 
 def outcomes_of(

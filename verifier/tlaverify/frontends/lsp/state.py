@@ -20,6 +20,7 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Omitted, Proved
+from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.solvers.schedule.result import Result, result_for
 from tlaverify.solvers.schedule.run import immediate_verdict
@@ -105,6 +106,11 @@ class ModuleState(Struct, frozen=True):
     @property
     def status(self) -> EditorStatus:
         return worst_status(t.status for t in self.theorems)
+
+    @property
+    def module(self) -> ModuleInfo | None:
+        """None unless the module could be read."""
+        return None if self.snapshot is None or self.snapshot.program is None else self.snapshot.program.main
 
     def selected(self, first: int, last: int) -> frozenset[str]:
         """The ids of the innermost steps at these lines; empty if there are none."""
