@@ -2,33 +2,30 @@
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Self
 
 from msgspec import Struct
 
-from tlaverify.check.session.outcome.results import VERDICTS, ModuleRun, TheoremRun
+from tlaverify.check.audit.dependencies import DependencyGraph
+from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.outcome.results import VERDICTS, TheoremRun
+from tlaverify.check.session.outcome.transcribe import checked_theorem, goals
+from tlaverify.check.session.selection.cited import in_citation_order
+from tlaverify.check.session.selection.project import SelectedModule
+from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import word
 from tlaverify.kernel.words import plural
-from tlaverify.report.tree import COLOURS, Line, module_line, theorem_lines
+from tlaverify.obligations.step_outline import StepOutline
+from tlaverify.report.failures import failure
+from tlaverify.report.tree import COLOURS, Line, theorem_lines
 from tlaverify.solvers.schedule.result import Result
 
 if TYPE_CHECKING:
     from rich.console import Console as RichConsole
     from rich.console import RenderableType
-
-Plan = Sequence[tuple[ModuleRun, TheoremRun, Sequence[str]]]
-"""The theorems to run, still without results.  Each has its module and the ids of its obligations.
-
-A theorem comes after everything that it can depend on.
-"""
-
-AddDependencies = Callable[[ModuleRun, TheoremRun], TheoremRun | None]
-"""Adds the dependencies to a theorem that has its results; returns None if it must not be shown."""
-
-Details = Callable[[TheoremRun], Sequence[str]]
-"""Returns the lines to print below a theorem's tree."""
 
 
 class View(Struct, frozen=True):
@@ -37,18 +34,16 @@ class View(Struct, frozen=True):
     width         the number of columns; None: no limit.
     failing_only  print only the steps that lead to something unproved.
     folded        print a module when it is finished, with one line for all its proved theorems.
-    details       returns the lines to print below a theorem's tree (its failures).
-    stream        called with each result at once.
-    judged        called with each finished theorem, in the order of the plan.
+    render        turns the failures below a theorem's tree into text.
+    stream        called at once with each result of a selected theorem.
     """
 
-    width: int | None = None
-    colour: bool = False
-    failing_only: bool = False
-    folded: bool = False
-    details: Details = lambda _: ()
-    stream: Callable[[Result], None] = lambda _: None
-    judged: AddDependencies = lambda _, theorem: theorem
+    width: int | None
+    colour: bool
+    failing_only: bool
+    folded: bool
+    render: Callable[[Sequence[Diagnostic]], Sequence[str]]
+    stream: Callable[[StepOutline, Result], None]
 
 
 class Progress:
@@ -56,16 +51,25 @@ class Progress:
 
     Use it as a context manager, and call it with each result.
 
+    graph  has the theorems of earlier batches.
     write  prints a line.
     """
 
-    def __init__(self, plan: Plan, write: Callable[[str], None], view: View) -> None:
-        self._write, self._view = write, view
+    def __init__(
+        self,
+        batch: Sequence[SelectedModule],
+        graph: DependencyGraph,
+        write: Callable[[str], None],
+        view: View,
+    ) -> None:
+        self._graph, self._write, self._view = graph, write, view
+        self._goal = goals(batch)
+        self._outlines = {name: t.outline for m in batch for t in m.theorems for name in t.ids}
+        self._selected = {(m.path, t.outline.id) for m in batch for t in m.theorems}
         self._found: dict[str, Result] = {}
-        self._queue = plan
-        self._next = 0
+        self._queue = deque((module, theorem, theorem.ids) for module, theorem in in_citation_order(batch))
         self._done: list[TheoremRun] = []
-        self._module: ModuleRun | None = None
+        self._module: SelectedModule | None = None
         self._in_trees = False
 
     def __enter__(self) -> Self:
@@ -75,53 +79,58 @@ class Progress:
         return None
 
     def __call__(self, result: Result) -> None:
-        self._view.stream(result)
+        if result.id in self._outlines:
+            self._view.stream(self._outlines[result.id], result)
         self._found[result.id] = result
         self._print_ready()
 
     def _print_ready(self) -> None:
-        while self._next < len(self._queue):
-            module, theorem, ids = self._queue[self._next]
-            if not all(name in self._found for name in ids):
-                return
-            self._next += 1
-            whole = replace(theorem, results=tuple(self._found[name] for name in ids))
-            done = self._view.judged(module, whole)
-            self._done += [] if done is None else [done]
-            if self._view.folded and any(
-                later is module for later, _, _ in self._queue[self._next : self._next + 1]
-            ):
-                continue
-            self._print(module, self._done)
-            self._done = []
+        while self._queue and all(name in self._found for name in self._queue[0][2]):
+            module, theorem, ids = self._queue.popleft()
+            run = TheoremRun(theorem.outline, tuple(self._found[name] for name in ids), theorem.left_out)
+            run = replace(run, dependencies=self._graph.add(run, module.meanings))
+            if (module.path, theorem.outline.id) in self._selected:
+                self._done.append(run)
+            if not (self._view.folded and self._queue and self._queue[0][0] is module):
+                self._print(module, self._done)
+                self._done = []
 
-    def _print(self, module: ModuleRun, theorems: Sequence[TheoremRun]) -> None:
+    def _print(self, module: SelectedModule, theorems: Sequence[TheoremRun]) -> None:
         trees = [(t, list(theorem_lines(t, self._view.failing_only or self._view.folded))) for t in theorems]
         proved = sum(not lines for _, lines in trees) if not self._view.failing_only else 0
         if not proved and not any(lines for _, lines in trees):
             return
-        in_trees = proved < len(trees)
+        in_trees, title = proved < len(trees), f"{module.name}  {shown_path(module.path)}"
         if module is not self._module:
             if self._module is not None and (in_trees or self._in_trees):
                 self._write("")
             if in_trees:
-                self._write(module_line(module))
+                self._write(title)
             self._module, self._in_trees = module, in_trees
         if proved:
             name = plural(proved, "theorem")
-            line = Line("proved", 0, name) if in_trees else Line("proved", 0, module_line(module), name)
+            line = Line("proved", 0, name) if in_trees else Line("proved", 0, title, name)
             self._write(line.text(self._view.width, self._view.colour))
         for theorem, lines in trees:
             for line in lines:
                 self._write(line.text(self._view.width, self._view.colour))
-            for text in self._view.details(theorem) if lines else ():
+            if lines:
+                self._print_failures(theorem)
+
+    def _print_failures(self, theorem: TheoremRun) -> None:
+        # Dependent theorems are reported once, in the last lines.
+        found = map(failure, checked_theorem(theorem, self._goal, self._view.width).obligations)
+        if shown := [d for d in found if d is not None and d.code != "omitted"]:
+            for text in ("", *self._view.render(shown)):
                 self._write(text)
 
 
 class LiveProgress(Progress):
     """Prints the same trees on a terminal, with the active theorems and a progress bar below them."""
 
-    def __init__(self, plan: Plan, view: View, stderr: bool = False) -> None:
+    def __init__(
+        self, batch: Sequence[SelectedModule], graph: DependencyGraph, view: View, stderr: bool
+    ) -> None:
         from rich.console import Console as RichConsole
         from rich.live import Live
 
@@ -133,11 +142,11 @@ class LiveProgress(Progress):
             emoji=False,
             width=view.width,
         )
-        super().__init__(plan, self._print_above, view)
-        self._left = {theorem.outline.id: len(ids) for _, theorem, ids in plan}
+        super().__init__(batch, graph, self._print_above, view)
+        self._left = {theorem.outline.id: len(ids) for _, theorem, ids in self._queue}
         self._sizes = dict(self._left)
-        self._names = {t.outline.id: f"{t.outline.keyword} {t.outline.name}" for _, t, _ in plan}
-        self._owner = {name: theorem.outline.id for _, theorem, ids in plan for name in ids}
+        self._names = {t.outline.id: f"{t.outline.keyword} {t.outline.name}" for _, t, _ in self._queue}
+        self._owner = {name: theorem.outline.id for _, theorem, ids in self._queue for name in ids}
         # create all keys now, because another thread reads the dictionary
         self._counts = dict.fromkeys(VERDICTS, 0)
         self._total = len(self._owner)

@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, Final
 from msgspec import Struct
 
 from tlaverify.check.audit.dependencies import OpenFact
-from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.outcome.results import (
     MAY_BE_VACUOUS,
     ModuleRun,
@@ -69,10 +68,6 @@ class Line(Struct, frozen=True):
         if self.verdict in COLOURS:
             verdict = paint_text(verdict, COLOURS[self.verdict], colour)
         return f"  {verdict} {body}{paint_text(figures, _DIM, colour)}"
-
-
-def module_line(module: ModuleRun) -> str:
-    return f"{module.name}  {shown_path(module.path)}"
 
 
 def theorem_lines(theorem: TheoremRun, failing_only: bool = False) -> Iterator[Line]:

@@ -11,19 +11,16 @@ from tlaverify.api.settings import Settings
 from tlaverify.check.audit.dependencies import DependencyGraph
 from tlaverify.check.session import run as session
 from tlaverify.check.session.exits import Exit
-from tlaverify.check.session.outcome.results import ModuleRun, TheoremRun
-from tlaverify.check.session.outcome.transcribe import checked, checked_theorem, goals
-from tlaverify.check.session.selection.cited import in_citation_order
+from tlaverify.check.session.outcome.transcribe import checked
 from tlaverify.check.session.selection.project import Project, SelectedModule
 from tlaverify.frontends.cli.flags import RunFlags
 from tlaverify.frontends.cli.output.console import Console
 from tlaverify.frontends.cli.output.reply import asked_for
 from tlaverify.frontends.cli.signals import reporting
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.kernel.structs import replace
+from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.report.diagnostics import Lines, source_lines
-from tlaverify.report.failures import failure
-from tlaverify.report.progress import LiveProgress, Plan, Progress, View
+from tlaverify.report.progress import LiveProgress, Progress, View
 from tlaverify.report.tree import should_fold
 from tlaverify.solvers.schedule.result import Result
 
@@ -41,46 +38,25 @@ class ConsoleObserver(session.Observer):
         self._dependency_graph = DependencyGraph()
 
     def watch(self, batch: Sequence[SelectedModule]) -> Progress:
-        settings, console = self._settings, self._console
-        runs = {m.path: ModuleRun(m.name, str(m.path)) for m in batch}
-        plan: Plan = [
-            (runs[m.path], TheoremRun(t.outline, (), t.left_out), t.ids) for m, t in in_citation_order(batch)
-        ]
-        goal = goals(batch)
-        meanings = {str(m.path): m.meanings for m in batch}
-        outlines = {name: t.outline for m in batch for t in m.theorems for name in t.ids}
-        selected = {(str(m.path), t.outline.id) for m in batch for t in m.theorems}
-
-        def judged(module: ModuleRun, theorem: TheoremRun) -> TheoremRun | None:
-            theorem = replace(
-                theorem, dependencies=self._dependency_graph.add(theorem, meanings[module.path])
-            )
-            return theorem if (module.path, theorem.outline.id) in selected else None
-
-        def details(theorem: TheoremRun) -> list[str]:
-            result = checked_theorem(theorem, goal, console.width)
-            # Dependent theorems are reported once, in the last lines.
-            found = map(failure, result.obligations)
-            shown = [d for d in found if d is not None and d.code != "omitted"]
-            return ["", *console.rendered(shown, source=_sources(batch))] if shown else []
-
-        def stream(result: Result) -> None:
-            if settings.output_format == "jsonl" and result.id in outlines:
-                from tlaverify.report.json_report import result_line
-
-                console.document(result_line(checked(outlines[result.id], result)))
-
+        console, graph = self._console, self._dependency_graph
         live = console.live and any(t.obligations for m in batch for t in m.known)
         view = View(
             console.width,
             console.colour,
-            failing_only=settings.quiet and not live,
+            failing_only=self._settings.quiet and not live,
             folded=self._folded,
-            details=details,
-            stream=stream,
-            judged=judged,
+            render=lambda failures: console.rendered(failures, source=_sources(batch)),
+            stream=self._stream,
         )
-        return LiveProgress(plan, view, console.machine) if live else Progress(plan, console.text, view)
+        if live:
+            return LiveProgress(batch, graph, view, console.machine)
+        return Progress(batch, graph, console.text, view)
+
+    def _stream(self, theorem: StepOutline, result: Result) -> None:
+        if self._settings.output_format == "jsonl":
+            from tlaverify.report.json_report import result_line
+
+            self._console.document(result_line(checked(theorem, result)))
 
     def warn(self, diagnostics: Iterable[Diagnostic]) -> None:
         self._console.diagnostics(diagnostics)
