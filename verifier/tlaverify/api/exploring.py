@@ -1,15 +1,16 @@
-"""Explore TLC models without searching for proofs, as ``verify check`` does."""
+"""Explore TLC models without searching for proofs, and report them, as ``verify check`` does."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+import shlex
+from collections.abc import Callable, Iterator, Sequence
 from functools import cached_property, partial
 from pathlib import Path
 
 from msgspec import Struct
 
-from tlaverify.api.check_request import CheckRequest
-from tlaverify.api.model_cache import digest_values
+from tlaverify.api.check_request import CheckRequest, ModelTask
+from tlaverify.api.model_cache import ModelReport, digest_values
 from tlaverify.check.ledger.causes import Causes
 from tlaverify.check.ledger.coverage import (
     CheckOutcome,
@@ -23,10 +24,14 @@ from tlaverify.check.ledger.violations import violation_diagnostic
 from tlaverify.check.session.exits import Exit, refusal_exit
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.modules.find_model import resources_of
+from tlaverify.check.session.modules.snapshot import warnings_of_all
+from tlaverify.check.session.modules.translations import judge_staleness
 from tlaverify.check.session.outcome.results import Run
+from tlaverify.check.session.outcome.transcript import CheckTable
 from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.language.semantics.files import state_of
+from tlaverify.language.semantics.readings import ONE_FIXED_VALUE
 from tlaverify.models.evaluate.show import show_value
 from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile
 from tlaverify.models.modelcheck.decision import contradiction
@@ -34,6 +39,8 @@ from tlaverify.models.modelcheck.exploration import Exploration, ExplorationList
 from tlaverify.models.modelcheck.model import TlcModel
 from tlaverify.models.modelcheck.results import Check, Finding, Status
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
+from tlaverify.report.answers.explored import explored_table
+from tlaverify.report.answers.rows import model_rows
 from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.identity import program_identity
 
@@ -176,3 +183,44 @@ class ModelExplorer:
         if checkpoint and not model.exploration.coverage.out_of_memory:
             checkpoint.remove()
         return ExploredModel(file, model, tuple(outcomes))
+
+
+def report_model(result: ExploredModel, task: ModelTask, width: int) -> ModelReport:
+    model, table, remarks = result.model, CheckTable(result.name), result.problems
+    if model is not None:
+        table = explored_table(result.name, model.system, result.outcomes, width)
+        of_text = map(judge_staleness, warnings_of_all(model.model.program))
+        remarks = (*(d for d in of_text if d.severity != "error"), *model.warnings)
+    if task.symbolic_depth is not None:
+        remarks = tuple(d for d in remarks if not d.message.endswith(ONE_FIXED_VALUE))
+    return ModelReport(
+        table,
+        tuple(_model_lines(result, table, task, width)),
+        remarks,
+        tuple(result.failures),
+        int(result.exit_code),
+        files=(str(result.file), *sorted(model.files)) if model else (),
+        guessed=str(model.guessed) if model and model.guessed else "",
+    )
+
+
+def _model_lines(result: ExploredModel, table: CheckTable, task: ModelTask, width: int) -> Iterator[str]:
+    """The table, and what to do about unfinished checks."""
+    if result.model is None:
+        is_stale = any(problem.code == "stale-translation" for problem in result.problems)
+        reason = "a translation is stale" if is_stale else "it cannot be read"
+        yield f"{table.title}: not checked" + ("" if result.interrupted else f", because {reason}")
+        return
+    record = result.model.model.record
+    flags = [*record.flags(), *(word for name in record.properties for word in ("-p", name))]
+    if (simulation := task.simulation) is not None:
+        flags += (
+            f"--simulate --runs {simulation.runs} --depth {simulation.depth} --seed {simulation.seed}".split()
+        )
+    if task.symbolic_depth is not None:
+        flags += ("--symbolic", "--depth", str(task.symbolic_depth))
+    yield f"{table.title} {shlex.join(flags)}".rstrip() + (" (interrupted)" if result.interrupted else "")
+    rows, findings = [(row.name, row.summary) for row in table.rows], [o.finding for o in result.outcomes]
+    yield from model_rows(rows, findings, result.model.model.module, width)
+    if not result.interrupted:
+        yield from (f"hint: {hint}" for d in result.failures if d.code == "unfinished" for hint in d.hints)

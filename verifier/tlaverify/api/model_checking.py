@@ -56,8 +56,7 @@ def check_models(
         observer.on_model(report, explored)
 
     def initialise(record: ModelRecord) -> list[ModelRecord]:
-        from tlaverify.api.exploring import ExploredModel
-        from tlaverify.api.model_report import report_model
+        from tlaverify.api.exploring import ExploredModel, report_model
 
         assert record.config is not None
         try:
@@ -77,8 +76,7 @@ def check_models(
             if (report := entry.find()) is not None:
                 add(report)
                 continue
-        from tlaverify.api.exploring import ExploredModel
-        from tlaverify.api.model_report import report_model
+        from tlaverify.api.exploring import ExploredModel, report_model
         from tlaverify.models.modelcheck.exploration import ExplorationListener
 
         if interrupted:
