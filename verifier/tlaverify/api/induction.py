@@ -11,7 +11,6 @@ from msgspec import Struct
 from tlaverify.api.job import Job, Module
 from tlaverify.check.session.caching import open_caches
 from tlaverify.check.session.exits import Exit, refusal_exit
-from tlaverify.check.session.prove import CancellableProver
 from tlaverify.induction.question.subject import Question
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.run import check_candidate
@@ -143,8 +142,7 @@ def inductive(
         options = options if job.options.recheck else replace(options, cache=caches)
         caches.outcomes.close()  # the workers open it again
     try:
-        with CancellableProver(job.options, caches.outcomes if caches else None) as prover:
-            prover.pool.token = job.token
+        with job.open_prover(job.options, caches.outcomes if caches else None) as prover:
             table = check_candidate(question, prover, options, workspace)
     except DiagnosticError as error:
         return InductiveResult(None, (*error.diagnostics, *warnings))

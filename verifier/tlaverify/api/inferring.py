@@ -10,7 +10,7 @@ from msgspec import Struct
 from tlaverify.api.job import Job, Module
 from tlaverify.check.session.modules.find_model import resources_of
 from tlaverify.check.session.modules.workspace import Workspace
-from tlaverify.check.session.prove import CancellableProver, Prover
+from tlaverify.check.session.prove import Prover
 from tlaverify.induction.question.subject import Question
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.structs import replace
@@ -95,8 +95,7 @@ def infer(
         cache=job.cache,
         resources=resources_of(job.options.jobs, job.options.memory),
     )
-    with CancellableProver(replace(job.options, refuter=REFUTER)) as prover:
-        prover.pool.token = job.token
+    with job.open_prover(replace(job.options, refuter=REFUTER)) as prover:
         return infer_question(question, prover, settings, Listener(job.report, job.report), workspace)
 
 

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, TypeAlias
 from msgspec import Struct, field
 
 from tlaverify.check.session.caching import Caches
+from tlaverify.check.session.prove import CancellableProver, Prover
 from tlaverify.check.session.selection.find_modules import ModuleFile, ModuleFiles
 from tlaverify.check.session.selection.project import Project, open_files
 from tlaverify.check.session.selection.selectors import IdSelector
@@ -78,6 +79,12 @@ class Job(Struct, frozen=True):
             path, not selector, [*self.roots], [IdSelector(selector, within=True)] if selector else []
         )
         return open_files(ModuleFiles([file]), workspace=workspace)
+
+    def open_prover(self, options: Options, cache: SqliteCache | None = None) -> Prover:
+        """A prover whose questions raise KeyboardInterrupt once the token is cancelled."""
+        prover = CancellableProver(options, cache)
+        prover.pool.token = self.token
+        return prover
 
     @contextmanager
     def workers(self, options: Options) -> Iterator[WorkerPool]:

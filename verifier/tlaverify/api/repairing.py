@@ -9,7 +9,6 @@ from pathlib import Path
 from tlaverify.api.job import Job, Module, ModuleText
 from tlaverify.check.ledger.files import definition_digests
 from tlaverify.check.session.modules.snapshot import Snapshot
-from tlaverify.check.session.prove import CancellableProver
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import replace
 from tlaverify.language.syntax.source import read_source, source_of
@@ -54,8 +53,7 @@ def repair(
         max_states=max_states,
         skipped=tuple(skip_models),
     )
-    with CancellableProver(replace(job.options, refuter=REFUTER)) as prover:
-        prover.pool.token = job.token
+    with job.open_prover(replace(job.options, refuter=REFUTER)) as prover:
         try:
             refutes = partial(has_counterexample, ledgers, job)
             repairer = Repairer(
