@@ -51,8 +51,7 @@ def to_junit(run: Transcript) -> str:
         _end(suite, elsewhere)
     for name in ("tests", "failures", "errors"):
         root.set(name, str(sum(int(suite.get(name, "0")) for suite in root)))
-    ET.indent(root)
-    return '<?xml version="1.0" encoding="utf-8"?>\n' + ET.tostring(root, encoding="unicode")
+    return _write(root)
 
 
 def _belongs_to(diagnostic: Diagnostic, module: CheckedModule) -> bool:
@@ -63,13 +62,13 @@ def _belongs_to(diagnostic: Diagnostic, module: CheckedModule) -> bool:
 def _begin(root: ET.Element, run: Transcript, name: str) -> ET.Element:
     """Start a suite, with properties that identify the run."""
     made = run.made
-    suite = ET.SubElement(root, "testsuite", name=xml_text(name))
+    suite = _add(root, "testsuite", name=name)
     if made.began:
         suite.set("timestamp", made.began.removesuffix("+00:00"))
     facts = {"command": made.command, "version": made.version, "digest": run.digest if run.sources else ""}
-    properties = ET.SubElement(suite, "properties")
+    properties = _add(suite, "properties")
     for key, value in facts.items():
-        ET.SubElement(properties, "property", name=key, value=xml_text(value))
+        _add(properties, "property", name=key, value=value)
     return suite
 
 
@@ -87,10 +86,7 @@ def _suite(
     others = [d for d in diagnostics if d not in with_steps]
     _errors(suite, module.name, others, "" if module.readable else "read")
     for theorem in module.theorems:
-        by_step: dict[str, list[CheckedObligation]] = {}
-        for obligation in theorem.obligations:
-            by_step.setdefault(obligation.step, []).append(obligation)
-        for step, obligations in by_step.items():
+        for step, obligations in theorem.by_step.items():
             _case(suite, module, theorem, step, obligations, causes=causes.get(step, ()))
         _conditional(suite, module, theorem, failed)
     _end(suite, diagnostics)
@@ -124,27 +120,22 @@ def _case(
     obligations: Sequence[CheckedObligation],
     causes: Sequence[Diagnostic],
 ) -> None:
-    case = ET.SubElement(
+    case = _add(
         suite,
         "testcase",
-        classname=xml_text(f"{module.name}.{theorem.name}"),
-        name=xml_text(step[len(theorem.root.id) + 1 :] or theorem.name),
+        classname=f"{module.name}.{theorem.name}",
+        name=step[len(theorem.root.id) + 1 :] or theorem.name,
         time=f"{sum(o.seconds for o in obligations):.3f}",
     )
     worst = max(obligations, key=lambda o: rank(o.verdict))
-    match worst.verdict:
-        case "proved":
-            return
-        case "omitted":
-            ET.SubElement(case, "skipped", message=xml_text(worst.reason))
-            return
-        case "error":
-            element = ET.SubElement(case, "error", type=causes[0].code if causes else "error")
-        case _:
-            element = ET.SubElement(case, "failure", type=worst.verdict)
-    element.set("message", xml_text(f"{worst.id}: {worst.reason}"))
-    diagnostics = [d for o in obligations if (d := failure(o)) is not None]
-    element.text = xml_text("\n\n".join(render_diagnostic(d) for d in (*diagnostics, *causes)))
+    text = _render([*filter(None, map(failure, obligations)), *causes])
+    message = f"{worst.id}: {worst.reason}"
+    if worst.verdict == "omitted":
+        _add(case, "skipped", message=worst.reason)
+    elif worst.verdict == "error":
+        _add(case, "error", text, type=causes[0].code if causes else "error", message=message)
+    elif worst.verdict != "proved":
+        _add(case, "failure", text, type=worst.verdict, message=message)
 
 
 def _conditional(
@@ -158,12 +149,17 @@ def _conditional(
     cases = (c for c in suite.findall("testcase") if (c.get("classname"), c.get("name")) == (classname, name))
     case = next(cases, None)
     if case is None:
-        case = ET.SubElement(suite, "testcase", classname=classname, name=name, time="0.000")
+        case = _add(suite, "testcase", classname=classname, name=name, time="0.000")
     if any(f.state in FAILED and (shown_path(f.place.path), f.id) not in failed for f in theorem.open):
-        element = ET.SubElement(case, "failure", type="conditional", message=xml_text(diagnostic.message))
-        element.text = xml_text(render_diagnostic(diagnostic))
+        _add(
+            case,
+            "failure",
+            type="conditional",
+            message=diagnostic.message,
+            text=render_diagnostic(diagnostic),
+        )
     else:
-        ET.SubElement(case, "skipped", message=xml_text(f"conditional: {diagnostic.message}"))
+        _add(case, "skipped", message=f"conditional: {diagnostic.message}")
 
 
 def _errors(suite: ET.Element, owner: str, diagnostics: Sequence[Diagnostic], name: str = "") -> None:
@@ -171,10 +167,9 @@ def _errors(suite: ET.Element, owner: str, diagnostics: Sequence[Diagnostic], na
     errors = [d for d in diagnostics if d.severity == "error"]
     cases = [(name, errors)] if name else [(d.message, [d]) for d in errors]
     for title, about in cases:
-        case = ET.SubElement(suite, "testcase", classname=xml_text(owner), name=xml_text(title), time="0.000")
+        case = _add(suite, "testcase", classname=owner, name=title, time="0.000")
         code, message = (about[0].code, about[0].message) if about else ("error", "it could not be read")
-        element = ET.SubElement(case, "error", type=code, message=xml_text(message))
-        element.text = xml_text("\n\n".join(render_diagnostic(d) for d in about))
+        _add(case, "error", type=code, message=message, text=_render(about))
 
 
 def _end(suite: ET.Element, diagnostics: Sequence[Diagnostic]) -> None:
@@ -182,10 +177,8 @@ def _end(suite: ET.Element, diagnostics: Sequence[Diagnostic]) -> None:
     _count_cases(suite)
     seconds = sum(float(case.get("time", "0")) for case in suite.findall("testcase"))
     suite.set("time", f"{seconds:.3f}")
-    warnings = [d for d in diagnostics if d.severity != "error"]
-    if warnings:
-        element = ET.SubElement(suite, "system-err")
-        element.text = xml_text("\n\n".join(render_diagnostic(d) for d in warnings))
+    if warnings := [d for d in diagnostics if d.severity != "error"]:
+        _add(suite, "system-err", text=_render(warnings))
 
 
 def _count_cases(suite: ET.Element) -> None:
@@ -200,26 +193,39 @@ def xml_text(text: str) -> str:
     return re.sub("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]", "\ufffd", text)
 
 
+def _add(parent: ET.Element, tag: str, text: str = "", **attributes: str) -> ET.Element:
+    element = ET.SubElement(parent, tag, {name: xml_text(value) for name, value in attributes.items()})
+    element.text = xml_text(text)
+    return element
+
+
+def _render(diagnostics: Sequence[Diagnostic]) -> str:
+    return "\n\n".join(map(render_diagnostic, diagnostics))
+
+
+def _write(root: ET.Element) -> str:
+    ET.indent(root)
+    return '<?xml version="1.0" encoding="utf-8"?>\n' + ET.tostring(root, encoding="unicode")
+
+
 def checks_junit(tables: Sequence[CheckTable]) -> str:
     """A test suite for each model of ``verify infer``."""
     root = ET.Element("testsuites", name="verify infer")
     for table in tables:
         _model_suite(root, table)
-    ET.indent(root)
-    return '<?xml version="1.0" encoding="utf-8"?>\n' + ET.tostring(root, encoding="unicode")
+    return _write(root)
 
 
 def _model_suite(root: ET.Element, table: CheckTable) -> None:
     """A violation is a failure, and an open check is skipped."""
-    title = xml_text(table.title)
-    suite = ET.SubElement(root, "testsuite", name=title)
+    suite = _add(root, "testsuite", name=table.title)
     for error in (d for d in table.diagnostics if d.severity == "error"):
-        case = ET.SubElement(suite, "testcase", classname=title, name=xml_text(error.message))
-        ET.SubElement(case, "error", type=error.code).text = xml_text(render_diagnostic(error))
+        case = _add(suite, "testcase", classname=table.title, name=error.message)
+        _add(case, "error", type=error.code, text=render_diagnostic(error))
     for row in table.rows:
-        case = ET.SubElement(suite, "testcase", classname=title, name=xml_text(row.name))
+        case = _add(suite, "testcase", classname=table.title, name=row.name)
         if row.effect == "violated":
-            ET.SubElement(case, "failure", message=xml_text(row.summary)).text = xml_text(row.trace)
+            _add(case, "failure", message=row.summary, text=row.trace)
         elif row.effect != "holds":
-            ET.SubElement(case, "skipped", message=xml_text(row.summary))
+            _add(case, "skipped", message=row.summary)
     _count_cases(suite)

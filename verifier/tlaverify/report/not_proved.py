@@ -7,12 +7,7 @@ from typing import Final
 
 from tlaverify.check.session.files import shown_path, shown_place
 from tlaverify.check.session.outcome.results import rank
-from tlaverify.check.session.outcome.transcript import (
-    CheckedModule,
-    CheckedObligation,
-    CheckedTheorem,
-    Transcript,
-)
+from tlaverify.check.session.outcome.transcript import CheckedModule, CheckedTheorem, Transcript
 from tlaverify.check.session.suggestions import find_proof
 from tlaverify.kernel.structs import replace
 from tlaverify.report.failures import conditional_diagnostic
@@ -56,17 +51,12 @@ def _first_omitted(module: CheckedModule) -> str:
 
 
 def _failure_lines(theorem: CheckedTheorem) -> Iterator[Line]:
-    worst: dict[str, CheckedObligation] = {}
-    for obligation in theorem.obligations:
-        if obligation.verdict not in ("proved", "omitted"):
-            before = worst.setdefault(obligation.step, obligation)
-            if rank(obligation.verdict) > rank(before.verdict):
-                worst[obligation.step] = obligation
-    for one in worst.values():
-        place = shown_place(one.place)
+    for obligations in theorem.by_step.values():
+        one = max(obligations, key=lambda o: rank(o.verdict))
+        if one.verdict in ("proved", "omitted"):
+            continue
         why = one.failing or (" ".join(one.reason.split()) if one.verdict == "error" else "")
-        yield Line(one.verdict, 0, f"{place}  {why or one.where}", one.where if why else "")
+        yield Line(one.verdict, 0, f"{shown_place(one.place)}  {why or one.where}", one.where if why else "")
     if (found := conditional_diagnostic(theorem)) is not None:
-        head = theorem.root.head
-        place = shown_place(head)
+        place = shown_place(theorem.root.head)
         yield Line("conditional", 0, f"{place}  {found.message}", next(iter(found.hints), ""))

@@ -50,14 +50,9 @@ class ProofTree:
         self.lines = module.text.split("\n")
 
     def theorem(self, theorem: CheckedTheorem) -> Html:
-        by_step: dict[str, list[CheckedObligation]] = {}
-        for obligation in theorem.obligations:
-            by_step.setdefault(obligation.step, []).append(obligation)
-        note = None
         rests = rests_on(theorem.rests_on, theorem.open)
-        if rests:
-            note = tag("p", "rests on ", *_list_names(rests), class_="rests")
-        return self.step(theorem.root, by_step, theorem.verdict, note)
+        note = tag("p", "rests on ", *_list_names(rests), class_="rests") if rests else None
+        return self.step(theorem.root, theorem.by_step, theorem.verdict, note)
 
     def step(
         self,

@@ -99,6 +99,14 @@ class CheckedTheorem(Struct, frozen=True):
     obligations: tuple[CheckedObligation, ...]
     open: tuple[OpenFact, ...] = ()
 
+    @property
+    def by_step(self) -> dict[str, list[CheckedObligation]]:
+        """The obligations by the ids of their steps."""
+        found: dict[str, list[CheckedObligation]] = {}
+        for obligation in self.obligations:
+            found.setdefault(obligation.step, []).append(obligation)
+        return found
+
 
 class CheckedModule(Struct, frozen=True):
     """A selected module, with the text that was read (empty if it could not be read)."""

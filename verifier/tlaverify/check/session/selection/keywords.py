@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 
-_TOKEN = re.compile(r"\s*(?:(?P<mark>[()])|(?P<word>[^\s()]+))")
+_TOKEN = re.compile(r"[()]|[^\s()]+")
 
 Test = Callable[[str], bool]
 
@@ -19,47 +19,44 @@ def parse_keywords(text: str) -> Test:
     >>> test("Paxos!Inv!<1>2"), test("Paxos!Inv!<2>3")
     (True, False)
     """
-    tokens = [m["mark"] or m["word"] for m in _TOKEN.finditer(text)]
-    test, rest = _either(tokens)
-    if rest:
-        raise ValueError(f"unexpected {rest[0]!r}")
+    tokens = _TOKEN.findall(text)
+    test = _either(tokens)
+    if tokens:
+        raise ValueError(f"unexpected {tokens[0]!r}")
     return test
 
 
-def _either(tokens: list[str]) -> tuple[Test, list[str]]:
-    tests, rest = _parse_separated("or", _both, tokens)
-    return (lambda name: any(test(name) for test in tests)), rest
+def _take(word: str, tokens: list[str]) -> bool:
+    """Remove the first token if it is this word."""
+    return bool(tokens and tokens[0].lower() == word and tokens.pop(0))
 
 
-def _both(tokens: list[str]) -> tuple[Test, list[str]]:
-    tests, rest = _parse_separated("and", _one, tokens)
-    return (lambda name: all(test(name) for test in tests)), rest
+def _either(tokens: list[str]) -> Test:
+    tests = [_both(tokens)]
+    while _take("or", tokens):
+        tests.append(_both(tokens))
+    return lambda name: any(test(name) for test in tests)
 
 
-def _parse_separated(
-    word: str, parse: Callable[[list[str]], tuple[Test, list[str]]], tokens: list[str]
-) -> tuple[list[Test], list[str]]:
-    test, rest = parse(tokens)
-    tests = [test]
-    while rest and rest[0].lower() == word:
-        test, rest = parse(rest[1:])
-        tests.append(test)
-    return tests, rest
+def _both(tokens: list[str]) -> Test:
+    tests = [_one(tokens)]
+    while _take("and", tokens):
+        tests.append(_one(tokens))
+    return lambda name: all(test(name) for test in tests)
 
 
-def _one(tokens: list[str]) -> tuple[Test, list[str]]:
+def _one(tokens: list[str]) -> Test:
+    if _take("not", tokens):
+        inner = _one(tokens)
+        return lambda name: not inner(name)
+    if _take("(", tokens):
+        inner = _either(tokens)
+        if not _take(")", tokens):
+            raise ValueError("')' is missing")
+        return inner
     if not tokens:
         raise ValueError("something is missing at the end")
-    head, rest = tokens[0], tokens[1:]
-    if head.lower() == "not":
-        inner, rest = _one(rest)
-        return (lambda name: not inner(name)), rest
-    if head == "(":
-        inner, rest = _either(rest)
-        if not rest or rest[0] != ")":
-            raise ValueError("')' is missing")
-        return inner, rest[1:]
-    if head == ")" or head.lower() in ("and", "or"):
-        raise ValueError(f"unexpected {head!r}")
-    word = head.lower()
-    return (lambda name: word in name.lower()), rest
+    if tokens[0].lower() in (")", "and", "or"):
+        raise ValueError(f"unexpected {tokens[0]!r}")
+    word = tokens.pop(0).lower()
+    return lambda name: word in name.lower()
