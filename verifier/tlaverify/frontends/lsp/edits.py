@@ -66,7 +66,9 @@ def register_edits(server: Server) -> None:
     def invariant(state: ModuleState, theorem: ProofContext, line: int) -> _Work | None:
         step = state.at(line)
         question = None if step is None else question_at(state, theorem, step)
-        return question and partial(found_invariant, question=question, on_lemmas=checker.found_lemmas)
+        if question is None:
+            return None
+        return partial(found_invariant, question=question, on_lemmas=checker.found_lemmas)
 
     offer(FIND, "Proof found", _for_open_step(partial(found_proof, depth=4)))
     offer(SPLIT, "Proof found", _for_open_step(partial(found_proof, depth=1)))

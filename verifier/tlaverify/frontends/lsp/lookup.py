@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Final
 
 from lsprotocol import types
 
-from tlaverify.frontends.lsp.names import occurrences, step_list, word_at
+from tlaverify.frontends.lsp.names import list_around, occurrences, step_list, word_at
 from tlaverify.frontends.lsp.state import ModuleState
 from tlaverify.frontends.lsp.text import TextLines, range_of, text_of
 from tlaverify.kernel.sequent import Place
@@ -154,13 +154,10 @@ def _completions(state: ModuleState, line: int) -> Iterator[types.CompletionItem
     snapshot = state.snapshot
     if snapshot is None or snapshot.program is None:
         return
-    level = snapshot.outline
-    while level:
-        around = next((s for s in level if s.place.line <= line <= s.place.end_line), None)
-        for step in around.children if around is not None else ():
+    for around in list_around(snapshot.outline, line):
+        for step in around.children:
             if step.place.line <= line and "#" not in step.name and not step.name.endswith("QED"):
                 yield types.CompletionItem(step.name, kind=types.CompletionItemKind.Reference)
-        level = around.children if around is not None else ()
     kinds = {
         Defined: types.CompletionItemKind.Function,
         FactEntry: types.CompletionItemKind.Property,

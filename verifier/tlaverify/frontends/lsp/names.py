@@ -71,18 +71,17 @@ def occurrences(text: TextLines, word: Word, theorems: tuple[StepOutline, ...]) 
     return [w for w in words(text) if w.text == word.text and w.line in lines]
 
 
+def list_around(steps: tuple[StepOutline, ...], line: int) -> Iterator[StepOutline]:
+    """The theorem and the steps that contain the line, the outermost first."""
+    while around := next((s for s in steps if s.place.line <= line <= s.place.end_line), None):
+        yield around
+        steps = around.children
+
+
 def step_list(theorems: tuple[StepOutline, ...], word: Word) -> StepOutline | None:
     """The theorem or step whose proof contains the step that ``word`` refers to."""
-    found = None
-    level = tuple(theorems)
-    while level:
-        around = next((s for s in level if s.place.line <= word.line <= s.place.end_line), None)
-        if around is None:
-            break
-        if any(word.text in (c.name, c.alias) for c in around.children):
-            found = around
-        level = around.children
-    return found
+    proofs = reversed([*list_around(theorems, word.line)])
+    return next((p for p in proofs if any(word.text in (c.name, c.alias) for c in p.children)), None)
 
 
 def renumber_steps(text: TextLines, proof: StepOutline) -> Mapping[Word, str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from pathlib import Path
-from typing import Any, Final, Protocol, runtime_checkable
+from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.session.outcome.results import ModuleRun, Run, StepFigures, TheoremRun, reason
 from tlaverify.check.session.outcome.transcript import (
@@ -22,27 +22,14 @@ from tlaverify.kernel.verdict import Error, Omitted, Proved, Refuted, Unknown, V
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.solvers.schedule.result import Result
 
+if TYPE_CHECKING:
+    from tlaverify.explain.refute import Refutation
+
 Goal = Callable[[str], str]
 """Returns the goal of the obligation with this id as TLA+ text; empty if it is not known."""
 
 _WIDTH: Final = 80
 _GUTTER: Final = 6
-
-
-@runtime_checkable
-class _Describable(Protocol):
-    """A counterexample that can describe itself."""
-
-    @property
-    def code(self) -> str: ...
-    @property
-    def breaks(self) -> str: ...
-
-    def lines(self, width: int) -> list[str]: ...
-    def as_object(self) -> dict[str, Any]: ...
-
-
-Provenance = tuple[str | None, str | None, str | None, str | None]
 
 
 def transcribe(
@@ -118,8 +105,7 @@ def checked(
              terminal.
     """
     solver, version, encoding, budget = provenance(result)
-    counterexample = result.verdict.counterexample if isinstance(result.verdict, Refuted) else None
-    explained = counterexample if isinstance(counterexample, _Describable) else None
+    explained = _find_refutation(result.verdict)
     return CheckedObligation(
         result.id,
         result.step,
@@ -144,6 +130,14 @@ def checked(
     )
 
 
+def _find_refutation(verdict: Verdict) -> Refutation | None:
+    if not isinstance(verdict, Refuted) or verdict.counterexample is None:
+        return None
+    from tlaverify.explain.refute import Refutation  # a run without a failure needs none of it
+
+    return verdict.counterexample if isinstance(verdict.counterexample, Refutation) else None
+
+
 def _code(verdict: Verdict) -> str:
     match verdict:
         case Proved() | Error(reported=True):
@@ -165,7 +159,7 @@ def _where(theorem: StepOutline, result: Result) -> str:
     return f"{result.step[len(theorem.id) + 1 :]} of {title}"
 
 
-def provenance(result: Result) -> Provenance:
+def provenance(result: Result) -> tuple[str | None, str | None, str | None, str | None]:
     """The solver, version, encoding and budget of the verdict. An unknown verdict lists all attempts."""
     match result.verdict:
         case Proved() as proof:

@@ -22,7 +22,6 @@ from tlaverify.check.session.selection.folders import Folders
 from tlaverify.check.session.selection.keywords import parse_keywords
 from tlaverify.check.session.selection.selectors import (
     IdSelector,
-    LineSelector,
     PathSelector,
     innermost,
     matching,
@@ -391,13 +390,10 @@ class _Opener:
     ) -> frozenset[str]:
         ids: set[str] = set()
         for selector in file.selectors:
-            hit: set[str] = set()
-            match selector:
-                case LineSelector():
-                    step = innermost(outlines, selector.line)
-                    hit = {step.id} if step is not None else set()
-                case IdSelector():
-                    hit = matching(selector, outlines, names)
+            if isinstance(selector, IdSelector):
+                hit = matching(selector, outlines, names)
+            else:
+                hit = {step.id} if (step := innermost(outlines, selector.line)) else set()
             if hit:
                 self.used.add(selector.text)
             ids |= hit
