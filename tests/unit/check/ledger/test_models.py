@@ -101,6 +101,15 @@ def test_a_theorem_about_a_copy_of_the_specification_covers_nothing(project):
     assert gate(project)[2]["Bounded"] == "violated"
 
 
+def test_a_violation_does_not_call_a_changed_assumption_gone(project):
+    project.edit(SPEC, "VARIABLE n", "ASSUME Low == Limit < 8\nVARIABLE n")
+    project.verify("ledger", "update", "--accept-regressions")
+    project.edit(SPEC, "Limit < 8", "Limit < 9")
+    project.edit(CFG, "Limit = 3", "Limit = 7")
+    said = project.verify("ledger", "check").stdout
+    assert "ASSUME Counter!Low has changed" in said and "is gone" not in said
+
+
 def test_no_ledger_excuses_a_violation(project):
     project.edit(CFG, "Bounded", "Bounded Init")
     before = project.state()

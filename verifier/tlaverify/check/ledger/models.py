@@ -33,7 +33,7 @@ _LIMITS: Final = {
 
 
 class RecordedModel(Struct, frozen=True):
-    """The ledger of a model in a run, with the outcomes of its checks and the places of its definitions."""
+    """The ledger of a model in a run, with the outcomes of its checks and the places of its entries."""
 
     model: ConfiguredModel
     ledger: ModelLedger
@@ -76,9 +76,9 @@ def record_model(model: ConfiguredModel, outcomes: Sequence[CheckOutcome], folde
         tuple(sorted((d for d, _ in definitions.values()), key=lambda d: natural(d.definition))),
         tuple(sorted(checks.values(), key=lambda c: natural(c.check))),
     )
-    return RecordedModel(
-        model, ledger, tuple(outcomes), {name: place for name, (_, place) in definitions.items()}
-    )
+    places = {stated.assumption: place for stated, place in assumptions.items()}
+    places.update((name, place) for name, (_, place) in definitions.items())
+    return RecordedModel(model, ledger, tuple(outcomes), places)
 
 
 def model_assumptions(ledger: ModelLedger) -> list[tuple[str, str]]:
