@@ -9,7 +9,7 @@ from msgspec import Struct, field
 from tlaverify.check.ledger.compare import changed_definitions
 from tlaverify.check.ledger.model import Ledger, ModelLedger
 from tlaverify.check.ledger.models import model_assumptions
-from tlaverify.check.ledger.record import assumption_records, definition_records
+from tlaverify.check.ledger.record import record_specification
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.program import Program
 
@@ -55,14 +55,8 @@ def list_causes(
 
 def find_causes(old: Ledger, program: Program) -> Causes:
     """Like ``list_causes``, for a module that has not been recorded."""
-    assumptions = assumption_records(program.main, program)
-    definitions = definition_records(program.main, program)
-    places = {record.assumption: place for record, place in assumptions.items()}
-    places.update((name, place) for name, (_, place) in definitions.items())
-    new = Ledger(
-        old.module, old.path, tuple(assumptions), tuple(record for record, _ in definitions.values())
-    )
-    return list_causes(old, new, places)
+    now = record_specification(program.main, program)
+    return list_causes(old, now.ledger, now.places)
 
 
 def _list_assumptions(ledger: Ledger | ModelLedger) -> dict[str, str]:

@@ -11,7 +11,7 @@ from msgspec import Struct
 from tlaverify.check.ledger.compare import ACCEPT, MAX_NAMED, Change, changed_definitions
 from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel
 from tlaverify.check.ledger.model import CheckLine, ModelLedger, SettingLine
-from tlaverify.check.ledger.record import assumption_records, definition_records, natural, relative_path
+from tlaverify.check.ledger.record import natural, record_specification, relative_path
 from tlaverify.check.session.files import shown_path
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import Term, conjunction, ref
@@ -64,21 +64,18 @@ def record_model(model: ConfiguredModel, outcomes: Sequence[CheckOutcome], folde
         checks[name] = CheckLine(
             name, digest(formula), outcome.verdict, "" if theorem is None else theorem.id
         )
-    definitions = definition_records(module, model.model.program)
+    stated = record_specification(module, model.model.program)
     settings = [SettingLine("SPECIFICATION", digest(model.system.specification)), *list_settings(model.model)]
     settings += _record_settings(model, folder)
-    assumptions = assumption_records(module, model.model.program)
-    settings += (SettingLine(f"{_ASSUME}{a.assumption}", a.statement) for a in assumptions)
+    settings += (SettingLine(f"{_ASSUME}{a.assumption}", a.statement) for a in stated.ledger.assumptions)
     ledger = ModelLedger(
         module.name,
         relative_path(model.file, folder),
         tuple(sorted(settings, key=lambda s: natural(s.setting))),
-        tuple(sorted((d for d, _ in definitions.values()), key=lambda d: natural(d.definition))),
+        stated.ledger.definitions,
         tuple(sorted(checks.values(), key=lambda c: natural(c.check))),
     )
-    places = {stated.assumption: place for stated, place in assumptions.items()}
-    places.update((name, place) for name, (_, place) in definitions.items())
-    return RecordedModel(model, ledger, tuple(outcomes), places)
+    return RecordedModel(model, ledger, tuple(outcomes), stated.places)
 
 
 def model_assumptions(ledger: ModelLedger) -> list[tuple[str, str]]:

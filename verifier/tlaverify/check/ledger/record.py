@@ -24,6 +24,7 @@ from tlaverify.check.proofs.digests import find_generated
 from tlaverify.check.session.outcome.results import ModuleRun, rank, reason
 from tlaverify.check.session.outcome.transcribe import checked, provenance
 from tlaverify.kernel.sequent import Obligation, Place
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, free_name
 from tlaverify.kernel.verdict import word
 from tlaverify.language.semantics.files import named_path
@@ -92,19 +93,27 @@ def record(
             second = result.confirmation
             why = reason(result.verdict) or ("" if second is None else second.reason)
             reasons[line.step] = "\n".join((why, *checked(theorem.outline, result).counterexample))
-    assumptions = assumption_records(info, program)
-    places.update((stated.assumption, place) for stated, place in assumptions.items())
-    definitions = definition_records(info, program)
-    places.update((name, place) for name, (_, place) in definitions.items())
-    ledger = Ledger(
-        module=run.name,
-        path=relative_path(Path(run.path), folder),
-        assumptions=tuple(sorted(assumptions, key=lambda a: natural(a.assumption))),
-        definitions=tuple(sorted((d for d, _ in definitions.values()), key=lambda d: natural(d.definition))),
+    stated = record_specification(info, program, relative_path(Path(run.path), folder))
+    ledger = replace(
+        stated.ledger,
         theorems=tuple(sorted(theorems, key=lambda t: natural(t.theorem))),
         obligations=tuple(sorted(lines, key=lambda o: natural(o.step))),
     )
-    return Recorded(ledger, places, reasons, reaches, chains)
+    return Recorded(ledger, {**places, **stated.places}, reasons, reaches, chains)
+
+
+def record_specification(info: ModuleInfo, program: Program, path: str = "") -> Recorded:
+    """A ledger that has only the module's assumptions and definitions, with their places."""
+    assumptions, definitions = _record_assumptions(info, program), _record_definitions(info, program)
+    places = {stated.assumption: place for stated, place in assumptions.items()}
+    places.update((name, place) for name, (_, place) in definitions.items())
+    ledger = Ledger(
+        info.name,
+        path,
+        tuple(sorted(assumptions, key=lambda a: natural(a.assumption))),
+        tuple(sorted((d for d, _ in definitions.values()), key=lambda d: natural(d.definition))),
+    )
+    return Recorded(ledger, places)
 
 
 def _roles(info: ModuleInfo) -> dict[str, str]:
@@ -206,7 +215,7 @@ def _own_and_extended(info: ModuleInfo, program: Program) -> Iterator[ModuleInfo
     return (module for module in (extended | own).values() if module is not None and not module.library)
 
 
-def assumption_records(info: ModuleInfo, program: Program) -> dict[AssumptionRecord, Place]:
+def _record_assumptions(info: ModuleInfo, program: Program) -> dict[AssumptionRecord, Place]:
     """The assumptions of a module and of those that it extends, with their places."""
     lookup = {s: d for module in reversed(info.in_file) for s, d in module.definitions.items()}.get
     found: dict[AssumptionRecord, Place] = {}
@@ -218,7 +227,7 @@ def assumption_records(info: ModuleInfo, program: Program) -> dict[AssumptionRec
     return found
 
 
-def definition_records(info: ModuleInfo, program: Program) -> dict[str, tuple[DefinitionRecord, Place]]:
+def _record_definitions(info: ModuleInfo, program: Program) -> dict[str, tuple[DefinitionRecord, Place]]:
     """The definitions of a module, of those that it extends and of their instances, by their ledger names."""
     units = (unit for module in _own_and_extended(info, program) for unit in module.units)
     placed = [(unit.definition, unit.place) for unit in units if isinstance(unit, DefinedUnit)]
