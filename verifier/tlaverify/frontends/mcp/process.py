@@ -16,8 +16,7 @@ from anyio.abc import Process
 from anyio.streams.buffered import BufferedByteReceiveStream
 
 from tlaverify.check.session.exits import Exit
-from tlaverify.frontends.mcp.memory import ServerMemory
-from tlaverify.frontends.mcp.request import ToolCall
+from tlaverify.frontends.mcp.request import ServerMemory, ToolCall
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.report.document import unanswered_document
 

@@ -1,12 +1,20 @@
-"""What the server sends to the process of one call."""
+"""What the server sends to the process of one call: the call, and the results of earlier ones.
+
+These results are kept between the calls of one server, without a file.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from pathlib import Path
-from typing import Any
+from typing import Any, Final
 
 from msgspec import Struct
+
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
+
+_MAX_CHARACTERS: Final = 20_000_000
+"""Each call gets a copy of all documents.  This is enough for about 30,000 obligations."""
 
 
 class ServedFolder(Struct, frozen=True):
@@ -49,3 +57,44 @@ class ToolCall(Struct, frozen=True):
         names = [given.get("selector") or given.get("step"), *given.get("properties", ())]
         names += (*given.get("invariants", ()), *given.get("lemmas", ()))
         return [*filter(None, names)] or [given["path"]]
+
+
+class ServerMemory:
+    """The documents of the cache in the server's process.  The oldest ones are dropped first."""
+
+    def __init__(self) -> None:
+        self.documents: Final[dict[str, str]] = {}
+        self._size = 0
+
+    def keep(self, key: str, text: str) -> None:
+        self._size += len(text) - len(self.documents.pop(key, ""))
+        self.documents[key] = text
+        while self._size > _MAX_CHARACTERS:
+            self._size -= len(self.documents.pop(next(iter(self.documents))))
+
+
+class CallCache(SqliteCache):
+    """The cache of one call.  It has no database, so it keeps no outcomes of single queries.
+
+    on_new  sends a new document to the server at once, because the call may be killed at any time.
+    """
+
+    def __init__(
+        self, documents: Mapping[str, str], on_new: Callable[[str, str], None] = lambda *_: None
+    ) -> None:
+        super().__init__(Path())
+        self._documents: Final = dict(documents)
+        self._on_new: Final = on_new
+
+    def __reduce__(self) -> tuple[object, ...]:
+        return (CallCache, ({},))  # workers use no documents
+
+    def _opened(self) -> None:
+        return None
+
+    def get_document(self, key: str) -> str | None:
+        return self._documents.get(key)
+
+    def put_document(self, key: str, text: str) -> None:
+        self._documents[key] = text
+        self._on_new(key, text)

@@ -19,9 +19,8 @@ from pydantic import Field
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.internal import version
 from tlaverify.frontends.mcp.answers import MAX_SECONDS, for_assistant
-from tlaverify.frontends.mcp.memory import ServerMemory
 from tlaverify.frontends.mcp.process import run_call
-from tlaverify.frontends.mcp.request import ServedFolder, ToolCall
+from tlaverify.frontends.mcp.request import ServedFolder, ServerMemory, ToolCall
 from tlaverify.report.document import unanswered_document
 from tlaverify.report.schemas import read_schema
 
