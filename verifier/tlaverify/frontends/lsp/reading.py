@@ -1,4 +1,10 @@
-"""Read the open modules, and look up the results of earlier runs."""
+"""Read the open modules, and look up the results of earlier runs.
+
+An obligation may have a new id after an edit, but be otherwise unchanged.
+The id of an unnamed theorem contains its line, and that of an unnamed step its number.  So an empty line
+above would invalidate their verdicts, because a verdict belongs to an id.  Therefore such an obligation keeps
+its first id.
+"""
 
 from __future__ import annotations
 
@@ -18,8 +24,8 @@ from tlaverify.check.session.selection.cited import Verdicts, add_cited, list_as
 from tlaverify.check.session.selection.project import Project, SelectedModule, SelectedTheorem
 from tlaverify.check.session.vacuity.contexts import known_contradictions
 from tlaverify.frontends.lsp.grounds import Contradictions, by_digests
-from tlaverify.frontends.lsp.renamed import Renamed, find_renamed_obligations
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.statement import obligation_digest
 from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.files import Files
 from tlaverify.obligations.step_outline import StepOutline
@@ -40,6 +46,9 @@ _OFTEN: Final = (
     "WellFoundedInduction",
 )
 """Modules of the package library that most proofs use."""
+
+Renamed = Mapping[str, tuple[str, Obligation]]
+"""For an obligation's digest: its digest under the first id, and the obligation with that id."""
 
 
 class ReadText(Struct, frozen=True):
@@ -213,3 +222,24 @@ def whole_module(snapshot: Snapshot, roots: Sequence[Path]) -> SelectedModule:
     """The module with all its obligations selected."""
     theorems = tuple(SelectedTheorem(t.outline, t.obligations, ()) for t in snapshot.theorems.values())
     return SelectedModule(snapshot.path, theorems, snapshot, roots=tuple(roots))
+
+
+def find_renamed_obligations(before: Snapshot, known: Renamed, now: Snapshot) -> Renamed:
+    """The obligations of ``now`` that had another id in ``before``; ``known`` is the result for
+    ``before``."""
+    old, new = before.by_digest, now.by_digest
+    gone = {_statement(o): (digest, o) for digest, o in old.items() if digest not in new}
+    out = {}
+    for digest, obligation in new.items():
+        first = known.get(digest)
+        if first is None and gone and digest not in old:
+            same = gone.get(_statement(obligation))
+            first = None if same is None else known.get(same[0], same)
+        if first is not None:
+            out[digest] = first[0], replace(obligation, id=first[1].id, step=first[1].step)
+    return out
+
+
+def _statement(obligation: Obligation) -> str:
+    """The obligation's digest without its id."""
+    return obligation_digest(replace(obligation, id="", step=""))

@@ -76,8 +76,8 @@ def serve(setup: Setup) -> None:
     with tempfile.TemporaryDirectory(prefix="tlaverify-lsp-", ignore_cleanup_errors=True) as folder:
         server = Server(setup, Path(folder))
         for register in (
-            register_documents,
-            register_views,
+            _register_documents,
+            _register_views,
             register_edits,
             register_names,
             register_renaming,
@@ -90,7 +90,7 @@ def serve(setup: Setup) -> None:
             server.checker.close()
 
 
-def register_documents(server: Server) -> None:
+def _register_documents(server: Server) -> None:
     @server.feature(types.INITIALIZE)
     def initialize(ls: Server, params: types.InitializeParams) -> None:
         ls.start()
@@ -119,7 +119,7 @@ def register_documents(server: Server) -> None:
         ls.text_document_publish_diagnostics(types.PublishDiagnosticsParams(params.text_document.uri, []))
 
 
-def register_views(server: Server) -> None:
+def _register_views(server: Server) -> None:
     @server.feature(types.TEXT_DOCUMENT_HOVER)
     async def hovered(ls: Server, params: types.HoverParams) -> types.Hover | None:
         state = await ls.read(params.text_document.uri)

@@ -13,8 +13,7 @@ from tlaverify.check.session.modules.snapshot import Snapshot, TheoremSnapshot
 from tlaverify.check.session.selection.cited import in_citation_order
 from tlaverify.check.session.selection.project import SelectedModule, SelectedTheorem
 from tlaverify.explain.citations.missing import MissingCitations
-from tlaverify.frontends.lsp.reading import ReadText
-from tlaverify.frontends.lsp.renamed import Renamed
+from tlaverify.frontends.lsp.reading import ReadText, Renamed
 from tlaverify.frontends.lsp.results import Results
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
