@@ -17,9 +17,8 @@ from tlaverify.explain.render.picture import Message, Picture, Row
 from tlaverify.kernel.structs import replace
 from tlaverify.report.diagnostics import cut_text
 from tlaverify.report.html.checks import checks_section
-from tlaverify.report.html.frame import footer, resource, whole_page
+from tlaverify.report.html.frame import badge, footer, resource, whole_page
 from tlaverify.report.html.markup import Html, arrowhead, tag
-from tlaverify.report.html.words import badge
 
 _CHAR_WIDTH_PX: Final = 7.85
 """The width of a letter in pixels."""

@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from typing import Final
 
 from tlaverify.check.session.outcome.transcript import ActionRow, CheckRow, CheckTable
+from tlaverify.report.html.frame import badge
 from tlaverify.report.html.markup import Html, data_table, join, tag
-from tlaverify.report.html.words import badge
 
 _BADGES: Final = {
     "holds": ("proved", "passed"),

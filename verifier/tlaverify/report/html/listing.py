@@ -9,8 +9,8 @@ from typing import Final
 from tlaverify.check.session.outcome.transcript import CheckedModule, CheckedStep
 from tlaverify.language.syntax.blank import comment_end
 from tlaverify.language.syntax.operators import RESERVED
+from tlaverify.report.html.frame import sign
 from tlaverify.report.html.markup import Html, join, tag
-from tlaverify.report.html.words import sign
 
 _TOKEN: Final = re.compile(
     r'(?P<string>"(?:[^"\\\n]|\\[^\n])*")|(?P<comment>\\\*[^\n]*)|(?P<block>\(\*)'

@@ -12,12 +12,11 @@ from tlaverify.kernel.words import plural
 from tlaverify.report.diagnostics import Lines, cut_text, render_diagnostic
 from tlaverify.report.failures import FAILED, conditional_diagnostic
 from tlaverify.report.html.checks import checks_section
-from tlaverify.report.html.frame import footer, resource, whole_page
+from tlaverify.report.html.frame import badge, duration, footer, resource, whole_page
 from tlaverify.report.html.listing import listing
 from tlaverify.report.html.markup import Html, data_table, tag
 from tlaverify.report.html.proof_graph import graph_section
 from tlaverify.report.html.tree import ProofTree, anchors_of
-from tlaverify.report.html.words import badge, duration
 from tlaverify.report.not_proved import omitted_at
 from tlaverify.report.proof_graph import LemmaDiagram
 from tlaverify.report.tree import result_lines

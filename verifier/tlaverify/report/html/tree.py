@@ -13,8 +13,8 @@ from tlaverify.check.session.outcome.transcript import (
 )
 from tlaverify.kernel.verdict import Answer
 from tlaverify.kernel.words import plural
+from tlaverify.report.html.frame import badge, duration
 from tlaverify.report.html.markup import Html, data_table, tag
-from tlaverify.report.html.words import badge, duration
 from tlaverify.report.tree import rests_on
 from tlaverify.solvers.schedule.result import Attempt
 

@@ -12,9 +12,8 @@ from tlaverify.report.answers.violations import violation_lines
 from tlaverify.report.diagnostics import render_diagnostic
 from tlaverify.report.document import Suggestion
 from tlaverify.report.html.behaviour import behaviour_picture
-from tlaverify.report.html.frame import whole_page
+from tlaverify.report.html.frame import badge, sign, whole_page
 from tlaverify.report.html.markup import Html, tag
-from tlaverify.report.html.words import badge, sign
 from tlaverify.report.inductive import words
 
 _WIDTH: Final = 96
