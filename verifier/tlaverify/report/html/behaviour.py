@@ -16,8 +16,7 @@ from tlaverify.check.session.outcome.transcript import Transcript
 from tlaverify.explain.render.picture import Message, Picture, Row
 from tlaverify.kernel.structs import replace
 from tlaverify.report.diagnostics import cut_text
-from tlaverify.report.html.checks import checks_section
-from tlaverify.report.html.frame import badge, footer, resource, whole_page
+from tlaverify.report.html.frame import badge, checks_section, footer, resource, whole_page
 from tlaverify.report.html.markup import Html, arrowhead, tag
 
 _CHAR_WIDTH_PX: Final = 7.85

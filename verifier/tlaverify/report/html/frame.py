@@ -1,4 +1,4 @@
-"""The parts that all pages share: the HTML skeleton, a footer that describes the run, and the verdicts.
+"""The parts that all pages share: the skeleton, the table of checks, the verdicts and the footer.
 
 A verdict has a sign and a word in addition to its colour.
 """
@@ -7,16 +7,25 @@ from __future__ import annotations
 
 import base64
 import hashlib
+from collections.abc import Sequence
 from importlib import resources
 from typing import Final
 
-from tlaverify.check.session.outcome.transcript import Transcript
-from tlaverify.report.html.markup import Html, tag
+from tlaverify.check.session.outcome.transcript import ActionRow, CheckRow, CheckTable, Transcript
+from tlaverify.report.html.markup import Html, data_table, join, tag
 
 _SIGNS: Final = {
     "proved": "✓", "refuted": "✗", "unknown": "?", "omitted": "○", "error": "!", "partial": "◐",
     "conditional": "◇",
 }  # fmt: skip
+
+_BADGES: Final = {
+    "holds": ("proved", "passed"),
+    "violated": ("refuted", "violated"),
+    "open": ("unknown", "open"),
+    "skipped": ("omitted", "skipped"),
+}
+"""For each effect, the verdict whose colour it has, and its word."""
 
 
 def whole_page(title: str, *body: Html, script: Html | None = None) -> str:
@@ -91,3 +100,27 @@ def duration(seconds: float) -> str:
     if seconds < 0.9995:
         return f"{seconds * 1000:.0f} ms"
     return f"{seconds:.2f} s" if seconds < 10 else f"{seconds:.0f} s"
+
+
+def checks_section(tables: Sequence[CheckTable]) -> Html | None:
+    """A table for each model; None without models."""
+    return tag("section", *map(_table, tables), id="checks") if tables else None
+
+
+def _table(table: CheckTable) -> Html:
+    parts = [tag("h2", table.title), data_table(("check", "result", "details"), map(_row, table.rows))]
+    if table.coverage:
+        counts = data_table(("action", "line", "taken", "new states"), map(_action_row, table.coverage))
+        parts.append(tag("details", tag("summary", "coverage"), counts))
+    return join(parts)
+
+
+def _action_row(row: ActionRow) -> Html:
+    numbers = (tag("td", str(number)) for number in (row.line, row.taken, row.new_states))
+    return tag("tr", tag("th", row.action, scope="row"), *numbers)
+
+
+def _row(row: CheckRow) -> Html:
+    trace = tag("details", tag("summary", "trace"), tag("pre", row.trace)) if row.trace else None
+    cells = tag("td", badge(*_BADGES[row.effect])), tag("td", row.summary, trace)
+    return tag("tr", tag("th", row.name, scope="row"), *cells)

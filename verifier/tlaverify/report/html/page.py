@@ -11,8 +11,7 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.words import plural
 from tlaverify.report.diagnostics import Lines, cut_text, render_diagnostic
 from tlaverify.report.failures import FAILED, conditional_diagnostic
-from tlaverify.report.html.checks import checks_section
-from tlaverify.report.html.frame import badge, duration, footer, resource, whole_page
+from tlaverify.report.html.frame import badge, checks_section, duration, footer, resource, whole_page
 from tlaverify.report.html.listing import listing
 from tlaverify.report.html.markup import Html, data_table, tag
 from tlaverify.report.html.proof_graph import graph_section
