@@ -17,7 +17,7 @@ from selenium.webdriver.support.select import Select
 from tlaverify.check.session.outcome.transcript import Transcript
 from tlaverify.report.html.markup import tag, text
 from tlaverify.report.html.page import to_html
-from tlaverify.report.proof_graph import GraphNode, LemmaDiagram, Need
+from tlaverify.report.html.proof_graph import GraphNode, LemmaDiagram, Need
 
 pytestmark = pytest.mark.slow
 

@@ -9,11 +9,11 @@ from tlaverify.check.session.outcome.transcribe import transcribe
 from tlaverify.check.session.outcome.transcript import Circumstances, Sequents, Transcript
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.report.failures import failures
-from tlaverify.report.proof_graph import LemmaDiagram
 
 if TYPE_CHECKING:
     from tlaverify.explain.render.picture import Picture
     from tlaverify.models.traces.trace import Trace
+    from tlaverify.report.html.proof_graph import LemmaDiagram
 
 
 def document(

@@ -14,10 +14,9 @@ from tlaverify.report.failures import FAILED, conditional_diagnostic
 from tlaverify.report.html.frame import badge, checks_section, duration, footer, resource, whole_page
 from tlaverify.report.html.listing import listing
 from tlaverify.report.html.markup import Html, data_table, tag
-from tlaverify.report.html.proof_graph import graph_section
+from tlaverify.report.html.proof_graph import LemmaDiagram, graph_section
 from tlaverify.report.html.tree import ProofTree, anchors_of
 from tlaverify.report.not_proved import omitted_at
-from tlaverify.report.proof_graph import LemmaDiagram
 from tlaverify.report.tree import result_lines
 
 

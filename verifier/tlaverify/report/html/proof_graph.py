@@ -8,9 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
+from msgspec import Struct
+
 from tlaverify.kernel.words import plural
 from tlaverify.report.html.markup import Html, arrowhead, tag
-from tlaverify.report.proof_graph import LemmaDiagram, Need
 
 _ROW_HEIGHT_PX: Final = 46
 """The distance between two parts in pixels."""
@@ -19,6 +20,35 @@ _MIN_ARC_PX: Final = 20
 _MAX_ARC_PX: Final = 96
 _CHAR_WIDTH_PX: Final = 7.9
 """An estimate, because the page is laid out without a browser that could measure the text."""
+
+
+class GraphNode(Struct, frozen=True):
+    """The property or a lemma, with its formula as TLA+ text.
+
+    sentence  what it says in plain English; empty if it has no simple sentence.
+    """
+
+    name: str
+    formula: str
+    sentence: str = ""
+
+
+class Need(Struct, frozen=True):
+    """Without ``lemma``, a step of ``action`` could make ``part`` false.  ``action`` is "" if unknown."""
+
+    part: str
+    lemma: str
+    action: str
+
+
+class LemmaDiagram(Struct, frozen=True):
+    """An inductive proof graph.
+
+    parts  the property first; each lemma follows the first part that needs it.
+    """
+
+    parts: tuple[GraphNode, ...]
+    needs: tuple[Need, ...]
 
 
 def graph_section(graph: LemmaDiagram) -> Html:

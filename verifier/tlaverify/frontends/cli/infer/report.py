@@ -24,8 +24,8 @@ from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.report.answers.text import goal_name
 from tlaverify.report.checks import all_diagnostics, checks_json_lines, checks_markdown
 from tlaverify.report.formats import behaviour_transcript, document
+from tlaverify.report.html.proof_graph import GraphNode, LemmaDiagram, Need
 from tlaverify.report.junit import checks_junit
-from tlaverify.report.proof_graph import GraphNode, LemmaDiagram, Need
 from tlaverify.search.answers.answer import InferReport
 from tlaverify.search.invariance.outcome import Synthesised
 
