@@ -121,9 +121,8 @@ def _not_checked(report: InferReport) -> Iterator[tuple[str, str]]:
 
 def _next(report: InferReport, written: bool) -> Iterator[Suggestion]:
     """The violations, the ways to ask again, and the command that saves the proofs."""
-    from tlaverify.report.answers.handover import suggest_handover
     from tlaverify.report.answers.open_checks import explain_failure, is_open
-    from tlaverify.report.answers.retries import suggest_retries
+    from tlaverify.report.answers.retries import suggest_handover, suggest_retries
 
     answers = [a for a in report.answers if a.selected]
     for answer in answers:

@@ -9,8 +9,7 @@ from typing import Final
 from tlaverify.kernel.term import Symbol
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.evaluate.values import Value, to_text
-from tlaverify.report.answers.handover import suggest_handover
-from tlaverify.report.answers.retries import NAME_PREDICATE, suggest_retries
+from tlaverify.report.answers.retries import NAME_PREDICATE, suggest_handover, suggest_retries
 from tlaverify.search.answers.answer import (
     CheckAnswer,
     FailedAttempt,

@@ -1,4 +1,7 @@
-"""Suggest how to ask again after a search has failed.  The text and the JSON show the same suggestions."""
+"""Suggest how to go on after a search has failed: ask again, or work by hand where the search has ended.
+
+The text and the JSON show the same suggestions.
+"""
 
 from __future__ import annotations
 
@@ -11,12 +14,14 @@ from msgspec import Struct
 from tlaverify.explain.refute import Refutation
 from tlaverify.induction.assumptions.assumptions import state_disjoint
 from tlaverify.induction.assumptions.missing_assumptions import guess_assumptions
+from tlaverify.induction.graph.graph import Conjunct
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Cause, Refuted, Unknown
 from tlaverify.language.semantics.printing import ONE_LINE, show
-from tlaverify.search.answers.answer import CheckAnswer, OpenAttempt, ProofAttempt
+from tlaverify.models.modelcheck.results import CheckKind
+from tlaverify.search.answers.answer import CheckAnswer, InferReport, OpenAttempt, ProofAttempt
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
 
 
@@ -157,3 +162,46 @@ def _apart(problem: Problem, found: Synthesised) -> Iterator[Term]:
         if not isinstance(verdict, Refuted) or not isinstance(verdict.counterexample, Refutation):
             continue
         yield from state_disjoint(problem.system, verdict.counterexample.counterexample.constants)
+
+
+def suggest_handover(report: InferReport, infer_command: str) -> str:
+    """The command that starts the work by hand; empty if no invariant is open.
+
+    New lemmas would fill a screen, so ``infer_command`` saves them in a module.  Without any, the user's own
+    module goes to ``verify inductive``.
+    """
+    question, subject = report.question, report.subject
+    invariants = (a for a in report.answers if a.selected and a.check.kind is CheckKind.INVARIANT)
+    answers = [a for a in invariants if a.attempt and a.violation is None]
+    if all(answer.holds for answer in answers):
+        return ""
+    found: list[Conjunct] = []
+    budget = ""
+    for outcome in (answer.attempt.outcome for answer in answers if answer.attempt):
+        if isinstance(outcome, Inconclusive):
+            found += (*outcome.proved, *outcome.lemmas)
+            if outcome.spent > 1:  # the default budget may not find these lemmas again
+                budget = f" --budget {outcome.spent:g}"
+        elif isinstance(outcome, Synthesised):
+            found += outcome.lemmas.values()
+    if not all(lemma.defined for lemma in found):
+        return f"{infer_command}{budget} --write --partial"
+    # A constraint holds in the explored states only because it ends the exploration.
+    constraints = subject.model.configuration.named("constraints") if subject.model else ()
+    stated = {answer.check.formula for answer in answers}
+    lemmas = dict.fromkeys(x.name for x in found if x.formula not in stated and x.name not in constraints)
+    given = (
+        *(("invariant", name) for name in _list_named(report, [answer.check.name for answer in answers])),
+        ("spec", question.specification),
+        ("config", question.configuration),
+        *(("assume", formula) for formula in question.assumed),
+        *(("lemma", name) for name in lemmas),
+    )
+    words = (word for flag, value in given if value for word in (f"--{flag}", str(value)))
+    return shlex.join(["verify", "inductive", str(question.file), *words, *question.overrides.flags()])
+
+
+def _list_named(report: InferReport, kept: list[str]) -> list[str]:
+    """The names that the user has asked for, without the false and the temporal ones."""
+    others = {answer.check.name for answer in report.answers}.difference(kept)
+    return [name for name in report.question.properties if name not in others]
