@@ -18,8 +18,7 @@ from tlaverify.frontends.cli.diagnoses import list_diagnoses
 from tlaverify.frontends.cli.flags import Flags, RunFlags
 from tlaverify.frontends.cli.output.console import Console, open_console
 from tlaverify.frontends.cli.output.reply import reply
-from tlaverify.frontends.cli.output.reports import formats_of, sequents_of, write_text
-from tlaverify.frontends.cli.output.transcripts import transcript_of
+from tlaverify.frontends.cli.output.reports import formats_of, sequents_of, transcript_of, write_text
 from tlaverify.frontends.cli.signals import final_exit, reporting, stop_requested
 from tlaverify.kernel.structs import replace
 from tlaverify.report.confirmed import confirmation_lines, tested_lines

@@ -27,7 +27,7 @@ def verify_stability(selectors: Sequence[str], flags: StabilityFlags) -> int:
     from tlaverify.api.seeds import try_seeds
     from tlaverify.frontends.cli.check.printer import ConsoleObserver
     from tlaverify.frontends.cli.check.run import print_conclusion
-    from tlaverify.frontends.cli.output.transcripts import transcript_of
+    from tlaverify.frontends.cli.output.reports import transcript_of
     from tlaverify.frontends.cli.selected import open_selected
     from tlaverify.report.tree import should_fold
     from tlaverify.solvers.schedule.worker_pool import WorkerPool

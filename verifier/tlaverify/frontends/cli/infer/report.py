@@ -14,8 +14,7 @@ from tlaverify.check.session.outcome.transcribe import transcribe
 from tlaverify.check.session.outcome.transcript import CheckTable, Transcript
 from tlaverify.explain.render.picture import picture_of
 from tlaverify.frontends.cli.output.console import Console
-from tlaverify.frontends.cli.output.reports import ENDINGS, PICTURE, formats_of, write_text
-from tlaverify.frontends.cli.output.transcripts import circumstances
+from tlaverify.frontends.cli.output.reports import ENDINGS, PICTURE, circumstances, formats_of, write_text
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.printing import show

@@ -51,8 +51,7 @@ def _print_comparison(selectors: Sequence[str], flags: LedgerFlags) -> int:
     from tlaverify.api.gate.run import run_gate
     from tlaverify.frontends.cli.ledger.console import BriefGateObserver
     from tlaverify.frontends.cli.output.console import MAX_REMARKS, open_console
-    from tlaverify.frontends.cli.output.reports import formats_of, sequents_of, write_text
-    from tlaverify.frontends.cli.output.transcripts import transcript_of
+    from tlaverify.frontends.cli.output.reports import formats_of, sequents_of, transcript_of, write_text
     from tlaverify.kernel.words import plural
     from tlaverify.report.confirmed import tested_lines
     from tlaverify.report.formats import document

@@ -39,7 +39,7 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     from tlaverify.check.session.files import shown_path
     from tlaverify.frontends.cli.ledger.console import FullGateObserver
     from tlaverify.frontends.cli.output.console import open_console
-    from tlaverify.frontends.cli.output.transcripts import transcript_of
+    from tlaverify.frontends.cli.output.reports import transcript_of
 
     settings = gate_settings(flags)
     console = open_console(settings, "text", "json")
