@@ -1,13 +1,24 @@
-"""A module of generated definitions and theorems, as a value."""
+"""A module of generated definitions and theorems, as a value.
+
+``as_one_proof`` turns it into the proof of its last theorem.
+Before: ``Inv == ...  THEOREM A == ... BY DEF Inv  THEOREM B == ... BY A``.
+After:  ``<1> DEFINE Inv == ...  <1> HIDE DEF Inv  <1>1. ... BY DEF Inv  <1> QED BY <1>1``.
+"""
 
 from __future__ import annotations
 
+import re
+from collections.abc import Mapping, Sequence
 from textwrap import wrap
+from typing import Final
 
 from msgspec import Struct
 
-from tlaverify.check.proofs.draft import Draft, lines
+from tlaverify.check.proofs.draft import OBVIOUS, ByProof, Draft, DraftStep, StepsProof, lines
 from tlaverify.check.proofs.wrap import WIDTH, wrapped
+from tlaverify.kernel.structs import replace
+
+_STEP_NAME: Final = re.compile(r"<(\d+)>(\w+)\Z")
 
 
 class ModuleUnit(Struct, frozen=True):
@@ -60,3 +71,37 @@ class ProofModule(Struct, frozen=True):
 
     def text(self) -> str:
         return "\n\n".join([self.head, *(unit.text() for unit in self.units)]) + f"\n{'=' * WIDTH}\n"
+
+
+def as_one_proof(units: Sequence[ModuleUnit]) -> StepsProof:
+    """A module's units as steps.  An assumption must have a proof."""
+    steps: list[DraftStep] = []
+    labels: dict[str, str] = {}
+    for unit in units:
+        if not unit.keyword:
+            body = unit.statement.replace("\n", "\n  ")
+            is_instance = body.startswith("INSTANCE ")
+            steps.append(
+                DraftStep("", f"{unit.name} == {body}" if is_instance else f"DEFINE {unit.name} ==\n  {body}")
+            )
+            steps += [] if is_instance else [DraftStep("", f"HIDE DEF {unit.identifier}")]
+            continue
+        proof = _deeper(unit.proof or OBVIOUS, labels)
+        last = unit is units[-1]
+        steps.append(
+            DraftStep("" if last else str(len(labels) + 1), "QED" if last else unit.statement, proof)
+        )
+        labels[unit.name] = f"<1>{len(labels) + 1}"
+    return StepsProof(tuple(steps))
+
+
+def _deeper(draft: Draft, labels: Mapping[str, str]) -> Draft:
+    """The proof one level down, citing steps in place of theorems."""
+
+    def cited(fact: str) -> str:
+        step = _STEP_NAME.match(fact)
+        return f"<{int(step[1]) + 1}>{step[2]}" if step else labels.get(fact, fact)
+
+    if isinstance(draft, StepsProof):
+        return StepsProof(tuple(replace(s, proof=s.proof and _deeper(s.proof, labels)) for s in draft.steps))
+    return replace(draft, facts=tuple(map(cited, draft.facts))) if isinstance(draft, ByProof) else draft

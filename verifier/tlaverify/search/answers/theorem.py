@@ -10,7 +10,7 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.check.proofs.draft import Draft
-from tlaverify.check.proofs.inline import as_one_proof
+from tlaverify.check.proofs.module import as_one_proof
 from tlaverify.check.proofs.rename import numbered
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover

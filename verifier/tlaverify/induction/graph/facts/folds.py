@@ -17,8 +17,7 @@ from typing import Final, TypeAlias
 from msgspec import Struct
 
 from tlaverify.check.proofs.draft import ByProof, DraftStep
-from tlaverify.check.proofs.inline import as_one_proof
-from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.check.proofs.module import ModuleUnit, as_one_proof
 from tlaverify.check.proofs.rename import renamed_text
 from tlaverify.encodings.folds import ELEMENT, VALUE
 from tlaverify.induction.graph.facts.laws import read_laws
