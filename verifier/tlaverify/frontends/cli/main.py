@@ -15,7 +15,7 @@ import typer
 
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.usage import UsageProblem
-from tlaverify.frontends.cli import lsp, mcp, schema, translate
+from tlaverify.frontends.cli import init, lsp, mcp, schema, translate
 from tlaverify.frontends.cli import version as versions
 from tlaverify.frontends.cli.check import listing, stability, watch
 from tlaverify.frontends.cli.check.command import verify_all, verify_check
@@ -26,8 +26,6 @@ from tlaverify.frontends.cli.flags import with_flags
 from tlaverify.frontends.cli.help import GroupedCommands, GroupedOptions
 from tlaverify.frontends.cli.inductive.command import verify_inductive
 from tlaverify.frontends.cli.infer.command import verify_infer
-from tlaverify.frontends.cli.init import command as init
-from tlaverify.frontends.cli.init import new
 from tlaverify.frontends.cli.ledger.check import ledger_check, ledger_diff
 from tlaverify.frontends.cli.ledger.update import ledger_update
 from tlaverify.frontends.cli.modes import MODES, current_spelling
@@ -60,7 +58,7 @@ _STEPS = "MODULE!THEOREM!<1>2, one obligation's id, FILE:LINE ..."
 _ANY = "A module, a .cfg file, a folder, MODULE!THEOREM[!<1>2], FILE:LINE, or a pattern with *."
 _Commands = dict[str, Callable[..., int]]
 _COMMANDS: _Commands = {
-    "new": new.command,
+    "new": init.write_example,
     "init": init.command,
     "all": with_flags(verify_all, "PATH", _PATHS),
     "check": with_flags(verify_check, "SELECTOR", _ANY),

@@ -1,4 +1,7 @@
-"""``verify init``: set up a repository so that its proofs are checked after each change."""
+"""``verify init``: set up a repository so that its proofs are checked after each change.
+
+``verify init --new NAME`` writes a module to begin with.
+"""
 
 from __future__ import annotations
 
@@ -8,7 +11,7 @@ from typing import TYPE_CHECKING, Annotated, Final
 
 import typer
 
-from tlaverify.check.session.usage import writing
+from tlaverify.check.session.usage import UsageProblem, writing
 
 if TYPE_CHECKING:
     from tlaverify.api.documents.short import FileJson
@@ -53,7 +56,7 @@ def command(
     if skill_dir is not None:
         skills = skill_dir.absolute()
     for starter, file, purpose in _files(top, skills):
-        text = read_starter(starter)
+        text = _read_starter(starter)
         name = (file.relative_to(top) if file.is_relative_to(top) else file).as_posix()
         with writing(file):
             written = write_new(file, text)
@@ -85,7 +88,7 @@ def command(
     return 0
 
 
-def read_starter(name: str) -> str:
+def _read_starter(name: str) -> str:
     """The text of a template in the folder ``starters``."""
     from importlib import resources
 
@@ -126,3 +129,54 @@ def _files(top: Path, skills: Path | None) -> Iterator[tuple[str, Path, str]]:
     yield "pre-commit.yaml", top / ".pre-commit-config.yaml", "pre-commit checks them before each commit"
     if skills is not None:
         yield "tlaverify/SKILL.md", skills / "tlaverify" / "SKILL.md", "instructions for coding assistants"
+
+
+def write_example(
+    name: Annotated[str, typer.Argument(metavar="NAME", help="The module's name; specs/NAME for a folder.")],
+    json: Annotated[bool, typer.Option("--json", help="Print a JSON document.")] = False,
+) -> int:
+    """Write a small example module, with a bug to find and fix."""
+    import shlex
+
+    from tlaverify.api.documents.short import FileJson, FilesJson
+    from tlaverify.check.session.exits import Exit
+    from tlaverify.check.session.files import shown_path, write_new
+    from tlaverify.frontends.cli.output.console import make_console
+    from tlaverify.frontends.cli.output.reply import reply
+    from tlaverify.report.document import Document, Suggestion
+
+    file = Path(f"{name.removesuffix('.tla')}.tla")
+    _demand_module_name(file.stem)
+    with writing(file, "name another folder"):
+        written = write_new(file, _read_starter("Tickets.tla").replace("Tickets", file.stem))
+    if not written:
+        raise UsageProblem(f"{file} already exists", "choose another name")
+    console = make_console(json)
+    shown = shown_path(file)
+    console.text(f"wrote {shown}, a small system with a mistake")
+    infer = f"verify infer {shlex.quote(shown)} --property SoldOnce"
+    console.text(f"next: {infer}")
+    if json:
+        step = Suggestion(f"{infer} finds the mistake", infer)
+        reply(Document("new", Exit.PROVED, FilesJson([FileJson(shown, "written")]), (), (step,)))
+    return 0
+
+
+def _demand_module_name(name: str) -> None:
+    """Raise UsageProblem if a user's module cannot have this name."""
+    from tlaverify.kernel.diagnostic import DiagnosticError
+    from tlaverify.language.semantics.load import library_modules
+    from tlaverify.language.syntax.parse import parse_module
+    from tlaverify.language.syntax.source import Source
+
+    try:
+        fits = parse_module(Source(name, f"---- MODULE {name} ----\n====\n")).name == name
+    except DiagnosticError:
+        fits = False
+    if not fits:
+        raise UsageProblem(
+            f"no module can be called {name!r}",
+            "use letters, digits and _, and avoid TLA+ keywords; for example: verify init --new Tickets",
+        )
+    if name in library_modules():
+        raise UsageProblem(f"{name} is a library module", f"choose another name: verify init --new My{name}")
