@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Sequence
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.api.documents.repair import repair_document, repair_exit
 from tlaverify.api.job import Job
@@ -25,7 +25,6 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.selection.find_modules import ModuleFile, find_modules
 from tlaverify.check.session.selection.selectors import PathSelector
 from tlaverify.check.session.usage import UsageProblem
-from tlaverify.frontends.cli.config import read_settings
 from tlaverify.frontends.cli.diagnoses import list_diagnoses
 from tlaverify.frontends.cli.output.console import Console, open_console
 from tlaverify.frontends.cli.output.reply import asked_for, reply
@@ -39,18 +38,16 @@ from tlaverify.report.failures import failure
 from tlaverify.search.repair.protected import list_dependents, read_code
 from tlaverify.search.repair.run import ModuleRepair, Repairer, RepairOptions
 
-if TYPE_CHECKING:
-    from tlaverify.frontends.cli.repair.flags import RepairFlags
-
 _MAX_SHOWN: Final = 3
 """The number of open steps, and of errors, that are shown in full for one module."""
 _THEOREM: Final = re.compile(r"\b(?:THEOREM|LEMMA|PROPOSITION|COROLLARY)\b")
 
 
-def repair_paths(selectors: Sequence[str], flags: RepairFlags) -> int:
+def repair_paths(
+    selectors: Sequence[str], settings: Settings, rename: Sequence[str], assume: Sequence[str], write: bool
+) -> int:
     """Repair the selected modules and those that extend them.  Raises UsageProblem."""
-    settings = read_settings(flags.settings())
-    if bad := [pair for pair in flags.rename or () if not re.fullmatch(r"\w+=\w+", pair)]:
+    if bad := [pair for pair in rename if not re.fullmatch(r"\w+=\w+", pair)]:
         raise UsageProblem(f"--rename {bad[0]}: expected two names", "--rename OLD=NEW")
     console = open_console(settings, "text", "json")
     every = (
@@ -59,8 +56,8 @@ def repair_paths(selectors: Sequence[str], flags: RepairFlags) -> int:
     files = _proof_files(selectors, settings, every)
     asked_for(shown_path(file.path) for file in files)
     options = RepairOptions(
-        dict(pair.split("=") for pair in flags.rename or ()),
-        tuple(flags.assume or ()),
+        dict(pair.split("=") for pair in rename),
+        tuple(assume),
         definition_digests(settings.ledger_folder),
         tuple(every),
         settings.state_limit,
@@ -85,7 +82,7 @@ def repair_paths(selectors: Sequence[str], flags: RepairFlags) -> int:
     shown: set[str] = set()
     repairs, written = [result for result, _ in results], list[ModuleRepair]()
     code = first_of(map(repair_exit, repairs)) if repairs else Exit.NOTHING
-    write = flags.write and code is not Exit.INTERRUPTED  # the modules that were left may need the old names
+    write = write and code is not Exit.INTERRUPTED  # the modules that were left may need the old names
     try:
         for file, (result, before) in zip(files, results, strict=True):
             _print(result, console, write, shown)
