@@ -9,7 +9,6 @@ from pathlib import Path
 
 from msgspec import Struct
 
-from tlaverify.api.check_observer import CheckObserver
 from tlaverify.api.check_request import CheckRequest, ModelTask
 from tlaverify.api.model_cache import ModelReport, digest_values
 from tlaverify.check.ledger.causes import Causes
@@ -103,7 +102,7 @@ class ExploredModel(Struct, frozen=True):
 class ModelExplorer:
     """Explores models one after the other.  The proved theorems of the run may cover their checks.
 
-    observer  gets the progress, the violations, and the remarks about checkpoints.
+    tell  gets the remarks about checkpoints.
     """
 
     def __init__(
@@ -111,10 +110,10 @@ class ModelExplorer:
         project: Project,
         run: Run,
         request: CheckRequest,
-        observer: CheckObserver,
+        tell: Callable[[Sequence[Diagnostic]], None],
         token: Cancellation | None = None,
     ) -> None:
-        self._project, self._run, self._observer = project, run, observer
+        self._project, self._run, self._tell = project, run, tell
         self._task, self._checkpoints = request.task, request.checkpoints
         options = request.options
         resources = resources_of(options.jobs, options.memory, options.cluster)
@@ -148,17 +147,19 @@ class ModelExplorer:
         model = ConfiguredModel(self._project.workspace(), record.config, roots, overrides=record).model
         return list_initialised(model, record)
 
-    def explore(self, record: ModelRecord, roots: Sequence[Path]) -> ExploredModel:
+    def explore(
+        self, record: ModelRecord, roots: Sequence[Path], listener: ExplorationListener
+    ) -> ExploredModel:
         """``record`` comes from the command line.  After Ctrl-C, the result has what is known."""
-        file, task, observer, model = record.config, self._task, self._observer, None
+        file, task, model = record.config, self._task, None
         assert file is not None
 
         def violated(check: Check, finding: Finding) -> None:
             if model is not None and not model.model.must_violate(check):
-                observer.on_violation(check, finding)
+                listener.violated(check, finding)
 
         try:
-            observer.on_status(f"reading {shown_path(file)}")
+            listener.status(f"reading {shown_path(file)}")
             config_state = state_of(file)
             model = ConfiguredModel(
                 self._project.workspace(),
@@ -169,13 +170,9 @@ class ModelExplorer:
                 explorer=self._explorer,
             )
             if checkpoint := self._checkpoint_file(model.model, config_state):
-                observer.warn(model.resume(checkpoint, ExplorationListener(violated, observer.on_status)))
+                self._tell(model.resume(checkpoint, ExplorationListener(violated, listener.status)))
             outcomes = model.outcomes(
-                self._theorems,
-                task.max_states,
-                observer.on_status,
-                fail_fast=task.fail_fast,
-                violated=violated,
+                self._theorems, task.max_states, listener.status, fail_fast=task.fail_fast, violated=violated
             )
         except DiagnosticError as error:
             return ExploredModel(file, problems=tuple(error.diagnostics))

@@ -46,7 +46,7 @@ def check_models(
     def make_explorer() -> ModelExplorer:
         from tlaverify.api.exploring import ModelExplorer
 
-        return ModelExplorer(project, run, request, observer, token)
+        return ModelExplorer(project, run, request, observer.warn, token)
 
     def add(report: ModelReport, explored: ExploredModel | None = None) -> None:
         # Several models, and the proofs, may have the same module.
@@ -77,11 +77,13 @@ def check_models(
                 add(report)
                 continue
         from tlaverify.api.exploring import ExploredModel, report_model
+        from tlaverify.models.modelcheck.exploration import ExplorationListener
 
         if interrupted:
             explored = ExploredModel(record.config, interrupted=True)
         else:
-            explored = make_explorer().explore(record, own)
+            listener = ExplorationListener(observer.on_violation, observer.on_status)
+            explored = make_explorer().explore(record, own, listener)
         with observer.protect_results():
             interrupted = explored.interrupted
             report = report_model(explored, request.task, request.width)
