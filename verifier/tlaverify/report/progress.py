@@ -49,7 +49,7 @@ class View(Struct, frozen=True):
 class Progress:
     """Prints each theorem's tree in the order of the text, as soon as it and all earlier ones are finished.
 
-    Use it as a context manager, and call it with each result.
+    Call it with each result.
 
     graph  has the theorems of earlier batches.
     write  prints a line.
@@ -71,12 +71,6 @@ class Progress:
         self._done: list[TheoremRun] = []
         self._module: SelectedModule | None = None
         self._in_trees = False
-
-    def __enter__(self) -> Self:
-        return self
-
-    def __exit__(self, *_: object) -> None:
-        return None
 
     def __call__(self, result: Result) -> None:
         if result.id in self._outlines:
@@ -126,7 +120,10 @@ class Progress:
 
 
 class LiveProgress(Progress):
-    """Prints the same trees on a terminal, with the active theorems and a progress bar below them."""
+    """Prints the same trees on a terminal, with the active theorems and a progress bar below them.
+
+    Use it as a context manager.
+    """
 
     def __init__(
         self, batch: Sequence[SelectedModule], graph: DependencyGraph, view: View, stderr: bool

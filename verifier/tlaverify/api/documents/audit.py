@@ -9,6 +9,7 @@ from msgspec import Struct
 from tlaverify.api.checking import CheckResult
 from tlaverify.api.documents.check import check_document, open_steps
 from tlaverify.check.audit.dependencies import Dependency
+from tlaverify.check.audit.library import proved_theorems, trusted_below
 from tlaverify.check.session.exits import Exit, first_of
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.outcome.results import Run, TheoremRun
@@ -62,13 +63,6 @@ def denials(run: Run, kinds: Sequence[str]) -> list[Diagnostic]:
     return [_denial(t, dependency) for t in run.theorems for dependency in t.dependencies.named(kinds)]
 
 
-def proved_from(dependency: Dependency) -> list[str] | None:
-    """The facts on which a proved theorem of the library ultimately depends; None for anything else."""
-    from tlaverify.check.audit.library import proved_theorems, trusted_below
-
-    return [*trusted_below(dependency.name)] if dependency.name in proved_theorems() else None
-
-
 def _denial(one: TheoremRun, dependency: Dependency) -> Diagnostic:
     return Diagnostic(
         "denied",
@@ -90,12 +84,12 @@ def _describe_theorem(theorem: TheoremRun) -> AuditedTheorem:
 
 
 def _describe_dependency(dependency: Dependency) -> DependencyJson:
-    place = dependency.place
+    place, name = dependency.place, dependency.name
     return DependencyJson(
         kind=dependency.kind,
-        name=dependency.name,
+        name=name,
         path=None if place is None else shown_path(place.path),
         line=None if place is None else place.line,
         chain=dependency.chain,
-        proved_from=proved_from(dependency),
+        proved_from=trusted_below(name) if name in proved_theorems() else None,
     )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from contextlib import AbstractContextManager
+from contextlib import AbstractContextManager, nullcontext
 from typing import TYPE_CHECKING
 
 from tlaverify.api.check_observer import CheckObserver
@@ -37,7 +37,7 @@ class ConsoleObserver(session.Observer):
         self._settings, self._console, self._folded = settings, console, folded
         self._dependency_graph = DependencyGraph()
 
-    def watch(self, batch: Sequence[SelectedModule]) -> Progress:
+    def watch(self, batch: Sequence[SelectedModule]) -> AbstractContextManager[Progress]:
         console, graph = self._console, self._dependency_graph
         live = console.live and any(t.obligations for m in batch for t in m.known)
         view = View(
@@ -50,7 +50,7 @@ class ConsoleObserver(session.Observer):
         )
         if live:
             return LiveProgress(batch, graph, view, console.machine)
-        return Progress(batch, graph, console.text, view)
+        return nullcontext(Progress(batch, graph, console.text, view))
 
     def _stream(self, theorem: StepOutline, result: Result) -> None:
         if self._settings.output_format == "jsonl":

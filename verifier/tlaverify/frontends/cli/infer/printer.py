@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Final
 
 from tlaverify.api.configurations import configured_checks
@@ -55,10 +55,6 @@ class Printer:
             answered=self._on_answer,
         )
 
-    def command(self, name: str = "") -> str:
-        """The command line that repeats the question, for the property ``name`` if it was one of several."""
-        return infer_command(self._question, name)
-
     def on_writing(self, line: str) -> None:
         """Show the status while the module with the proofs is generated."""
         self._print_due_notices()
@@ -84,7 +80,7 @@ class Printer:
         if not self._verbose and any(a.attempt and not a.attempt.proved for a in report.answers):
             from tlaverify.report.answers.open_checks import open_lines
 
-            self._section(open_lines(report, self.command))
+            self._section(open_lines(report, partial(infer_command, self._question)))
         console.conclude([], "--verbose")
 
     def _on_progress(self, message: str) -> None:
@@ -120,7 +116,9 @@ class Printer:
             return
         if self._verbose or (answer.violation is not None and not attempt.proved):
             width = console.text_width
-            self._section(attempt_lines(answer, self.command(name), width, console.quiet, self._lemmas))
+            self._section(
+                attempt_lines(answer, infer_command(self._question, name), width, console.quiet, self._lemmas)
+            )
         elif attempt.proved and not console.quiet:
             from tlaverify.report.answers.property_text import proved_line
 
