@@ -1,12 +1,16 @@
-"""The language server: it connects the protocol with a ``DocumentChecker``."""
+"""The language server: it connects the protocol with a ``DocumentChecker``.
+
+It also keeps the editor's progress display, with which the user can stop a task.
+"""
 
 from __future__ import annotations
 
 import asyncio
 import logging
+import uuid
 from collections.abc import Callable, Coroutine, Generator
 from pathlib import Path
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from lsprotocol import types
 from pygls.exceptions import JsonRpcInvalidParams
@@ -18,9 +22,13 @@ from tlaverify.check.session.internal import version
 from tlaverify.frontends.lsp.arguments import path_of
 from tlaverify.frontends.lsp.checker import DocumentChecker, Setup
 from tlaverify.frontends.lsp.messages import Marked, Messages, details
-from tlaverify.frontends.lsp.progress import ProgressDisplay
 from tlaverify.frontends.lsp.search_paths import SearchPaths, own_modules
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState
+
+if TYPE_CHECKING:
+    from pygls.lsp.server import LanguageServer
+
+    from tlaverify.frontends.lsp.checker import DocumentChecker
 
 _LOG: Final = logging.getLogger(__name__)
 
@@ -269,3 +277,57 @@ class Server(LanguageServer):
         path = path_of(uri)
         self._cursor = path, line
         self.tell_step(self.checker.state(path), uri)
+
+
+class ProgressDisplay:
+    """Shows the progress of a server's checker."""
+
+    def __init__(self, server: LanguageServer, checker: DocumentChecker) -> None:
+        self._server: Final = server
+        self._checker: Final = checker
+        self._token: str | None = None
+        self._shown = (0, 0)
+
+    def update(self) -> None:
+        """Show the current progress: ``37 of 120 obligations``."""
+        ls = self._server
+        window = ls.client_capabilities.window
+        if window is None or not window.work_done_progress:
+            return
+        counted = self._checker.progress
+        if self._checker.busy and self._token is None:
+            self._token = token = str(uuid.uuid4())
+            ls.work_done_progress.create(token, lambda *_: self._begin(token))
+        elif not self._checker.busy and self._token is not None:
+            token, self._token = self._token, None
+            if token in ls.work_done_progress.tokens:
+                ls.work_done_progress.end(token, types.WorkDoneProgressEnd())
+        elif counted != self._shown and counted[1]:
+            self._shown = counted
+            self.say(_message(counted), _percentage(counted))
+
+    def say(self, text: str, percentage: int | None = None) -> None:
+        """Show a message about the progress."""
+        progress = self._server.work_done_progress
+        if self._token in progress.tokens:
+            report = types.WorkDoneProgressReport(message=text, percentage=percentage)
+            progress.report(str(self._token), report)
+
+    def _begin(self, token: str) -> None:
+        progress, counted = self._server.work_done_progress, self._checker.progress
+        begin = types.WorkDoneProgressBegin(
+            "verify", cancellable=True, message=_message(counted), percentage=_percentage(counted)
+        )
+        progress.begin(token, begin)
+        if token != self._token:
+            progress.end(token, types.WorkDoneProgressEnd())
+
+
+def _message(counted: tuple[int, int]) -> str:
+    done, total = counted
+    return f"{done} of {total} obligations" if total else "at work"
+
+
+def _percentage(counted: tuple[int, int]) -> int | None:
+    done, total = counted
+    return 100 * done // total if total else None
