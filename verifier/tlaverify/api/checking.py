@@ -9,13 +9,12 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from tlaverify.api.accounting import left_out_models, selection_notes, unchecked_arguments
-from tlaverify.api.advice import Advice
+from tlaverify.api.advice import Advice, without_theorems
 from tlaverify.api.check_observer import CheckObserver
 from tlaverify.api.check_request import CheckRequest, ModelTask
 from tlaverify.api.job import Job, Module, ModuleText
 from tlaverify.api.model_cache import ModelReport
 from tlaverify.api.selection import CheckSelection, select_module
-from tlaverify.api.suggest_infer import without_theorems
 from tlaverify.api.tables import answer_table, name_table, report_table
 from tlaverify.check.session.advice.hints import CitationSearch
 from tlaverify.check.session.caching import Caches

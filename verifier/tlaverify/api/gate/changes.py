@@ -9,9 +9,9 @@ from typing import Final
 
 from msgspec import Struct, field
 
+from tlaverify.api.advice import without_theorems
 from tlaverify.api.gate.models import SKIP
 from tlaverify.api.gate.run import GateRun, Listed, new_ledgers
-from tlaverify.api.suggest_infer import without_theorems
 from tlaverify.check.ledger.causes import Causes, list_causes
 from tlaverify.check.ledger.compare import Change, compare, new_module, theorem_of
 from tlaverify.check.ledger.coverage import CheckOutcome, SpecTheorem, theorems_of

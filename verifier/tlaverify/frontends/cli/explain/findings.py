@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 from typing import TYPE_CHECKING, Final
 
+from tlaverify.api.advice import infer_hints
 from tlaverify.api.explaining import Findings
-from tlaverify.api.suggest_infer import infer_hints
 from tlaverify.check.session.advice.explanation import Explanation
 from tlaverify.check.session.outcome.results import reason
 from tlaverify.check.session.selection.project import Project

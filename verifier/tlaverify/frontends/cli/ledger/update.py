@@ -84,7 +84,7 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
 
 
 def _summary_lines(work: GateRun, transcript: Transcript, quiet: bool) -> Iterator[str]:
-    from tlaverify.api.suggest_infer import without_theorems
+    from tlaverify.api.advice import without_theorems
     from tlaverify.report.confirmed import tested_lines
     from tlaverify.report.tree import summary_line
 
