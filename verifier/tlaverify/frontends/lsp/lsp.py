@@ -10,7 +10,7 @@ import logging
 import uuid
 from collections.abc import Callable, Coroutine, Generator
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 from lsprotocol import types
 from pygls.exceptions import JsonRpcInvalidParams
@@ -24,11 +24,6 @@ from tlaverify.frontends.lsp.checker import DocumentChecker, Setup
 from tlaverify.frontends.lsp.messages import Marked, Messages, details
 from tlaverify.frontends.lsp.search_paths import SearchPaths, own_modules
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState
-
-if TYPE_CHECKING:
-    from pygls.lsp.server import LanguageServer
-
-    from tlaverify.frontends.lsp.checker import DocumentChecker
 
 _LOG: Final = logging.getLogger(__name__)
 
