@@ -34,31 +34,23 @@ _FALSE: Final = either(())
 
 def simplify_formula(instance: Instance, formula: Ltl) -> Ltl:
     """A formula that the same behaviours of the instance satisfy."""
-    return _Simplifier(instance).simplify(formula)
+    names: dict[Value, Term] = defaultdict(lambda: ref(fresh("value")))
+    # The first of all formulas that differ only in bound variables, or in the order of operands.
+    first: dict[object, Ltl] = {}
 
-
-class _Simplifier:
-    def __init__(self, instance: Instance) -> None:
-        self._instance = instance
-        self._names: dict[Value, Term] = defaultdict(lambda: ref(fresh("value")))
-        self._first: dict[object, Ltl] = {}
-        """The first of all formulas that differ only in bound variables, or in the order of operands."""
-
-    def simplify(self, formula: Ltl) -> Ltl:
-        if isinstance(formula, StepAtom):
-            return self._atom(formula)
-        args = [self.simplify(part) for part in formula.args]
-        return self._first.setdefault((formula.op, frozenset(args)), _combine(formula.op, args))
-
-    def _atom(self, atom: StepAtom) -> Ltl:
-        instance, bindings = self._instance, dict(atom.bindings)
-        reads = instance.reads(atom.term)
-        if not reads.now and not reads.after and instance.is_trackable(atom.term):
+    def simplify(part: Ltl) -> Ltl:
+        if not isinstance(part, StepAtom):
+            args = [simplify(arg) for arg in part.args]
+            return first.setdefault((part.op, frozenset(args)), _combine(part.op, args))
+        bindings, reads = dict(part.bindings), instance.reads(part.term)
+        if not reads.now and not reads.after and instance.is_trackable(part.term):
             with suppress(NotExplored):  # the failure is reported where the value is needed
-                holds = instance.call(instance.predicate(atom.term, [*bindings]), (), *bindings.values())
-                return _TRUE if holds == atom.positive else _FALSE
-        ground = substitute(atom.term, {symbol: self._names[value] for symbol, value in bindings.items()})
-        return self._first.setdefault((ground, atom.positive), atom)
+                holds = instance.call(instance.predicate(part.term, [*bindings]), (), *bindings.values())
+                return _TRUE if holds == part.positive else _FALSE
+        ground = substitute(part.term, {symbol: names[value] for symbol, value in bindings.items()})
+        return first.setdefault((ground, part.positive), part)
+
+    return simplify(formula)
 
 
 def _combine(op: str, args: list[Ltl]) -> Ltl:

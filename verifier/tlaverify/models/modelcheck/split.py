@@ -13,7 +13,6 @@ from tlaverify.models.modelcheck.temporal import (
     Ltl,
     StepAtom,
     count_strong_fairness,
-    is_temporal,
     normal_form,
     operands,
     under,
@@ -80,7 +79,7 @@ def split_property(instance: Instance, formula: Term) -> SplitProperty:
 def _conjuncts(instance: Instance, formula: Term) -> Iterator[Term]:
     """The conjuncts as TLC finds them, through definitions; the temporal ones are unfolded."""
     inner = unfold_head(formula, instance.own_definitions)
-    if not is_temporal(instance, formula):
+    if not instance.is_temporal(formula):
         yield formula
     elif is_builtin(inner, "/\\"):
         for part in inner.args:

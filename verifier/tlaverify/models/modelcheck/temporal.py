@@ -9,6 +9,7 @@ Source: L. Lamport, "Specifying Systems", sections 8.1, 8.4 and 8.6.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
+from functools import cache
 from itertools import product
 from typing import Literal, TypeAlias
 from weakref import WeakKeyDictionary
@@ -16,9 +17,10 @@ from weakref import WeakKeyDictionary
 from msgspec import Struct
 
 from tlaverify.kernel.binders import open_bind
-from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.language.semantics.printing import show
+from tlaverify.models.evaluate.kleene import all_of, any_of, negate
+from tlaverify.models.evaluate.values import Truth
 from tlaverify.models.modelcheck.ground import Bindings
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
@@ -43,7 +45,6 @@ class Connective(Struct, frozen=True):
 Ltl: TypeAlias = StepAtom | Connective
 
 _FAIRNESS = WeakKeyDictionary[Instance, Ltl]()
-_TEMPORAL = ("[]", "<>", "~>", "-+->", "WF_", "SF_")
 
 
 def both(parts: Iterable[Ltl]) -> Ltl:
@@ -144,37 +145,17 @@ def count_strong_fairness(instance: Instance, formulas: Iterable[Term]) -> int:
     return translation.strong_fairness
 
 
-def is_temporal(instance: Instance, formula: Term) -> bool:
-    """Whether the formula has a temporal operator, after the replacements of the configuration."""
-    return _Translation(instance).is_temporal(formula)
-
-
 class _Translation:
     def __init__(self, instance: Instance) -> None:
         self._instance = instance
-        self._temporal: dict[Term, bool] = {}
         self._opened: dict[object, tuple[tuple[Bound, ...], Term]] = {}
         """A nested quantifier gets the same variables each time, so that its atoms are compiled once."""
         self.strong_fairness = 0
         """The number of SF conditions that were translated."""
 
-    def is_temporal(self, term: Term) -> bool:
-        if term not in self._temporal:
-            self._temporal[term] = False  # the assumption for recursive occurrences
-            definition = self._instance.definitions.get(term.op) if isinstance(term, Apply) else None
-            self._temporal[term] = (
-                is_builtin_of(term, _TEMPORAL)
-                or (
-                    isinstance(term, Bind) and term.binder in (Binder.TEMPORAL_EXISTS, Binder.TEMPORAL_FORALL)
-                )
-                or any(map(self.is_temporal, children(term)))
-                or (definition is not None and self.is_temporal(definition.body))
-            )
-        return self._temporal[term]
-
     def of(self, term: Term, bindings: Bindings) -> Ltl:
         term = self._replaced(term)
-        if not self.is_temporal(term):
+        if not self._instance.is_temporal(term):
             inner = unfold_head(term, self._instance.own_definitions)
             term = inner if is_builtin_of(inner, ("[]_", "<<>>_")) else term
             return StepAtom(term, tuple((s, v) for s, v in dict(bindings).items() if s in term.free))
@@ -244,34 +225,22 @@ def _unsupported(term: Term) -> NotExplored:
     return NotExplored(f"a temporal formula with `{operator}` cannot be checked in a model")
 
 
-def truth_on_lasso(
-    formula: Ltl, length: int, loop: int, atom: Callable[[StepAtom, int], bool | None]
-) -> bool | None:
-    """Whether a lasso satisfies the formula, by the definitions of the operators; None if that is unknown.
+def truth_on_lasso(formula: Ltl, length: int, loop: int, atom: Callable[[StepAtom, int], Truth]) -> Truth:
+    """Whether a lasso satisfies the formula, by the definitions of the operators.
 
     length  the number of its steps.  The steps from index ``loop`` on repeat for ever.
-    atom    the truth value of a positive atom on a step; None if it is unknown.
+    atom    the truth value of a positive atom on a step.
     """
-    known: dict[tuple[Ltl, int], bool | None] = {}
 
-    def at(f: Ltl, position: int) -> bool | None:
-        if (f, position) not in known:
-            known[f, position] = find(f, position)
-        return known[f, position]
-
-    def find(f: Ltl, position: int) -> bool | None:
+    @cache
+    def at(f: Ltl, position: int) -> Truth:
         if isinstance(f, StepAtom):
             value = atom(StepAtom(f.term, f.bindings), position)
-            return None if value is None else value == f.positive
+            return value if f.positive else negate(value)
         if f.op in ("and", "or"):
             values = (at(a, position) for a in f.args)
         else:
             values = (at(f.args[0], later) for later in range(min(position, loop), length))
-        decisive, unknown = f.op in ("or", "eventually"), False
-        for value in values:
-            if value is decisive:
-                return decisive
-            unknown = unknown or value is None
-        return None if unknown else not decisive
+        return any_of(values) if f.op in ("or", "eventually") else all_of(values)
 
     return at(formula, 0)

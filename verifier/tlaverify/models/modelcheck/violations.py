@@ -10,7 +10,7 @@ from typing import Final
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bind, Binder, Symbol, Term, builtin, is_builtin, negation
 from tlaverify.models.evaluate.action_taken import ActionTaken
-from tlaverify.models.evaluate.values import Undefined, Value
+from tlaverify.models.evaluate.values import Truth, Undefined, Value
 from tlaverify.models.modelcheck.evaluator import ModelEvaluator
 from tlaverify.models.modelcheck.liveness import StateLasso
 from tlaverify.models.modelcheck.model import FiniteModel
@@ -173,20 +173,15 @@ def unconfirmed(space: StateSpace, lasso: StateLasso, formula: Ltl) -> str | Non
     system, evaluator = space.instance.system, ModelEvaluator(space.instance)
     keys = lasso.keys if lasso.loop < len(lasso.keys) - 1 else (*lasso.keys, lasso.keys[-1])
     states = [space.state(key) for key in keys]
-    reasons: list[str] = []
 
-    def atom(part: StepAtom, step: int) -> bool | None:
+    def atom(part: StepAtom, step: int) -> Truth:
         if keys[step] == keys[step + 1] and (is_builtin(part.term, "[]_") or is_builtin(part.term, "<<>>_")):
             return is_builtin(part.term, "[]_")
         with space.instance.run.at(space.moment_of(keys[step])) if space.moment_of else nullcontext():
-            value = evaluator.truth(part.term, part.bindings, states[step], states[step + 1])
-        if isinstance(value, Undefined):
-            reasons.append(value.reason)
-            return None
-        return value
+            return evaluator.truth(part.term, part.bindings, states[step], states[step + 1])
 
     steps = always(StepAtom(builtin("[]_", system.next, system.subscript), ()))
     holds = truth_on_lasso(both([StepAtom(system.init, ()), steps, formula]), len(keys) - 1, lasso.loop, atom)
-    if holds is None:
-        return reasons[0]
+    if isinstance(holds, Undefined):
+        return holds.reason
     return None if holds else "it finds that the behaviour is not a violation"

@@ -315,6 +315,10 @@ class Instance:
         """Whether the term uses the level, a register or a statistic, so that its value may not be cached."""
         return self._facts.reads_run(term)
 
+    def is_temporal(self, term: Term) -> bool:
+        """Whether the term has a temporal operator, after the replacements of the configuration."""
+        return self._facts.temporal(term)
+
     def reads(self, term: Term) -> Reads:
         """The variables that the term reads in the current state and in the next state."""
         return self._facts.reads(term)

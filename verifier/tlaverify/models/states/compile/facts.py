@@ -89,6 +89,12 @@ def function_of_range(term: Term) -> Term | None:
     return function
 
 
+def _is_temporal_operator(term: Term) -> bool:
+    if isinstance(term, Bind):
+        return term.binder in (Binder.TEMPORAL_EXISTS, Binder.TEMPORAL_FORALL)
+    return is_builtin_of(term, ("[]", "<>", "~>", "-+->", "WF_", "SF_"))
+
+
 def _are_disjoint(tests: Sequence[Term]) -> bool:
     """Whether at most one test can hold, because each compares the same term with a different literal."""
     if len(tests) < 2:
@@ -143,6 +149,7 @@ class TermProperties:
         self._open_recursions: set[Symbol] = set()
         self._varying: dict[Term, bool] = {}
         self._slow: dict[Term, bool] = {}
+        self._temporal: dict[Term, bool] = {}
         self.total: Final = cache(self._find_total)
         self.depth: Final = cache(self._find_depth)
 
@@ -276,6 +283,10 @@ class TermProperties:
             return is_builtin_of(part, (*_LAZY, "ENABLED")) or self.override(part) in _EXPONENTIAL
 
         return self._reaches(term, is_slow, self._is_evaluated_again, self._slow)
+
+    def temporal(self, term: Term) -> bool:
+        """Whether the term has a temporal operator."""
+        return self._reaches(term, _is_temporal_operator, lambda _: True, self._temporal)
 
     def reads_run(self, term: Term) -> bool:
         """Whether the term may use the level, a register or a statistic, which are not in the state."""
