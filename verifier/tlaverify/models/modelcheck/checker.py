@@ -286,6 +286,7 @@ class ModelChecker:
         except sqlite3.Error as error:
             self._shortage = DiskLimit(f"states cannot be stored in the temporary folder (TMPDIR): {error}")
         finally:
+            self._graph.walk = []
             self._traversal.pause()
             instance.allow(None)
 
@@ -455,35 +456,29 @@ class ModelChecker:
         chance = Random(self._traversal.walked)
         starts = list(islice(self._graph.queue, _WALK_STARTS if self.needs_states else 0))
         end = self._traversal.walked + steps
-        try:
-            with self._limited(steps):
-                while (
-                    self.needs_states
-                    and starts
-                    and self._traversal.walked < end
-                    and self._checks.open.keys() - self._checks.unwalkable()
-                ):
-                    self._graph.walk = [chance.choice(starts)]
-                    while len(self._graph.walk) <= _WALK_LENGTH and self._traversal.walk_on(chance):
-                        pass
-                    self._workers.pulse()
-        finally:
-            self._graph.walk = []
+        with self._limited(steps):
+            while (
+                self.needs_states
+                and starts
+                and self._traversal.walked < end
+                and self._checks.open.keys() - self._checks.unwalkable()
+            ):
+                self._graph.walk = [chance.choice(starts)]
+                while len(self._graph.walk) <= _WALK_LENGTH and self._traversal.walk_on(chance):
+                    pass
+                self._workers.pulse()
 
     def simulate(self, simulation: Simulation, limit: int) -> None:
         """Check random behaviours instead of exploring.  With over ``limit`` initial states, none passes."""
         graph, traversal = self._graph, self._traversal
         steps = simulation.runs * simulation.depth
-        try:
-            with self._limited(limit + steps):
-                traversal.start_simulation(limit + 1)
-                for _ in traversal.simulate(simulation):
-                    self._take_stock()
-                graph.walk = []
-                self._check_liveness(limit, parallel=False)
-                self._is_simulated = graph.is_started and not self._checks.failures
-        finally:
+        with self._limited(limit + steps):
+            traversal.start_simulation(limit + 1)
+            for _ in traversal.simulate(simulation):
+                self._take_stock()
             graph.walk = []
+            self._check_liveness(limit, parallel=False)
+            self._is_simulated = graph.is_started and not self._checks.failures
 
     def labelled_graph(self) -> LabelledGraph:
         """The known states, and the steps between them.  Raises NotExplored."""

@@ -319,8 +319,7 @@ class Checks:
         if not self.failures or _check_of(error) not in self.findings:
             self._note_incident(key, None)
         self.failures += 1
-        what = "an assertion fails" if error.fault is Fault.ASSERTION else "an expression has no value"
-        self.incomplete = self.incomplete or f"steps are missing where {what}"
+        self.incomplete = self.incomplete or f"steps are missing where {error.fault.value}"
         if _check_of(error) not in self.findings:
             self.fault(self._graph.path(key), error, None)
 
@@ -329,8 +328,7 @@ class Checks:
         check = _check_of(error)
         if error.fault is not None and check not in self.findings:
             violation = self.violation(keys, formula or builtin("TRUE"))
-            fault = "an assertion fails" if check is ASSERTIONS else "an expression has no value"
-            trace = replace(violation.trace, fault=fault)
+            trace = replace(violation.trace, fault=error.fault.value)
             self.violate(check, replace(violation, trace=trace, cause=error.reason, place=error.place))
 
     def failed_initially(self, error: NotExplored) -> None:

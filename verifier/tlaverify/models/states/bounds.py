@@ -8,6 +8,7 @@ from typing import Final
 from tlaverify.kernel.term import Symbol
 from tlaverify.models.evaluate.values import FiniteFunction, Function, Value, pairs
 from tlaverify.models.states.explore import State
+from tlaverify.models.states.memo import Memo
 
 _SMALL_NUMERAL_LIMIT: Final = 10
 _UNLIMITED_WIDTH: Final = 1_000_000
@@ -24,7 +25,7 @@ class StateBounds:
         self.longest: Final = longest
         self._longest: Final = max(longest, width)
         self._allowed: Final = frozenset(numbers)
-        self._cache: dict[Value, bool] = {}
+        self._within: Final = Memo(self._has_allowed_parts).__getitem__
 
     @staticmethod
     def of(
@@ -55,13 +56,7 @@ class StateBounds:
 
     def __call__(self, state: State) -> bool:
         # Most values are in the cache, and looking them up without a call takes a third of the time.
-        return all(map(self._cache.get, state)) or all(map(self._within, state))
-
-    def _within(self, value: Value) -> bool:
-        found = self._cache.get(value)
-        if found is None:
-            found = self._cache[value] = self._has_allowed_parts(value)
-        return found
+        return all(map(self._within, state))  # X all(map(self._within, state))
 
     def _has_allowed_parts(self, value: Value) -> bool:
         if isinstance(value, int):

@@ -449,9 +449,9 @@ class Instance:
         key = formula, tuple(params), initial, place
         if key not in self._functions:
             bound = {p: Var(self._writer.fresh("p")) for p in params}
-            name = self._compiling(lambda: write_generator(self._writer, formula, initial, place, bound))
-            self._functions[key] = self._globals[name]
-            self._sizes[self._globals[name]] = self._size(formula)
+            self._functions[key] = self._compiling(
+                formula, lambda: self._globals[write_generator(self._writer, formula, initial, place, bound)]
+            )
         return self._functions[key]
 
     def arguments(self, action: Action, before: State, after: State) -> tuple[Value, ...] | None:
@@ -529,8 +529,7 @@ class Instance:
 
         key = term, tuple(params), write.__name__
         if key not in self._functions:
-            self._functions[key] = self._compiling(define)
-            self._sizes[self._functions[key]] = self._size(term)
+            self._functions[key] = self._compiling(term, define)
         return self._functions[key]
 
     @cached_property
@@ -561,9 +560,7 @@ class Instance:
                 return w.names[write_generator(w, term, False, None, bound)]
             return w.define_function(term, bound, w.truth(term, w.whole_step(bound)))
 
-        found: Callable[..., Any] = self._compiling(write)
-        self._sizes[found] = self._size(term)
-        return found
+        return self._compiling(term, write)
 
     def _size(self, term: Term) -> int:
         """Estimate the nodes that one call evaluates.
@@ -601,7 +598,7 @@ class Instance:
         except FAILURES as error:
             raise self.failure(error) from None
 
-    def _compiling(self, write: Callable[[], Any]) -> Any:
+    def _compiling(self, term: Term, write: Callable[[], Callable[..., Any]]) -> Callable[..., Any]:
         before = self._source.characters
         try:
             found = write()
@@ -610,6 +607,7 @@ class Instance:
         except FAILURES as error:
             raise self.failure(error) from None
         charge(Operation.CODE_CHARACTER, self._source.characters - before)
+        self._sizes[found] = self._size(term)
         return found
 
     def failure(self, error: BaseException) -> NotExplored:

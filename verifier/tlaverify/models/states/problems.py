@@ -51,10 +51,10 @@ class OutOfSteps(Exception):
 
 
 class Fault(Enum):
-    """An error in the specification that would also stop TLC."""
+    """An error in the specification that would also stop TLC.  The values are the words for it."""
 
-    ASSERTION = "assertion"
-    NO_VALUE = "no value"
+    ASSERTION = "an assertion fails"
+    NO_VALUE = "an expression has no value"
 
 
 class AssertionFailed(NoValue):

@@ -16,12 +16,12 @@ from tlaverify.kernel.term import Apply, Bind, Let, Symbol, Term, is_builtin
 from tlaverify.models.evaluate.values import ORDER, Boolean, LazySet, Value
 from tlaverify.models.states.explore import State, is_huge
 from tlaverify.models.states.instance import Instance
-from tlaverify.models.states.problems import UNDEFINED, NotExplored, OutOfSteps
+from tlaverify.models.states.problems import UNDEFINED, OutOfSteps
 from tlaverify.models.states.walks import random_walk
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.trace import Violated, search_instance
 
-FAILURES: Final = (*UNDEFINED, NotExplored, OutOfSteps, RecursionError)
+FAILURES: Final = (*UNDEFINED, OutOfSteps)
 """What generated code may raise in a state that is not reachable."""
 WALK_STATES: Final = 700
 WALK_SECONDS: Final = 0.6

@@ -77,10 +77,7 @@ def lazily(w: TermCompiler, term: Term, here: CodeScope) -> str:
     if (definition := w.facts.definition(term)) is not None:
         with w.source.inside(definition.symbol):
             return write(expand_call(definition, term.args), here)
-    if is_builtin(term, "IF"):
-        test, yes, no = term.args
-        return f"({write(yes, here)} if {w.truth(test, here)} else {write(no, here)})"
-    if is_builtin(term, "CASE"):
+    if is_builtin_of(term, ("IF", "CASE")):
         return write_case(w, term.args, here, write)
     function, argument = term.args
     if argument in (fields := _fields(w, function)):  # TLC evaluates all fields

@@ -221,10 +221,6 @@ FORMULAS: Final[dict[str, Rule]] = {
 """Rules for formulas; the expressions have the value True or False."""
 
 
-def _if(w: TermCompiler, args: Args, here: CodeScope) -> str:
-    return f"({w.raw(args[1], here)} if {w.truth(args[0], here)} else {w.raw(args[2], here)})"
-
-
 def _application(w: TermCompiler, args: Args, here: CodeScope) -> str:
     f, x = args
     if (cell := tracked.read(w, builtin("APPLY", f, x), here)) is not None:
@@ -305,7 +301,7 @@ VALUES: Final[dict[str, Rule]] = {
     "STRING": lambda w, a, h: "STRINGS",
     "Nat": lambda w, a, h: "NATURALS",
     "Int": lambda w, a, h: "INTEGERS",
-    "IF": _if,
+    "IF": lambda w, a, h: write_case(w, a, h, w.raw),
     "CASE": lambda w, a, h: write_case(w, a, h, w.raw),
     "\\cup": _cup,
     "\\cap": _of_sets("meet", "&"),

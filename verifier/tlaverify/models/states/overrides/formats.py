@@ -19,6 +19,7 @@ from tlaverify.models.evaluate.values import (
     Undecided,
     Unlisted,
     Value,
+    atoms_of,
     boolean,
     function,
     to_text,
@@ -41,18 +42,12 @@ def _read_once(run: TlcRun, name: str, form: object, parse: Callable[[Path, str 
     if form not in known:
         known[form] = parse(file, run.files.read(file))
     if (file, form) not in run.ranked:  # TLC orders strings as it first reads them
-        run.ranked[file, form] = run.order.extend(_strings_in(known[form]))
+        run.ranked[file, form] = run.order.extend(
+            atom for atom in atoms_of(known[form]) if isinstance(atom, str)
+        )
         if sum(run.ranked.values()) > 1:
             run.departures[DATA_ORDER] = None
     return known[form]
-
-
-def _strings_in(data: object) -> Iterator[str]:
-    if isinstance(data, str):
-        yield data
-    elif isinstance(data, tuple | Function):
-        for part in data.items() if isinstance(data, Function) else data:
-            yield from _strings_in(part)
 
 
 def _lines(file: Path, text: str) -> Iterator[tuple[str, Place]]:

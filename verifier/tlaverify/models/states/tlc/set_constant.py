@@ -59,10 +59,9 @@ def _old_values(name: str, old: Configuration, module: ModuleInfo) -> list[Value
         entry.definition.body, Interpretation(given, definitions=module.definitions, steps=10_000)
     )
     # Any value may stand for an unbounded CHOOSE, which the evaluator gives a model value.
-    is_plain = not isinstance(value, Undefined | Model) and all(
-        type(atom) in _KINDS for atom in _atoms([value])
-    )
-    return [value] if is_plain and not isinstance(value, Undefined) else []
+    if isinstance(value, Undefined | Model):
+        return []
+    return [value] if all(type(atom) in _KINDS for atom in _atoms([value])) else []
 
 
 def _fit(name: str, value: Value, examples: list[Value], old: Configuration, module: ModuleInfo) -> Value:
