@@ -32,10 +32,8 @@ def bind(machine: Machine, term: Bind, env: Env, frame: Frame) -> Result:
         return choose(machine, term, env, frame)
     if binder is Binder.FILTER:
         return _filter(machine, term, env, frame)
-    if binder is Binder.MAP:
-        return _map(machine, term, env, frame)
-    if binder is Binder.FUNCTION:
-        return _function(machine, term, env, frame)
+    if binder in (Binder.MAP, Binder.FUNCTION):
+        return _map_or_function(machine, term, env, frame)
     return Undefined("a temporal quantifier")
 
 
@@ -164,27 +162,7 @@ def _arguments(machine: Machine, term: Bind, env: Env, frame: Frame) -> tuple[Re
     return Product(tuple(domains)), several
 
 
-def _map(machine: Machine, term: Bind, env: Env, frame: Frame) -> Result:
-    sources, within = _arguments(machine, term, env, frame)
-    if isinstance(sources, Undefined):
-        return sources
-
-    def call(x: Value) -> Result:
-        return machine.value(term.body, within(x), frame)
-
-    listed = compare.elements(sources, machine.work)
-    if isinstance(listed, Undefined):
-        return Image(sources, call)
-    out: list[Value] = []
-    for x in listed:
-        item = call(x)
-        if isinstance(item, Undefined):
-            return Image(sources, call)
-        out.append(item)
-    return frozenset(out)
-
-
-def _function(machine: Machine, term: Bind, env: Env, frame: Frame) -> Result:
+def _map_or_function(machine: Machine, term: Bind, env: Env, frame: Frame) -> Result:
     domain, within = _arguments(machine, term, env, frame)
     if isinstance(domain, Undefined):
         return domain
@@ -192,13 +170,7 @@ def _function(machine: Machine, term: Bind, env: Env, frame: Frame) -> Result:
     def call(x: Value) -> Result:
         return machine.value(term.body, within(x), frame)
 
-    listed = compare.elements(domain, machine.work)
-    if isinstance(listed, Undefined):
-        return LazyFunction(domain, call)
-    items: dict[Value, Value] = {}
-    for x in listed:
-        item = call(x)
-        if isinstance(item, Undefined):
-            return LazyFunction(domain, call)
-        items[x] = item
-    return function(items)
+    table = compare.values_at(compare.elements(domain, machine.work), call)
+    if term.binder is Binder.MAP:
+        return Image(domain, call) if isinstance(table, Undefined) else frozenset(table.values())
+    return LazyFunction(domain, call) if isinstance(table, Undefined) else function(table)

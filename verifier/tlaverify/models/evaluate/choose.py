@@ -64,17 +64,18 @@ def choose(machine: Machine, term: Bind, env: Env, frame: Frame) -> Result:
         ):
             domain = machine.value(part.args[1], env, frame)
             return domain if isinstance(domain, Undefined) else _choose_bounded(machine, domain, test)
-    return _choose_unbounded(test)
+    return _first(RESERVED, test, Undefined("CHOOSE from all values"))
 
 
-def _choose_unbounded(test: Callable[[Value], Truth]) -> Result:
-    for x in RESERVED:
+def _first(candidates: Sequence[Value], test: Callable[[Value], Truth], otherwise: Undefined) -> Result:
+    """The first candidate that passes the test; Undefined if the test is Undefined for an earlier one."""
+    for x in candidates:
         held = test(x)
         if isinstance(held, Undefined):
             return held
         if held:
             return x
-    return Undefined("CHOOSE from all values")
+    return otherwise
 
 
 def _choose_bounded(machine: Machine, domain: Value, test: Callable[[Value], Truth]) -> Result:
@@ -83,27 +84,18 @@ def _choose_bounded(machine: Machine, domain: Value, test: Callable[[Value], Tru
         if not isinstance(domain, LazySet) or domain.rays() is None or machine.descending:
             return listed
         near = sorted(range(-_MAX_MAGNITUDE, _MAX_MAGNITUDE + 1), key=lambda n: (abs(n), n < 0))
-        for n in near:
-            held = both(compare.member(n, domain, machine.work), test(n))
-            if isinstance(held, Undefined):
-                return held
-            if held:
-                return n
-        return listed
+        return _first(near, lambda n: both(compare.member(n, domain, machine.work), test(n)), listed)
     if any(is_lazy(x) for x in listed):
         return _choose_only_candidate(listed, test)
     ordered = list(listed)
     if machine.descending:
         ordered = [x for x in ordered if _reserved(x)] + [x for x in reversed(ordered) if not _reserved(x)]
-    for x in ordered:
-        held = test(x)
-        if isinstance(held, Undefined):
-            return held
-        if held:
-            if not all_alike(listed) and any(y != x and test(y) is True for y in ordered):
-                return Undefined("CHOOSE among values of different kinds, which have no order")
-            return x
-    return Undefined("CHOOSE from an empty set")
+    x = _first(ordered, test, Undefined("CHOOSE from an empty set"))
+    if isinstance(x, Undefined) or all_alike(listed):
+        return x
+    if any(y != x and test(y) is True for y in ordered):
+        return Undefined("CHOOSE among values of different kinds, which have no order")
+    return x
 
 
 def _choose_only_candidate(listed: Sequence[Value], test: Callable[[Value], Truth]) -> Result:
@@ -203,13 +195,8 @@ def _tabulate(machine: Machine, f: Symbol, fn: Bind, domains: list[Value], env: 
         first = [call(x) for x in starts]
         odd = next((v for v in first if isinstance(v, Undefined)), None)
         return itself if odd is None else odd
-    table: dict[Value, Value] = {}
-    for x in listed:
-        item = call(x)
-        if isinstance(item, Undefined):
-            return item
-        table[x] = item
-    return function(table)
+    table = compare.values_at(listed, call)
+    return table if isinstance(table, Undefined) else function(table)
 
 
 def _recursion_offset(body: Term, f: Symbol, x: Symbol) -> int | None:

@@ -165,6 +165,21 @@ def elements(s: Value, work: Work) -> tuple[Value, ...] | Undefined:
     return listed
 
 
+def values_at(
+    arguments: Iterable[Value] | Undefined, call: Callable[[Value], Value | Undefined]
+) -> dict[Value, Value] | Undefined:
+    """The result of ``call`` for each argument; Undefined as soon as one of them is."""
+    if isinstance(arguments, Undefined):
+        return arguments
+    table: dict[Value, Value] = {}
+    for x in arguments:
+        item = call(x)
+        if isinstance(item, Undefined):
+            return item
+        table[x] = item
+    return table
+
+
 def size_of(s: Value) -> int | None:
     """An upper bound on the number of elements; None if there is none, or if it is unknown."""
     if isinstance(s, frozenset):

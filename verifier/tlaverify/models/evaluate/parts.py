@@ -226,13 +226,10 @@ class Image(LazySet, Unpicklable):
         return size_of(self.sources)
 
     def each(self, work: Work) -> Iterable[Value]:
-        out = []
-        for x in compare.each(self.sources, work):
-            y = self.call(x)
-            if isinstance(y, Undefined):
-                raise Undecided(y.reason)
-            out.append(y)
-        return work.order.sorted(frozenset(out))
+        table = compare.values_at(compare.each(self.sources, work), self.call)
+        if isinstance(table, Undefined):
+            raise Undecided(table.reason)
+        return work.order.sorted(frozenset(table.values()))
 
     def samples(self, work: Work) -> Iterator[Value]:
         return (y for x in some(self.sources, work) if not isinstance(y := self.call(x), Undefined))

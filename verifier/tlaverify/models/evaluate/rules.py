@@ -11,6 +11,7 @@ from collections.abc import Callable
 from typing import Final
 
 from tlaverify.models.evaluate import compare, symbolic
+from tlaverify.models.evaluate.kleene import negate
 from tlaverify.models.evaluate.lazy import (
     INT,
     NAT,
@@ -176,15 +177,6 @@ def _interval(args: tuple[Value, ...], work: Work) -> Result:
     return Interval(low, high)
 
 
-def _less(args: tuple[Value, ...], work: Work) -> Result:
-    return from_truth(int_less(*args))
-
-
-def _at_most(args: tuple[Value, ...], work: Work) -> Result:
-    answer = int_less(args[1], args[0])
-    return answer if isinstance(answer, Undefined) else boolean(not answer)
-
-
 def _on_sequences(count: int, compute: Callable[..., Result]) -> Rule:
     """A rule whose first ``count`` arguments must be sequences."""
 
@@ -256,8 +248,8 @@ STRICT: Final[dict[str, Rule]] = {
     "%": _numbers("%", lambda x, y: x % y if y > 0 else None),
     "&": _numbers("&", lambda x, y: x & y if x >= 0 and y >= 0 else None),
     "..": _interval,
-    "<": _less,
-    "<=": _at_most,
+    "<": lambda a, w: from_truth(int_less(a[0], a[1])),
+    "<=": lambda a, w: from_truth(negate(int_less(a[1], a[0]))),
     "Seq": lambda a, w: Sequences(a[0]),
     "Len": _on_sequences(1, len),
     "Append": _on_sequences(1, lambda s, e: (*s, e)),

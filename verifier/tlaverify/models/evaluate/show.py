@@ -36,16 +36,9 @@ def _tabulate(value: Value, work: Work) -> Value:
     if isinstance(value, FiniteFunction):
         return function({_tabulate(k, work): _tabulate(v, work) for k, v in pairs(value).items()})
     if isinstance(value, LazyFunction):
-        keys = compare.elements(value.domain, work)
-        if isinstance(keys, Undefined):
-            return value
-        items: dict[Value, Value] = {}
-        for k in keys:
-            item = value.call(k)
-            if isinstance(item, Undefined):
-                return value
-            items[k] = _tabulate(item, work)
-        return function(items)
+        table = compare.values_at(compare.elements(value.domain, work), value.call)
+        if not isinstance(table, Undefined):
+            return function({k: _tabulate(item, work) for k, item in table.items()})
     return value
 
 
