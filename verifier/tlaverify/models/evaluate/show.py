@@ -18,10 +18,9 @@ from tlaverify.models.evaluate.values import (
 from tlaverify.models.evaluate.work import Work
 
 
-def tabulate(value: Value, size: int = 2_000) -> Value:
-    """Replace all lazy sets in the value that have at most ``size`` elements by explicit sets."""
-    work = Work(size=size)
-    return _tabulate(value, work)
+def tabulate(value: Value) -> Value:
+    """Replace all lazy sets in the value that have at most 2,000 elements by explicit sets."""
+    return _tabulate(value, Work(size=2_000))
 
 
 def _tabulate(value: Value, work: Work) -> Value:
