@@ -145,22 +145,20 @@ class Traversal:
             room = 0
         started = self._graph.is_started
         room = min(room, queued if started else self._read_ahead(room))
-        if room >= max(1, min(_MIN_WAVE, waves_from)):
-            begin = time.perf_counter()
+        begin, is_wave = time.perf_counter(), room >= max(1, min(_MIN_WAVE, waves_from))
+        if is_wave:
             self._wave(room, limit, parallel)
-            if parallel and self.is_wide:
-                found = len(known) - count
-                expanded = queued + found - len(queue)
-                self._judge_cluster(found + expanded, time.perf_counter() - begin)
         elif started:
             self.end_waves()
             self._expand(goal)
         else:
             self.end_waves()
             self._start(goal)
+        found = len(known) - count
+        expanded = queued + found - len(queue)
+        if is_wave and parallel and self.is_wide:
+            self._judge_cluster(found + expanded, time.perf_counter() - begin)
         if started:
-            found = len(known) - count
-            expanded = queued + found - len(queue)
             self._branching = max(1.0, found / max(1, expanded))
 
     def _judge_cluster(self, work: int, seconds: float) -> None:

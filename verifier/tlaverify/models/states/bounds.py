@@ -56,7 +56,7 @@ class StateBounds:
 
     def __call__(self, state: State) -> bool:
         # Most values are in the cache, and looking them up without a call takes a third of the time.
-        return all(map(self._within, state))  # X all(map(self._within, state))
+        return all(map(self._within, state))
 
     def _has_allowed_parts(self, value: Value) -> bool:
         if isinstance(value, int):

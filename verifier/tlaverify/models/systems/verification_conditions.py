@@ -18,14 +18,12 @@ from tlaverify.models.systems.system import Action, TransitionSystem
 
 def initiation(system: TransitionSystem, invariant: Term) -> Obligation:
     """``Init => I``."""
-    return _obligation(system, step="Init", place=system.place, new=(), facts=(system.init,), goal=invariant)
+    return _obligation(system, step="Init", place=system.place, facts=(system.init,), goal=invariant)
 
 
 def implication(system: TransitionSystem, premise: Term, conclusion: Term) -> Obligation:
     """``P => Q`` for two state predicates."""
-    return _obligation(
-        system, step="implication", place=system.place, new=(), facts=(premise,), goal=conclusion
-    )
+    return _obligation(system, step="implication", place=system.place, facts=(premise,), goal=conclusion)
 
 
 def consecution(
@@ -56,16 +54,16 @@ def stuttering_consecution(
     """``I /\\ UNCHANGED v => I'``.  It fails if the subscript v lacks a variable that I mentions."""
     facts = (invariant, *given, builtin("UNCHANGED", system.subscript))
     goal = builtin("'", invariant)
-    return _obligation(system, step="stuttering", place=system.place, new=(), facts=facts, goal=goal)
+    return _obligation(system, step="stuttering", place=system.place, facts=facts, goal=goal)
 
 
 def _obligation(
     system: TransitionSystem,
     step: str,
     place: Place,
-    new: tuple[Symbol, ...],
     facts: Iterable[Term],
     goal: Term,
+    new: tuple[Symbol, ...] = (),
 ) -> Obligation:
     definitions = system.definitions
     own = tuple(dict.fromkeys(facts))
