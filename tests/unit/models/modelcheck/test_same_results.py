@@ -18,11 +18,11 @@ from tlaverify.check.session.modules.find_model import find_model
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.kernel.meter import METER, SECOND
 from tlaverify.kernel.structs import replace
-from tlaverify.models.modelcheck.channel import MessageChannel
 from tlaverify.models.modelcheck.checker import ModelChecker
 from tlaverify.models.modelcheck.model import TlcModel
 from tlaverify.models.modelcheck.resources import Resources
 from tlaverify.models.modelcheck.results import ASSERTIONS, EVALUATION, ExplorationProgress, Status
+from tlaverify.models.modelcheck.workers import MessageChannel
 
 pytestmark = pytest.mark.mostly_slow(16)
 

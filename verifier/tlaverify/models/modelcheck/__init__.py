@@ -15,7 +15,6 @@
 ``checkpoints`` saves a search and resumes it; ``checkpoint_file`` has the format.
 ``waves``       the same search for many states at once.
 ``workers``     forked processes that share the work; ``value_log`` keeps their keys the same.
-``channel``     the messages between them.
 ``cluster``     the same work on other machines, whose side is in ``replicas``; ``parcels`` carries the keys.
 ``simulation``  the random choices of a walk.
 ``resources``   the number of jobs, and the limit on memory.
