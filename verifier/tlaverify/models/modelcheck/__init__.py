@@ -20,7 +20,7 @@
 ``resources``   the number of jobs, and the limit on memory.
 ``space``       states as integers (``keys``), with the cached ``transitions`` and ``formulas``.
 ``ground``      the ground instances of actions and invariants; ``trees`` keeps their results by cells.
-``reduction``   SYMMETRY and VIEW; ``symmetry`` chooses one state of each orbit.
+``reduction``   SYMMETRY and VIEW, and the choice of one state of each orbit.
 ``temporal``    temporal formulas in negation normal form, and their truth on a lasso.
 ``simplify``    equivalent temporal formulas with smaller automata.
 ``split``       the parts of a property that states and steps decide.
