@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from tlaverify.models.evaluate.values import to_text
-from tlaverify.models.modelcheck.state_graph import LabelledGraph
+from tlaverify.models.modelcheck.graph import LabelledGraph
 
 
 def dot_lines(graph: LabelledGraph, title: str) -> Iterator[str]:

@@ -31,7 +31,7 @@
 ``liveness``    the search for a fair cycle in the product of the state graph and that automaton.
 ``instances``   the assumptions of an instance; small instances in place of a configuration.
 ``evaluator``   the evaluator with the meanings of a model; ``recompute`` checks a sample with it.
-``shown``       ALIAS, and the abstract state of a refinement; ``state_graph`` has the states for a drawing.
+``shown``       ALIAS, and the abstract state of a refinement.
 ``violations``  from a path to a trace: its actions, the culprit in the formula, and what it depends on.
 
 Sources: Y. Yu, P. Manolios and L. Lamport, "Model checking TLA+ specifications" (1999); L. Lamport,

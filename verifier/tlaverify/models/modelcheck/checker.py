@@ -20,7 +20,7 @@ from tlaverify.models.modelcheck.checkpoints import Checkpoints
 from tlaverify.models.modelcheck.checks import Checks, not_checked
 from tlaverify.models.modelcheck.cluster import RemoteModel
 from tlaverify.models.modelcheck.disk import DiskValues
-from tlaverify.models.modelcheck.graph import ExploredGraph
+from tlaverify.models.modelcheck.graph import ExploredGraph, LabelledGraph, label_graph
 from tlaverify.models.modelcheck.liveness import LassoSearch
 from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.modelcheck.postconditions import postcondition_holds
@@ -43,7 +43,6 @@ from tlaverify.models.modelcheck.results import (
     Status,
 )
 from tlaverify.models.modelcheck.space import StateSpace
-from tlaverify.models.modelcheck.state_graph import LabelledGraph, label_graph
 from tlaverify.models.modelcheck.traversal import ITERATIONS_PER_STATE, STATES_PER_BATCH, Traversal
 from tlaverify.models.modelcheck.violations import unconfirmed
 from tlaverify.models.modelcheck.workers import WaveWorkers

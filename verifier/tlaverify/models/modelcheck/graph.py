@@ -1,4 +1,7 @@
-"""What a breadth-first search has found so far."""
+"""What a breadth-first search has found so far.
+
+``label_graph`` adds the steps between the explored states, for drawing.
+"""
 
 from __future__ import annotations
 
@@ -6,13 +9,14 @@ import sys
 from collections import Counter, defaultdict, deque
 from collections.abc import Callable, Collection, Iterable, Reversible, Sequence
 from itertools import chain, count, islice
-from typing import Final, TypeVar
+from typing import Final, NamedTuple, TypeVar
 
 from msgspec import Struct, field
 
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.disk import DiskParents, DiskQueue
 from tlaverify.models.modelcheck.results import ActionCoverage
+from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.systems.system import Action
 
@@ -191,3 +195,39 @@ def _spread(keys: Collection[int], count: int) -> list[int]:
 
 def last_items(items: Reversible[T], count: int) -> list[T]:
     return [*islice(reversed(items), count)][::-1]
+
+
+class GraphEdge(NamedTuple):
+    """A step between two numbered states.  It is not ``exact`` if a reduction has replaced its target."""
+
+    source: int
+    target: int
+    action: str
+    exact: bool
+
+
+class LabelledGraph(Struct, frozen=True):
+    """The first ``initial`` of the ``states`` are the initial ones."""
+
+    states: list[dict[str, Value]]
+    initial: int
+    edges: list[GraphEdge]
+
+
+def label_graph(space: StateSpace, graph: ExploredGraph, allows: Callable[[int, int], bool]) -> LabelledGraph:
+    """Find the steps again, which the exploration does not keep.  ``allows`` tests the constraints."""
+    system, fingerprint = space.instance.system, graph.fingerprint or (lambda key: key)
+    keys = list(graph.roots)
+    numbers = {fingerprint(key): number for number, key in enumerate(keys)}
+    edges: dict[GraphEdge, None] = {}
+    for source, key in enumerate(keys):  # grows during the iteration
+        for action, change in space.transitions.steps(key, lambda *_: None):
+            after = key ^ change
+            if graph.knows(after) and allows(key, after):
+                target = numbers.setdefault(fingerprint(after), len(keys))
+                if target == len(keys):
+                    keys.append(after)
+                edges[GraphEdge(source, target, system.actions[action].name, keys[target] == after)] = None
+    names = [variable.name for variable in system.variables]
+    states = [dict(zip(names, space.state(key), strict=True)) for key in keys]
+    return LabelledGraph(states, len(graph.roots), list(edges))
