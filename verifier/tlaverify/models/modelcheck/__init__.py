@@ -22,11 +22,10 @@
 ``ground``      the ground instances of actions and invariants; ``trees`` keeps their results by cells.
 ``reduction``   SYMMETRY and VIEW, and the choice of one state of each orbit.
 ``temporal``    temporal formulas in negation normal form, and their truth on a lasso.
-``simplify``    equivalent temporal formulas with smaller automata.
 ``split``       the parts of a property that states and steps decide.
 ``postconditions``  formulas that are evaluated at the end.
 ``logs``        the line of a log that no step matches.
-``tableau``     the automaton of a temporal formula.
+``tableau``     the automaton of a temporal formula, and equivalent formulas with smaller automata.
 ``step_tests``  its guards and conditions, evaluated on the steps of the graph.
 ``liveness``    the search for a fair cycle in the product of the state graph and that automaton.
 ``instances``   the assumptions of an instance; small instances in place of a configuration.

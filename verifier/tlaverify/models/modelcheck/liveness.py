@@ -24,9 +24,8 @@ from msgspec import Struct
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.modelcheck.graph import NumberedEdges
-from tlaverify.models.modelcheck.simplify import simplify_formula
 from tlaverify.models.modelcheck.step_tests import StepFilter, StepTest, StepTests
-from tlaverify.models.modelcheck.tableau import Automaton, StreettPair, automata
+from tlaverify.models.modelcheck.tableau import Automaton, StreettPair, automata, simplify_formula
 from tlaverify.models.modelcheck.temporal import Ltl, both
 from tlaverify.models.modelcheck.value_log import NotShared
 from tlaverify.models.modelcheck.workers import MAX_CHUNKS, WaveWorkers
