@@ -4,6 +4,8 @@ The sort of a constant (set, element, number, family of sets ...) follows from i
 ``uses.py``), from a TLC configuration (``modelled.py``) and from the ASSUMEs.  ``candidates.py`` lists values
 of this sort.  The search tries them in turn, and evaluates each ASSUME as soon as all its constants have
 values.
+
+Constant operators that have no definition get a simple one.
 """
 
 from __future__ import annotations
@@ -14,14 +16,16 @@ from math import inf
 from typing import Final
 from weakref import WeakKeyDictionary
 
+from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.meter import METER, SECOND
-from tlaverify.kernel.term import Symbol
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import Num, Symbol, Term, builtin, ref
 from tlaverify.models.evaluate.reach import Reach
 from tlaverify.models.evaluate.values import ORDER, Value
 from tlaverify.models.states.constants.assumed import AssumedConstraints, Constants
 from tlaverify.models.states.constants.candidates import Candidates
-from tlaverify.models.states.constants.modelled import SystemWithExamples
-from tlaverify.models.states.constants.operators_chosen import with_operators
+from tlaverify.models.states.constants.modelled import SystemWithExamples, with_examples
+from tlaverify.models.states.constants.sorts import sorts_of
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
@@ -47,6 +51,12 @@ _CHOICE_CACHE: Final[WeakKeyDictionary[TransitionSystem, dict[Hashable, list[Con
 """Cache of the chosen constants, keyed by system and by the other arguments of ``small_instances``."""
 _ACCEPTED: Final[WeakKeyDictionary[TransitionSystem, set[Hashable]]] = WeakKeyDictionary()
 """The choices that have passed their probe.  Different arguments often lead to the same constants."""
+
+_DEFAULT_BODIES: Final[dict[str, Term]] = {
+    "Boolean": builtin("TRUE"),
+    "integer": Num(1),
+    "set": builtin("{}"),
+}
 
 
 def small_instances(
@@ -236,3 +246,20 @@ class _Chooser:
 
 def _subsets(elements: Sequence[Value], size: int) -> Iterator[Value]:
     return map(frozenset, itertools.combinations(elements, size))
+
+
+def with_operators(system: TransitionSystem) -> TransitionSystem:
+    """Add a simple definition for each constant operator without one.
+
+    The value is TRUE for a predicate, 1 for a number, the empty set for a set, and else the first argument.
+    """
+    known = system if isinstance(system, SystemWithExamples) else with_examples(system)
+    missing = [c for c in system.constants if c.arity and c not in known.operators]
+    if not missing:
+        return system
+    sorts = sorts_of(system)
+    made = {}
+    for symbol in missing:
+        params = tuple(placeholder(f"p{i}") for i in range(1, symbol.arity + 1))
+        made[symbol] = Definition(symbol, params, _DEFAULT_BODIES.get(sorts.of(symbol).shape, ref(params[0])))
+    return with_examples(known, operators={**known.operators, **made})
