@@ -2,11 +2,13 @@
 
 Generated code enumerates sets.  For an infinite set it raises Undecided.  The evaluator can still find the
 value of the term, because it reasons about all sufficiently large numbers at once.
+
+The evaluator calls the overrides, so that it reads a model as generated code does.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, Final
 
 from tlaverify.kernel.sequent import Definition
@@ -15,14 +17,14 @@ from tlaverify.kernel.term import Kind, Symbol, Term, ref
 from tlaverify.language.semantics.readings import is_project_copy
 from tlaverify.models.evaluate.evaluate import Interpretation, evaluate
 from tlaverify.models.evaluate.library import NATIVE
-from tlaverify.models.evaluate.machine import Implementation, as_truth
+from tlaverify.models.evaluate.machine import Argument, Implementation, as_truth
 from tlaverify.models.evaluate.show import explicit
-from tlaverify.models.evaluate.values import NoValue, Undecided, Undefined, Value
+from tlaverify.models.evaluate.values import NoValue, Result, Undecided, Undefined, Unlisted, Value, boolean
 from tlaverify.models.states.compile.facts import TermProperties
 from tlaverify.models.states.memo import Memo
-from tlaverify.models.states.overrides.evaluated import for_evaluator
 from tlaverify.models.states.overrides.run import TlcRun
-from tlaverify.models.states.problems import INFINITE, OutOfSteps
+from tlaverify.models.states.overrides.table import CHECKS, Effect, Override
+from tlaverify.models.states.problems import FAILURES, INFINITE, OutOfSteps
 
 _MAX_STEPS: Final = 100_000
 """The steps that the evaluator may take for one answer."""
@@ -163,3 +165,42 @@ def or_evaluator(find: Callable[[], Any], ask: Callable[[], Any], like_tlc: bool
             if isinstance(first, NoValue):
                 raise first from None
             raise
+
+
+def for_evaluator(row: Override, run: TlcRun) -> Implementation:
+    """The implementation of an operator for ``Interpretation.overrides``.  It has no effect on the run."""
+    function = row.bound_to(run)
+
+    def call(arguments: Sequence[Argument]) -> Result:
+        if row.effect is Effect.RANDOM:
+            return Undefined("a random choice")
+        own = arguments[len(arguments) - len(row.parameters) :]
+        try:
+            given = [_convert(kind, argument) for kind, argument in zip(row.parameters, own, strict=True)]
+            if row.effect in (Effect.NONE, Effect.INPUT):
+                result = function(*given)
+            else:
+                with run.without_effects():
+                    result = function(*given)
+        except FAILURES as error:
+            return Undefined(str(error))
+        return boolean(result) if row.is_predicate else result
+
+    return call
+
+
+def _convert(kind: str, argument: Argument) -> Value | Callable[..., Any]:
+    def value(*args: Value) -> Value:
+        return explicit(_require(argument(*args)))
+
+    if kind == "test":
+        return lambda *args: _require(as_truth(argument(*args)))
+    if kind in ("operator", "delayed"):
+        return value
+    return CHECKS[kind](value()) if kind in CHECKS else value()
+
+
+def _require(result: Any) -> Any:
+    if isinstance(result, Undefined):
+        raise Unlisted(result.reason)
+    return result

@@ -5,7 +5,6 @@
 ``run``         what a specification can see of a run: registers, statistics and printed lines.
 ``draw``        random choices.
 ``files``       the files that a specification reads and writes; ``formats`` has JSON and CSV.
-``evaluated``   the same operators for the evaluator.
 ``warnings``    the uses for which a proof and a model may disagree.
 
 Sources: the behaviour of TLC of April 2026 and of the CommunityModules of July 2026, which
