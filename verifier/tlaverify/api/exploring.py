@@ -28,7 +28,7 @@ from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.language.semantics.files import state_of
 from tlaverify.models.evaluate.show import show_value
-from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile
+from tlaverify.models.modelcheck.checkpoints import CheckpointFile
 from tlaverify.models.modelcheck.decision import contradiction
 from tlaverify.models.modelcheck.exploration import Exploration, ExplorationListener
 from tlaverify.models.modelcheck.model import TlcModel

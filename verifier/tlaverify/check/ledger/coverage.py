@@ -26,7 +26,7 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Level, Term, builtin, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
-from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile, UnusableCheckpoint
+from tlaverify.models.modelcheck.checkpoints import CheckpointFile, UnusableCheckpoint
 from tlaverify.models.modelcheck.decision import Decision, Proof, decide
 from tlaverify.models.modelcheck.exploration import MAX_STATES, Exploration, ExplorationListener
 from tlaverify.models.modelcheck.model import TlcModel

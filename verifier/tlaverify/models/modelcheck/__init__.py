@@ -12,7 +12,7 @@
 ``checks``      what each check asks of states and steps, and the reports of violations.
 ``traversal``   breadth-first search and random walks; ``graph`` holds what they have found.
 ``disk``        the part of the graph that does not fit into the memory.
-``checkpoints`` saves a search and resumes it; ``checkpoint_file`` has the format.
+``checkpoints`` saves a search in a file and resumes it.
 ``waves``       the same search for many states at once.
 ``workers``     forked processes that share the work; ``value_log`` keeps their keys the same.
 ``cluster``     the same work on other machines, whose side is in ``replicas``; ``parcels`` carries the keys.

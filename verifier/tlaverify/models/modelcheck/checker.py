@@ -15,8 +15,7 @@ from typing import Final
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.structs import replace
-from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile, UnusableCheckpoint
-from tlaverify.models.modelcheck.checkpoints import Checkpoints
+from tlaverify.models.modelcheck.checkpoints import CheckpointFile, Checkpoints, UnusableCheckpoint
 from tlaverify.models.modelcheck.checks import Checks, not_checked
 from tlaverify.models.modelcheck.cluster import RemoteModel
 from tlaverify.models.modelcheck.disk import DiskValues

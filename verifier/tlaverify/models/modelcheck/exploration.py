@@ -26,7 +26,7 @@ from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.program import Program
 from tlaverify.language.semantics.readings import FREE_CHOICE, name_in_tlc, two_readings
 from tlaverify.models.modelcheck.checker import ModelChecker
-from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile
+from tlaverify.models.modelcheck.checkpoints import CheckpointFile
 from tlaverify.models.modelcheck.cluster import RemoteModel
 from tlaverify.models.modelcheck.decision import Proof
 from tlaverify.models.modelcheck.fairness import COMPARED_STATES, check_fairness
