@@ -41,9 +41,8 @@ from tlaverify.models.states.compile.entries import has_lazy_entries, is_applied
 from tlaverify.models.states.compile.exact import ExactTerm, SymbolValues
 from tlaverify.models.states.compile.facts import TermProperties
 from tlaverify.models.states.compile.library import call_override
-from tlaverify.models.states.compile.loop_caches import with_cache
+from tlaverify.models.states.compile.loop_caches import remembering, with_cache
 from tlaverify.models.states.compile.membership import Sets, kind_in
-from tlaverify.models.states.compile.memos import remembering
 from tlaverify.models.states.compile.operators import FORMULAS, value_of
 from tlaverify.models.states.compile.sieves import decide_by_sieve
 from tlaverify.models.states.compile.source import GeneratedCode

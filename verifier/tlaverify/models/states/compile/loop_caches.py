@@ -1,4 +1,4 @@
-r"""Keep the result of a loop under the values that it reads.
+r"""Keep the result of a loop, or of a definition, under the values that it reads.
 
 A set of messages or a history changes in most steps, so the cache of a whole action misses.  But a guard
 inside that action reads less, and meets the same values again and again:
@@ -6,20 +6,24 @@ inside that action reads less, and meets the same values again and again:
     \E m \in inbox[p] : m.term > t        cache3(lambda: (S[2][p], t), lambda: any(...))
 
 A cache that misses too often is taken out of the code.
+
+The functions of some definitions keep their results, too (``remembering``).
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
+from functools import lru_cache
+from operator import itemgetter
 from typing import TYPE_CHECKING, Any, Final
 
-from tlaverify.kernel.rewrite import children
-from tlaverify.kernel.term import Apply, Kind, Symbol, Term, is_builtin, is_builtin_of, ref
+from tlaverify.kernel.rewrite import children, subterms
+from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term, is_builtin, is_builtin_of, ref
 from tlaverify.models.evaluate.values import Function, Value, pairs
 from tlaverify.models.states.compile.facts import TermProperties, function_of_range
 from tlaverify.models.states.compile.lets import ON_STEPS
 from tlaverify.models.states.compile.updates import bound_by, new_entry
-from tlaverify.models.states.compile.views import CodeScope
+from tlaverify.models.states.compile.views import CodeScope, Var
 from tlaverify.models.states.problems import FAILURES
 
 if TYPE_CHECKING:
@@ -31,6 +35,8 @@ _MIN_HITS_PER_MISS: Final = 0.5
 _MAX_RESULTS: Final = 16_000
 _MAX_LISTED: Final = 100_000
 """The elements in all cached lists.  If each is a set of its own, they take about 60 MB."""
+
+_MEMO_SIZE: Final = 1024
 
 
 def with_cache(w: TermCompiler, term: Term, here: CodeScope, text: str) -> str:
@@ -208,3 +214,61 @@ def _new_cache(turn_off: Callable[[], None]) -> Callable[..., Any]:
         return found
 
     return look_up
+
+
+def remembering(
+    w: TermCompiler, plain: Callable[..., Any], body: Term, params: Sequence[Var]
+) -> Callable[..., Any]:
+    """The function of a definition, with a memo table if its calls are likely to be slow and to repeat.
+
+    Such are an operator like ``Quorums(S)``, and a state function like those of a refinement mapping.
+    """
+    facts, reads = w.facts, w.facts.reads(body)
+    if reads.after or facts.reads_run(body) or any(v.delayed or v.raw for v in params):
+        return plain
+    if not reads.now:
+        return lru_cache(_MEMO_SIZE)(plain) if _lists_subsets(body) else plain
+    if params or not w.like_tlc or facts.formula(body) or facts.lazy(body):
+        return plain
+    if facts.random(body) or facts.enumerates_infinite(body):
+        return plain
+    if not any(isinstance(part, Bind) for part in facts.all_of(body)):
+        return plain
+    if w.tracked:
+        return _once_per_state(plain)
+    return _by_values(plain, [i for i, v in enumerate(w.variables) if v in reads.now])
+
+
+def _once_per_state(function: Callable[[Any], Any]) -> Callable[[Any], Any]:
+    """A tracked state lasts for one evaluation, so it has recorded the reads of the first call."""
+
+    def call(state: dict[object, Any]) -> Any:
+        if function not in state:
+            state[function] = function(state)
+        return state[function]
+
+    return call
+
+
+def _by_values(function: Callable[[Any], Any], read: Sequence[int]) -> Callable[[Any], Any]:
+    known: dict[object, Any] = {}
+    values_of, is_single = itemgetter(*read), len(read) == 1
+
+    def call(state: Any) -> Any:
+        values = values_of(state)
+        # A stored sequence is one object, and hashing it would visit all its items.
+        key = (None, id(values)) if is_single and type(values) is tuple else values
+        entry = known.get(key)
+        if entry is None:
+            if len(known) >= _MEMO_SIZE:
+                known.clear()
+            entry = known[key] = function(state), values  # this keeps the id valid
+        return entry[0]
+
+    return call
+
+
+def _lists_subsets(term: Term) -> bool:
+    """Whether a variable of the term ranges over all subsets of a set, which is slow to evaluate."""
+    binders_ = (t for t in subterms(term) if isinstance(t, Bind))
+    return any(is_builtin(b.domain, "SUBSET") for t in binders_ for b in t.bounds)
