@@ -30,7 +30,7 @@ class Thunk(Struct, eq=False):
 
 
 class Closure(Struct, eq=False):
-    """An operator argument, or an operator defined by LET."""
+    """An operator with the environment of its body: an argument, or one that a LET or a module defines."""
 
     params: tuple[Symbol, ...]
     body: Term

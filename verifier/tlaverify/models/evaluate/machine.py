@@ -117,7 +117,7 @@ class Machine:
         if isinstance(found, Thunk):
             return self.force(found, frame)
         if isinstance(found, Closure):
-            return self._call(found.params, found.body, home=found.env, args=term.args, env=env, frame=frame)
+            return self._call(found, term.args, env, frame)
         return Undefined(f"{term.op.name} is not bound") if found is None else found
 
     def force(self, thunk: Thunk, frame: Frame) -> Result:
@@ -127,18 +127,10 @@ class Machine:
             known = thunk.memo[frame] = self.value(thunk.term, thunk.env, frame)
         return known
 
-    def _call(
-        self,
-        params: tuple[Symbol, ...],
-        body: Term,
-        home: Env,
-        args: tuple[Term, ...],
-        env: Env,
-        frame: Frame,
-    ) -> Result:
-        if len(params) != len(args):
+    def _call(self, operator: Closure, args: tuple[Term, ...], env: Env, frame: Frame) -> Result:
+        if len(operator.params) != len(args):
             return Undefined("an operator with the wrong number of arguments")
-        return self.value(body, home | self.arguments(params, args, env), frame)
+        return self.value(operator.body, operator.env | self.arguments(operator.params, args, env), frame)
 
     def arguments(self, params: tuple[Symbol, ...], args: tuple[Term, ...], env: Env) -> Env:
         """The environment that binds the parameters of an operator to its arguments."""
@@ -173,9 +165,7 @@ class Machine:
         if definition is None:
             return Undefined(f"{op.name} has no definition here")
         if definition.params:
-            return self._call(
-                definition.params, definition.body, home={}, args=term.args, env=env, frame=frame
-            )
+            return self._call(Closure(definition.params, definition.body, {}), term.args, env, frame)
         known = frame.memo.get(op)
         if known is None:
             known = frame.memo[op] = self.value(definition.body, {}, frame)
@@ -191,7 +181,7 @@ class Machine:
         if isinstance(meaning, Value):
             return meaning if not term.args else Undefined(f"{term.op.name} is not an operator")
         if isinstance(meaning, Lambda):
-            return self._call(meaning.params, meaning.body, home={}, args=term.args, env=env, frame=frame)
+            return self._call(Closure(meaning.params, meaning.body, {}), term.args, env, frame)
         if meaning is None and term.op in self.definitions:
             return self._defined(term, env, frame)
         if meaning is None:
