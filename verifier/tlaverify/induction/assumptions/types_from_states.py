@@ -62,6 +62,10 @@ Seen: TypeAlias = tuple[int, Value]
 """A value, after the index of the instance in which it occurs."""
 
 
+class _NoType(Exception):
+    """The module has no name for some of the values."""
+
+
 def read_typing(system: TransitionSystem, declared: Mapping[Symbol, Term] | None = None) -> Typing | None:
     """For each variable, a set that contains all its values in small instances.
 
@@ -94,11 +98,8 @@ def read_typing(system: TransitionSystem, declared: Mapping[Symbol, Term] | None
         named = [t for t in known if t is not None and not mentions_strings(t)]
         within = (t for t in named if _has_all(builtin("\\in", ref(variable), t), instances, states))
         try:
-            seen = dict.fromkeys((i, state[place]) for i, state in states)
-            term = next(within, None) or infer_type(seen, sets)
-        except RecursionError:  # values that are nested ever more deeply
-            term = None
-        if term is None:
+            term = next(within, None) or _type_values(((i, state[place]) for i, state in states), sets)
+        except (_NoType, RecursionError):  # values may be nested ever more deeply
             continue
         if is_builtin(term, "Nat") and not any(state[place] == 0 for _, state in states):
             term = INDICES  # sequences have no element 0
@@ -195,10 +196,10 @@ class ConstantSets:
         own = [sets for term, sets in self.known if term == subset][:1]
         return [term for term, sets in self.known for parts in own if all(map(le, parts, sets))]
 
-    def cover(self, atoms: Iterable[Seen]) -> list[Term] | None:
+    def cover(self, atoms: Iterable[Seen]) -> list[Term]:
         """Sets that together contain all the given model values and strings.
 
-        None if the module has no name for one of the model values, or if it computes one of the strings.
+        Raises _NoType if the module has no name for one of the model values, or computes one of the strings.
         """
         left = dict.fromkeys(atoms)
         out: list[Term] = []
@@ -213,9 +214,9 @@ class ConstantSets:
                 left = dict.fromkeys((i, v) for i, v in left if values[i] != v)
         names = sorted({v for _, v in left if isinstance(v, str)})
         if any(not isinstance(v, str) for _, v in left):
-            return None
+            raise _NoType
         if self._builds_strings and not self._literals.issuperset(names):  # there are always further ones
-            return None
+            raise _NoType
         return [*out, builtin("{}", *map(Str, names))] if names else out
 
 
@@ -277,16 +278,17 @@ def _list_constant_terms(system: TransitionSystem) -> Iterator[Term]:
 
 def infer_type(seen: Iterable[Seen], sets: ConstantSets) -> Term | None:
     """A set that contains all these values."""
-    values = list(seen)
+    try:
+        return _type_values(seen, sets)
+    except _NoType:
+        return None
+
+
+def _type_values(seen: Iterable[Seen], sets: ConstantSets) -> Term:
     sorts: dict[str, list[Seen]] = {}
-    for i, value in values:
+    for i, value in dict.fromkeys(seen):
         sorts.setdefault(_classify(value), []).append((i, value))
-    parts: list[Term] = []
-    for kind, found in sorts.items():
-        more = _FORMS[kind](found, sets)
-        if more is None:
-            return None
-        parts += more
+    parts = [part for kind, found in sorts.items() for part in _FORMS[kind](found, sets)]
     return reduce(lambda a, b: builtin("\\cup", a, b), parts) if parts else builtin("{}")
 
 
@@ -307,24 +309,21 @@ def _type_numbers(seen: Sequence[Seen], sets: ConstantSets) -> list[Term]:
             if is_declared and all(number in values[i] for i, number in seen):
                 return [name]  # the model numbers its nodes
     places = sorted({i for i, _ in seen})
-    by_instance = ((place, frozenset(number for i, number in seen if i == place)) for place in places)
-    known = sets.find_equal(by_instance) if sets.whole else None
-    if known is not None:
+    found = [frozenset(number for i, number in seen if i == place) for place in places]
+    if sets.whole and (known := sets.find_equal(zip(places, found, strict=True))):
         return [known]
-    found = [frozenset(v for j, v in seen if j == i) for i in places]
     if sets.whole and sets.fixed and len(found) > 1 and len(set(found)) == 1 and len(found[0]) <= _KINDS:
         return [builtin("{}", *(Num(v) for v in ORDER.sorted(found[0]) if isinstance(v, int)))]
     natural = not sets.subtracts and all(isinstance(v, int) and v >= 0 for _, v in seen)
     return [builtin("Nat" if natural else "Int")]
 
 
-def _type_subsets(seen: Sequence[Seen], sets: ConstantSets) -> list[Term] | None:
+def _type_subsets(seen: Sequence[Seen], sets: ConstantSets) -> list[Term]:
     elements = [(i, e) for i, v in seen if isinstance(v, frozenset) for e in ORDER.sorted(v)]
-    inner = infer_type(dict.fromkeys(elements), sets)
-    return None if inner is None else [builtin("SUBSET", inner)]
+    return [builtin("SUBSET", _type_values(elements, sets))]
 
 
-def _type_functions(seen: Sequence[Seen], sets: ConstantSets) -> list[Term] | None:
+def _type_functions(seen: Sequence[Seen], sets: ConstantSets) -> list[Term]:
     tables = [(i, pairs(v)) for i, v in seen if isinstance(v, FiniteFunction)]
     values = [(i, v) for i, t in tables for v in t.values()]
     domain = sets.find_equal((i, frozenset(t)) for i, t in tables)
@@ -332,37 +331,25 @@ def _type_functions(seen: Sequence[Seen], sets: ConstantSets) -> list[Term] | No
     if names and (domain is None or len({_classify(v) for _, v in values}) > 1):
         return _type_records(tables, sets)
     if domain is not None and (values or sets.of_constant):
-        inner = infer_type(dict.fromkeys(values), sets)
-        return None if inner is None else [builtin("[->]", domain, inner)]
+        return [builtin("[->]", domain, _type_values(values, sets))]
     if any(set(t) != set(range(1, len(t) + 1)) for _, t in tables):
-        return _type_partial_functions(tables, values, sets)
+        keys = _type_values(((i, k) for i, t in tables for k in t), sets)
+        return [_make_partial_functions(keys, _type_values(values, sets))]
     lengths = {len(t) for _, t in tables}
     if len(lengths) == 1 and 2 <= (length := lengths.pop()) <= _KINDS:
-        factors = [
-            infer_type(dict.fromkeys((i, t[n]) for i, t in tables), sets) for n in range(1, length + 1)
-        ]
-        known = [f for f in factors if f is not None]
-        return [builtin("\\X", *known)] if len(known) == length else None
-    inner = infer_type(dict.fromkeys(values), sets)
-    return None if inner is None else [builtin("Seq", inner)]
+        factors = (_type_values(((i, t[n]) for i, t in tables), sets) for n in range(1, length + 1))
+        return [builtin("\\X", *factors)]
+    return [builtin("Seq", _type_values(values, sets))]
 
 
-def _type_partial_functions(
-    tables: Sequence[tuple[int, Mapping[Value, Value]]], values: Sequence[Seen], sets: ConstantSets
-) -> list[Term] | None:
+def _make_partial_functions(keys: Term, values: Term) -> Term:
     r"""``UNION {[D -> V] : D \in SUBSET K}``, for functions whose domain differs between states."""
-    keys = infer_type(dict.fromkeys((i, k) for i, t in tables for k in t), sets)
-    inner = infer_type(dict.fromkeys(values), sets)
-    if keys is None or inner is None:
-        return None
     domain = fresh("D")
     bounds = (Bound(domain, builtin("SUBSET", keys)),)
-    return [builtin("UNION", bind(Binder.MAP, bounds, builtin("[->]", ref(domain), inner)))]
+    return builtin("UNION", bind(Binder.MAP, bounds, builtin("[->]", ref(domain), values)))
 
 
-def _type_records(
-    tables: Sequence[tuple[int, Mapping[Value, Value]]], sets: ConstantSets
-) -> list[Term] | None:
+def _type_records(tables: Sequence[tuple[int, Mapping[Value, Value]]], sets: ConstantSets) -> list[Term]:
     """A set of records for each combination of fields."""
     groups: dict[tuple[str, ...], list[tuple[int, Mapping[Value, Value]]]] = {}
     for i, table in tables:
@@ -371,10 +358,7 @@ def _type_records(
     for fields, members in groups.items():
         parts: list[Term] = []
         for field in fields:
-            inner = infer_type(dict.fromkeys((i, t[field]) for i, t in members), sets)
-            if inner is None:
-                return None
-            parts += [Str(field), inner]
+            parts += [Str(field), _type_values(((i, t[field]) for i, t in members), sets)]
         out.append(builtin("RECSET", *parts))
     return out
 
