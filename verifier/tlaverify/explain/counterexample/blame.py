@@ -53,94 +53,92 @@ class Blame(Struct, frozen=True):
 
 def why_false(machine: Machine, goal: Term, frame: Frame) -> list[Blame]:
     """The path from the goal to its smallest false part, one reason for each level."""
-    return list(_Trace(machine).follow(goal, {}, frame, primed=False, holds=False, depth=0))
+    return list(_Formula(machine, goal, {}, frame).follow(depth=0))
 
 
-class _Trace(Struct, frozen=True):
+class _Formula(Struct, frozen=True):
+    """A formula with all that gives it its value.  ``primed`` and ``holds`` are as in ``Blame``."""
+
     machine: Machine
+    term: Term
+    env: Env
+    frame: Frame
+    primed: bool = False
+    holds: bool = False
 
-    def follow(
-        self,
-        term: Term,
-        env: Env,
-        frame: Frame,
-        primed: bool,
-        holds: bool,
-        depth: int,
-        conjunct: bool = False,
-    ) -> Iterator[Blame]:
+    def follow(self, depth: int, conjunct: bool = False) -> Iterator[Blame]:
         """The path from a formula that is FALSE, or TRUE if ``holds`` is set."""
-        here = Blame(term, bound_values(self.machine, term, env, frame), primed, holds, conjunct=conjunct)
-        step = None if depth > _MAX_DEPTH else self._below(term, env, frame, primed, holds)
-        if step is None:
-            yield self._last(here, term, env, frame, depth)
+        here = Blame(self.term, self._list_bound_values(), self.primed, self.holds, conjunct=conjunct)
+        below = None if depth > _MAX_DEPTH else self._below()
+        if below is None:
+            yield self._last(here, depth)
             return
-        shown, part, inner, then, later, wanted = step
-        if shown:
+        is_shown = not isinstance(self.term, Let) and not is_builtin_of(self.term, ("'", "/\\", "\\/"))
+        if is_shown:
             yield here
-        chosen = is_builtin(term, "/\\") or (conjunct and not shown)
-        yield from self.follow(
-            part, env=inner, frame=then, primed=later, holds=wanted, depth=depth + 1, conjunct=chosen
-        )
+        yield from below.follow(depth + 1, is_builtin(self.term, "/\\") or (conjunct and not is_shown))
 
-    def _below(
-        self, term: Term, env: Env, frame: Frame, primed: bool, holds: bool
-    ) -> tuple[bool, Term, Env, Frame, bool, bool] | None:
-        """Find the subformula that determines the truth value, with a flag to show the whole formula too."""
-        m = self.machine
+    def _below(self) -> _Formula | None:
+        """Find the subformula that determines the truth value."""
+        m, term, env, frame, holds = self.machine, self.term, self.env, self.frame, self.holds
         if isinstance(term, Bind):
-            return self._instance(term, env, frame, primed, holds)
+            return self._instance(term)
         if isinstance(term, Let):
-            return False, term.body, m.opened(term, env), frame, primed, holds
+            return replace(self, term=term.body, env=m.opened(term, env))
         if not isinstance(term, Apply):
             return None
         if term.op.kind is Kind.DEFINED:
             definition = m.definitions.get(term.op)
             if definition is None or definition.recursive or (holds and term.args):
                 return None
-            inner = m.arguments(definition.params, term.args, env)
-            return True, definition.body, inner, frame, primed, holds
+            return replace(self, term=definition.body, env=m.arguments(definition.params, term.args, env))
         if is_builtin(term, "~"):
-            return True, term.args[0], env, frame, primed, not holds
+            return replace(self, term=term.args[0], holds=not holds)
         if is_builtin(term, "'") and frame.following is not None:
-            return False, term.args[0], env, frame.following, True, holds
+            return replace(self, term=term.args[0], frame=frame.following, primed=True)
         if is_builtin(term, "=>") and not holds:
-            return True, term.args[1], env, frame, primed, False
+            return replace(self, term=term.args[1])
         if is_builtin(term, "IF"):
             test = m.truth(term.args[0], env, frame)
             if not isinstance(test, Undefined):
-                return True, term.args[1 if test else 2], env, frame, primed, holds
-        if (is_builtin(term, "/\\") and not holds) or (is_builtin(term, "\\/") and holds):
-            part = next((p for p in term.args if m.truth(p, env, frame) is holds), None)
-            if part is not None:
-                return False, part, env, frame, primed, holds
+                return replace(self, term=term.args[1 if test else 2])
+        if is_builtin(term, "\\/" if holds else "/\\"):
+            return next((replace(self, term=p) for p in term.args if m.truth(p, env, frame) is holds), None)
         return None
 
-    def _instance(
-        self, term: Bind, env: Env, frame: Frame, primed: bool, holds: bool
-    ) -> tuple[bool, Term, Env, Frame, bool, bool] | None:
+    def _instance(self, term: Bind) -> _Formula | None:
         r"""Find the instance that decides a quantifier. A false \E needs a one-element domain."""
-        if term.binder is (Binder.EXISTS if holds else Binder.FORALL):
-            for inner in rows(self.machine, term, env, frame):
-                if self.machine.truth(term.body, inner, frame) is holds:
-                    return True, term.body, inner, frame, primed, holds
-        elif term.binder is Binder.EXISTS and all(b.domain is not None for b in term.bounds):
-            few = list(islice(rows(self.machine, term, env, frame), 2))
-            if len(few) == 1 and self.machine.truth(term.body, few[0], frame) is False:
-                return True, term.body, few[0], frame, primed, False
+        instances = rows(self.machine, term, self.env, self.frame)
+        if term.binder is not (Binder.EXISTS if self.holds else Binder.FORALL):
+            is_bounded = term.binder is Binder.EXISTS and all(b.domain is not None for b in term.bounds)
+            if not is_bounded or len(few := list(islice(instances, 2))) != 1:
+                return None
+            instances = iter(few)
+        for inner in instances:
+            if self.machine.truth(term.body, inner, self.frame) is self.holds:
+                return replace(self, term=term.body, env=inner)
         return None
 
-    def _last(self, here: Blame, term: Term, env: Env, frame: Frame, depth: int) -> Blame:
-        culprit, note = (None, "") if here.holds else self._note(term, env, frame)
-        parts = () if isinstance(term, Bind) else tuple(self._parts(term, env, frame))
+    def _last(self, here: Blame, depth: int) -> Blame:
+        culprit, note = (None, "") if self.holds else self._note()
+        parts = tuple(self._parts())
         each: tuple[tuple[Term, Blame], ...] = ()
-        if is_builtin(term, "\\/") and not here.holds and depth <= _MAX_DEPTH:
-            paths = (self.follow(t, env, frame, here.primed, holds=False, depth=depth + 1) for t in term.args)
-            each = tuple((t, last) for t, (*_, last) in zip(term.args, paths, strict=True))
+        if is_builtin(self.term, "\\/") and not self.holds and depth <= _MAX_DEPTH:
+            each = tuple((t, [*replace(self, term=t).follow(depth + 1)][-1]) for t in self.term.args)
         return replace(here, note=note, culprit=culprit, parts=parts, each=each)
 
-    def _note(self, term: Term, env: Env, frame: Frame) -> tuple[Value | None, str]:
-        m = self.machine
+    def _list_bound_values(self) -> tuple[tuple[str, Value], ...]:
+        """The values of the bound variables that occur in the term, in the order of the text."""
+        out = []
+        for symbol in (s for s in symbols_in(self.term) if s in self.term.free):
+            found = self.env.get(symbol)
+            value = self.machine.force(found, self.frame) if isinstance(found, Thunk) else found
+            if isinstance(value, Value):
+                out.append((symbol.name, value))
+        return tuple(out)
+
+    def _note(self) -> tuple[Value | None, str]:
+        m, term, env, frame = self.machine, self.term, self.env, self.frame
         if isinstance(term, Bind) and term.binder is Binder.EXISTS:
             few = list(islice(rows(m, term, env, frame), 1))
             return None, "none does" if few else "there is none to choose from"
@@ -154,16 +152,16 @@ class _Trace(Struct, frozen=True):
                 return why_not_member(left, right, m.work, inside=is_builtin(term, "\\subseteq"))
         return None, ""
 
-    def _parts(self, term: Term, env: Env, frame: Frame) -> Iterator[tuple[Term, Value]]:
+    def _parts(self) -> Iterator[tuple[Term, Value]]:
         """The values of the largest subexpressions that do not depend on variables bound in the formula."""
         seen: dict[Term, None] = {}
-        todo = [term]
+        todo = [self.term]
         while todo and len(seen) < _MAX_PARTS:
             t = todo.pop()
             if not isinstance(t, Apply) or t in seen or is_builtin(t, "ENABLED"):
                 continue
-            if t is not term and self._is_informative(t):
-                value = self.machine.value(t, env, frame)
+            if t is not self.term and self._is_informative(t):
+                value = self.machine.value(t, self.env, self.frame)
                 if not isinstance(value, (Undefined, Boolean)):
                     seen[t] = None
                     yield t, value
@@ -217,14 +215,3 @@ def _small_integers(domain: LazySet, work: Work) -> Iterator[Value]:
     """Integers in the set, in the order of their distance from 0."""
     for n in range(_MAX_MAGNITUDE):
         yield from (x for x in (n, -n) if compare.member(x, domain, work) is True)
-
-
-def bound_values(machine: Machine, term: Term, env: Env, frame: Frame) -> tuple[tuple[str, Value], ...]:
-    """The values of the bound variables that occur in the term, in the order of the text."""
-    out = []
-    for symbol in (s for s in symbols_in(term) if s in term.free):
-        found = env.get(symbol)
-        value = machine.force(found, frame) if isinstance(found, Thunk) else found
-        if isinstance(value, Value):
-            out.append((symbol.name, value))
-    return tuple(out)

@@ -23,9 +23,9 @@ def why_not_member(value: Value, within: Value, work: Work, inside: bool = False
     if isinstance(within, Powerset):
         return why_not_member(value, within.base, work, inside=True)
     if not inside:
-        return None, _member(value, within, work) or ""
+        return None, _member(value, within, work)
     found = _outside(value, within, work)
-    return (None, "") if found is None else (found, _member(found, within, work) or "")
+    return (None, "") if found is None else (found, _member(found, within, work))
 
 
 def _outside(value: Value, within: Value, work: Work) -> Value | None:
@@ -36,21 +36,17 @@ def _outside(value: Value, within: Value, work: Work) -> Value | None:
     return next((x for x in listed if compare.member(x, within, work) is False), None)
 
 
-def _member(value: Value, within: Value, work: Work) -> str | None:
-    """Explain why the value is not an element; None if there is nothing to add."""
+def _member(value: Value, within: Value, work: Work) -> str:
+    """Explain why the value is not an element; empty if there is nothing to add."""
     if isinstance(within, Powerset):
         odd = _outside(value, within.base, work)
-        return None if odd is None else f"{show_value(odd)} is not in {_set(within.base)}"
+        return "" if odd is None else f"{show_value(odd)} is not in {_set(within.base)}"
     if isinstance(within, Cup):
         # the intended set is the one whose records have the same fields
-        for side in (within.left, within.right):
-            found = _member(value, side, work)
-            if found is not None:
-                return found
-        return None
+        return _member(value, within.left, work) or _member(value, within.right, work)
     if isinstance(within, RecordSet) and isinstance(value, FiniteFunction):
         fields = within.sets()
-        return _values(pairs(value), fields, work) if pairs(value).keys() == fields.keys() else None
+        return _values(pairs(value), fields, work) if pairs(value).keys() == fields.keys() else ""
     if isinstance(within, FunctionSet) and isinstance(value, FiniteFunction):
         if compare.equal(domain(value), within.domain, work) is False:
             return f"its domain is {show_value(domain(value))}"
@@ -59,17 +55,17 @@ def _member(value: Value, within: Value, work: Work) -> str | None:
         for i, item in enumerate(value, 1):
             if compare.member(item, within.base, work) is False:
                 return f"[{i}] is {show_value(item)}, which is not in {_set(within.base)}"
-    return None
+    return ""
 
 
-def _values(items: Mapping[Value, Value], fields: Mapping[Value, Value], work: Work) -> str | None:
+def _values(items: Mapping[Value, Value], fields: Mapping[Value, Value], work: Work) -> str:
     bad = [k for k, s in fields.items() if compare.member(items[k], s, work) is False]
     if not bad or any(_tag(fields[k], items[k]) for k in bad):
-        return None
+        return ""
     key, within = bad[0], fields[bad[0]]
     place = f".{key}" if isinstance(key, str) else f"[{show_value(key)}]"
     deeper = _member(items[key], within, work)
-    if deeper and deeper.startswith((".", "[")):
+    if deeper.startswith((".", "[")):
         return place + deeper
     return f"{place} is {show_value(items[key])}, which is not in {_set(within)}"
 
