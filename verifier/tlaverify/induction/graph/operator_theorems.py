@@ -13,7 +13,7 @@ from tlaverify.induction.evidence.instances import gather_evidence
 from tlaverify.induction.graph.cells import deduplicate
 from tlaverify.induction.graph.facts.operators import find_uses, guess_facts
 from tlaverify.induction.graph.facts.writer import OperatorFacts
-from tlaverify.induction.graph.trials import CellTrials, list_obligations
+from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.problem.choices import ChoiceOperator
 from tlaverify.induction.problem.folds import FoldCall
 from tlaverify.induction.problem.problem import Problem
@@ -78,10 +78,8 @@ class OperatorTheorems:
         extends = deduplicate(
             (added.module or problem.system.module.name, "TLAPS", *added.extends, *facts.extends)
         )
-        snapshot = trials.read(ProofModule(trials.path.stem, extends, facts.units).text())
-        if snapshot.diagnostics:
-            return False
-        for obligation in list_obligations(snapshot):  # one at a time, because a wrong guess fails early
+        obligations = trials.read_obligations(ProofModule(trials.path.stem, extends, facts.units))
+        for obligation in obligations:  # one at a time, because a wrong guess fails early
             if not any(trials.check([obligation], effort)[0].proved for effort in _EFFORTS):
                 return False
-        return True
+        return bool(obligations)

@@ -116,6 +116,12 @@ class CellProver(Struct, dict=True):
     def find_failure(self, builder: CellBuilder, key: CellKey, plan: CellPlan) -> CellFailure | None:
         return self.failures.get((builder.build_cell(key, plan), plan.effort))
 
+    def elaborate(
+        self, builder: CellBuilder, plans: Mapping[CellKey, CellPlan]
+    ) -> dict[CellKey, list[Obligation]]:
+        """The obligations of the cells with these plans.  Raises DiagnosticError."""
+        return self.trials.elaborate_cells(builder.graph, builder.outline, _build_cells(builder, plans))
+
     def refute_cell(self, builder: CellBuilder, key: CellKey) -> Counterexample | None:
         """A counterexample with small constants, the least beside a recursion.  Each cell is tried once."""
         plan = replace(builder.graph.plans[key], assumptions=frozenset(builder.scope.optional), draft=None)
@@ -126,8 +132,7 @@ class CellProver(Struct, dict=True):
         used = symbols_in(conjunction(builder.list_terms(key, plan)), own)
         is_slow = any(own[s].recursive for s in used if s in own)  # each scope then takes half a second
         with suppress(DiagnosticError):
-            lemmas = _build_cells(builder, {key: plan})
-            for obligation in self.trials.elaborate_cells(builder.graph, builder.outline, lemmas)[key][:1]:
+            for obligation in self.elaborate(builder, {key: plan})[key][:1]:
                 return find_counterexample(obligation, QUICK[:1] if is_slow else QUICK, is_wide=not is_slow)
         return None
 
@@ -173,8 +178,7 @@ class CellProver(Struct, dict=True):
         return self._facts[unit]
 
     def _read_fact(self, builder: CellBuilder, name: str) -> list[Obligation]:
-        snapshot = self.trials.read(write_fact(builder.graph, builder.outline, name).text())
-        return [] if snapshot.diagnostics else list_obligations(snapshot)
+        return self.trials.read_obligations(write_fact(builder.graph, builder.outline, name))
 
 
 def _build_cells(
@@ -355,9 +359,7 @@ class _Rounds:
         ahead = {key: self._complete_plan(key) for key in upcoming[:_READ_AHEAD] if key not in self._attempts}
         plans = {key: plan for key, plan in {**batch, **ahead}.items() if is_new(key, plan)}
         try:
-            found = self._prover.trials.elaborate_cells(
-                self._graph, builder.outline, _build_cells(builder, plans)
-            )
+            found = self._prover.elaborate(builder, plans)
         except DiagnosticError as error:
             self._syntax_error, found, plans = error.diagnostics[0].message, {}, dict(batch)
         for key, plan in plans.items():

@@ -54,6 +54,11 @@ class CellTrials(Struct, frozen=True):
         charge(Operation.PROOF_CHARACTER, len(text))
         return self.workspace.change(self.path, text, self.roots)
 
+    def read_obligations(self, module: ProofModule) -> list[Obligation]:
+        """The obligations of a module; none if its text has an error."""
+        snapshot = self.read(module.text())
+        return [] if snapshot.diagnostics else list_obligations(snapshot)
+
     def choose_options(self, effort: Effort) -> Options:
         """Only the full effort looks for counterexamples."""
         options = self.options or self.prover.options
@@ -95,7 +100,9 @@ class CellTrials(Struct, frozen=True):
     def list_leaves(self, graph: WrittenGraph, outline: Outline) -> Iterator[tuple[Obligation, ByProof]]:
         """The leaf proofs that go to an SMT solver, apart from those of the auxiliary lemmas."""
         module = write_proof(graph, outline, with_numbers=False)
-        obligations, repeated = self._elaborate(module), find_repeated_cells(graph, outline)
+        repeated, obligations = find_repeated_cells(graph, outline), dict[str, list[Obligation]]()
+        for obligation in self.read_obligations(module):
+            obligations.setdefault(obligation.step, []).append(obligation)
         for unit in module.units:
             if unit.proof is None or outline.is_auxiliary(unit.name):
                 continue
@@ -105,16 +112,6 @@ class CellTrials(Struct, frozen=True):
                     continue
                 if isinstance(leaf, ByProof) and "PTL" not in leaf.facts:
                     yield own[0], leaf
-
-    def _elaborate(self, module: ProofModule) -> dict[str, list[Obligation]]:
-        """The obligations by the ids of their steps; none if the text has an error."""
-        snapshot = self.read(module.text())
-        if snapshot.diagnostics:
-            return {}
-        found: dict[str, list[Obligation]] = {}
-        for obligation in list_obligations(snapshot):
-            found.setdefault(obligation.step, []).append(obligation)
-        return found
 
 
 def list_obligations(snapshot: Snapshot) -> list[Obligation]:

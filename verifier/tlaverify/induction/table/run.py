@@ -40,7 +40,6 @@ from tlaverify.induction.table.counterexamples import CounterexampleSearch
 from tlaverify.induction.table.fixed_cells import FixedCells, make_decider
 from tlaverify.induction.table.in_model import check_assertions, check_in_model, check_last
 from tlaverify.induction.table.loop import CellLoop
-from tlaverify.induction.table.open_parts import describe_open_parts
 from tlaverify.induction.table.open_table import OpenTable
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.reading import list_left_out, list_properties, read_candidate, read_last_proof
@@ -321,10 +320,9 @@ class _Run:
         if self._fixed.refuted or self._violated:
             return
         cells = {key: self._view.build_cell(key) for key in self.cells.keys if key in self._graph.failures}
-        for key in [key for key, cell in cells.items() if cell.is_open and not cell.was_skipped][
-            :_SPLIT_CELLS
-        ]:
-            self._view.parts[key] = describe_open_parts(self._builder, self._trials, key)
+        tried = [key for key, cell in cells.items() if cell.is_open and not cell.was_skipped]
+        for key in tried[:_SPLIT_CELLS]:
+            self._view.find_open_parts(key)
 
     def _explore(self, names: Set[str]) -> None:
         from tlaverify.induction.table.reachable import find_violations  # it imports the model checker

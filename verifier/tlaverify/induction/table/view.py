@@ -6,6 +6,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Final
 
+from tlaverify.induction.engine.effort import FIRST_PASSES
 from tlaverify.induction.finite.cells import ConfirmedStep
 from tlaverify.induction.finite.decider import INTERNAL_ERROR
 from tlaverify.induction.graph.cells import CellKey, CellPlan, deduplicate
@@ -16,8 +17,10 @@ from tlaverify.induction.table.table import NOT_REACHED, NOT_TRIED, Cell, CellSt
 from tlaverify.induction.table.written.table_proof import TableProof
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.rewrite import children
+from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Symbol, is_builtin
+from tlaverify.solvers.schedule.parts import parts_of
 
 
 def select_cells(rows: Sequence[str], columns: Sequence[Column], only: Sequence[str]) -> list[CellKey]:
@@ -95,6 +98,23 @@ class CellView:
                 cell, bounds=self._fixed.answers[key].bounds, premises=self._fixed.answers[key].premises
             )
         return cell if self._fixed.suffices(key) else replace(cell, reason=self._explain(key, interrupted))
+
+    def find_open_parts(self, key: CellKey) -> None:
+        """Say which parts of an unproved cell are open.  This is only advice, and changes no status.
+
+        Such as ``open for x < n; holds for x > 0``.  Empty if the cell has one part, or none is proved.
+        """
+        prover, plan = self._cells.prover, replace(self._graph.plans[key], draft=None)
+
+        def is_proved(part: Obligation) -> bool:
+            return prover.trials.check([part], FIRST_PASSES)[0].proved
+
+        try:
+            obligations = prover.elaborate(self._cells.builder, {key: plan})[key]
+        except DiagnosticError:
+            return
+        for whole in obligations[-1:]:
+            self.parts[key] = tuple(map(str, parts_of(whole, is_proved, deep=True)))
 
     def _explain(self, key: CellKey, interrupted: bool) -> str:
         answer, options = self._fixed.answers.get(key), self._cells.options
