@@ -79,7 +79,7 @@ class CellDecider(Struct, frozen=True, dict=True):
         self,
         invariant: Mapping[str, Term],
         keys: Sequence[CellKey],
-        on_decision: Callable[[CellKey, CellDecision], None],
+        on_decision: Callable[[CellKey, CellDecision], None] = lambda *_: None,
         is_brief: bool = False,
         *,
         share: float = 1.0,
@@ -87,8 +87,8 @@ class CellDecider(Struct, frozen=True, dict=True):
         optional: Sequence[str] = (),
         primed: Mapping[str, Term] | None = None,
         withheld: str | None = None,
-    ) -> None:
-        """Report each cell as soon as it is decided.  Raises KeyboardInterrupt.
+    ) -> dict[CellKey, CellDecision]:
+        """Report each cell as soon as it is decided, and return all decisions.  Raises KeyboardInterrupt.
 
         is_brief  whether to leave out the cells that are hard.
         share     of the memory and the budget of a brief task.
@@ -96,14 +96,7 @@ class CellDecider(Struct, frozen=True, dict=True):
         """
         systems = self.fix_systems({**invariant, **(primed or {})}) if keys else []
         if is_brief:
-            systems = [
-                replace(
-                    s,
-                    memory=min(s.memory, round(_BRIEF_MEMORY * share)),
-                    budget=s.budget * _BRIEF_BUDGET * share,
-                )
-                for s in systems
-            ]
+            systems = [_make_brief(system, share) for system in systems]
         tasks = [
             CellsTask(
                 s,
@@ -120,12 +113,14 @@ class CellDecider(Struct, frozen=True, dict=True):
             for s in systems
         ]
         found: dict[CellKey, dict[int, CellDecision]] = {key: {} for key in keys}
+        decisions: dict[CellKey, CellDecision] = {}
 
         def record(index: int, key: CellKey, answer: FiniteAnswer) -> None:
             if index not in found[key]:
                 found[key][index] = self._confirm(tasks[index], key, answer)
                 if len(found[key]) == len(systems):
-                    on_decision(key, _combine([*found[key].values()]))
+                    decisions[key] = _combine([*found[key].values()])
+                    on_decision(key, decisions[key])
 
         def receive(index: int, result: list[tuple[str, int, FiniteAnswer]] | CallFailure) -> None:
             if not isinstance(result, CallFailure):
@@ -133,13 +128,13 @@ class CellDecider(Struct, frozen=True, dict=True):
                     record(index, CellKey(name, number), answer)
                 return
             reason = f"{INTERNAL_ERROR}: {result.reason}" if result.is_defect else result.reason
+            unknown = FiniteAnswer(FiniteResult.UNKNOWN, reason=reason)
             for column in tasks[index].columns:
                 for name in column.conjuncts:
-                    record(
-                        index, CellKey(name, column.number), FiniteAnswer(FiniteResult.UNKNOWN, reason=reason)
-                    )
+                    record(index, CellKey(name, column.number), unknown)
 
         run_calls([WorkerCall(_decide_in_groups, task) for task in tasks], self.prover.pool, receive)
+        return decisions
 
     def replay(self, invariant: Mapping[str, Term], key: CellKey, step: ConfirmedStep) -> CellDecision | None:
         """The decision if a step of an earlier run is still a counterexample to the cell."""
@@ -247,6 +242,11 @@ def replay_on_text(
     if not any(evaluate_claim(rename(case), meaning) is True for case in cases):
         return f"it fails, but the evaluator cannot confirm that {show_briefly(whole)} allows this"
     return ""
+
+
+def _make_brief(system: FixedSystem, share: float) -> FixedSystem:
+    memory = min(system.memory, round(_BRIEF_MEMORY * share))
+    return replace(system, memory=memory, budget=system.budget * _BRIEF_BUDGET * share)
 
 
 def _list_disjuncts(formula: Term, system: TransitionSystem) -> list[Term]:

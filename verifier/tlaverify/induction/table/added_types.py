@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 
 from tlaverify.induction.assumptions.shapes import list_typed
-from tlaverify.induction.finite.decider import CellDecider, CellDecision
+from tlaverify.induction.finite.decider import CellDecider
 from tlaverify.induction.graph.cells import WHOLE, CellKey
 from tlaverify.induction.question.subject import Subject
 from tlaverify.induction.question.types import TypeCandidates, TypeChoice, TypeFact
@@ -50,12 +50,5 @@ def _find_refuted(
     invariant = {WHOLE: candidate, **{fact.variable.name: fact.formula for fact in facts}}
     columns = range(len(decider.system.actions) + 1)
     keys = [CellKey(fact.variable.name, column) for fact in facts if fact.if_false for column in columns]
-    refuted = set()
-
-    def note(key: CellKey, decision: CellDecision) -> None:
-        on_progress()
-        if decision.meaning is not None:
-            refuted.add(invariant[key.conjunct])
-
-    decider.decide(invariant, keys, note, is_brief=True)
-    return refuted
+    found = decider.decide(invariant, keys, lambda *_: on_progress(), is_brief=True)
+    return {invariant[key.conjunct] for key, decision in found.items() if decision.meaning is not None}

@@ -82,9 +82,8 @@ class FixedCells(Struct, dict=True):
         bounded = [key for key in keys if key in self.answers and self.answers[key].bounds]
         self.decider.decide(self.invariant, bounded, self._record, is_brief=True)
         for instance in () if self.refuted else list_threshold_instances(self.decider.system):
-            found: dict[CellKey, CellDecision] = {}
             decider = replace(self.decider, constants=FixedConstants((instance,)))
-            decider.decide(self.invariant, keys, found.__setitem__, is_brief=True, cuts_numbers=True)
+            found = decider.decide(self.invariant, keys, is_brief=True, cuts_numbers=True)
             for key in (key for key in keys if key in found and found[key].meaning is not None):
                 self._record(key, found[key])
             if self.refuted or not found:
@@ -99,11 +98,9 @@ class FixedCells(Struct, dict=True):
 
     def find_implying(self, name: str, others: Sequence[str]) -> Sequence[str]:
         """Those of the others that imply the conjunct in one state; all if undecided, and none if refuted."""
-        key, found = CellKey(name, len(self.decider.system.actions) + 1), dict[CellKey, CellDecision]()
+        key = CellKey(name, len(self.decider.system.actions) + 1)
         invariant = {row: self.invariant[row] for row in (*others, name)}
-        self.decider.decide(
-            invariant, [key], found.__setitem__, is_brief=True, cuts_numbers=True, withheld=name
-        )
+        found = self.decider.decide(invariant, [key], is_brief=True, cuts_numbers=True, withheld=name)
         return found[key].answer.premises if found else others
 
     def replay(self, steps: Mapping[CellKey, ConfirmedStep], keys: Iterable[CellKey]) -> None:
@@ -145,13 +142,9 @@ def make_decider(context: QuestionContext, invariant: Term, only_model: bool) ->
     subject, system = context.subject, context.assume_model()[0]
     constants = choose_constants(system, subject.model, invariant, only_model, bool(subject.initialiser))
     for instance in constants.instances[:1] if only_model else ():
-        terms, definitions = (
-            [system.init, system.next, invariant],
-            {**system.definitions, **instance.replaced},
-        )
-        if names := list_tlc_operators(
-            terms, instance, {**instance.system.definitions, **definitions}, is_exact=True
-        ):
+        terms = [system.init, system.next, invariant]
+        every = {**instance.system.definitions, **system.definitions, **instance.replaced}
+        if names := list_tlc_operators(terms, instance, every, is_exact=True):
             message = f"--fixed-constants cannot evaluate {names[0]} as TLC does"
             raise error_at("free-choice", message, system.place, hints=("leave out this flag",))
     decider = CellDecider(system, constants, context.prover, only_model, subject.bounds if only_model else {})

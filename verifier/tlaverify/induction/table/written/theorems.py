@@ -20,7 +20,6 @@ from tlaverify.check.session.certificate import Conjecture, audit_citations, cer
 from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.explain.counterexample.finite_search import as_formula
 from tlaverify.induction.engine.effort import ALL_PASSES
-from tlaverify.induction.finite.decider import CellDecision
 from tlaverify.induction.graph.attempts import MOST_PASSES
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import AND, INIT, CellKey, CellPlan, deduplicate
@@ -152,16 +151,10 @@ class UserTheorems:
         )
         optional = [*(name + mark for name in fixed.by_cost for mark in ("", "'")), *stated, *primed]
         primed |= {f"{name}'": fixed.invariant[name] for name in fixed.by_cost if name in finished}
-        found: dict[CellKey, CellDecision] = {}
         decider = replace(fixed.decider, system=self._system)
-        decider.decide(
-            {**fixed.invariant, **stated},
-            [key],
-            found.__setitem__,
-            is_brief=True,
-            cuts_numbers=True,
-            optional=optional,
-            primed=primed,
+        invariant = {**fixed.invariant, **stated}
+        found = decider.decide(
+            invariant, [key], is_brief=True, cuts_numbers=True, optional=optional, primed=primed
         )
         return found[key].answer.premises if found else ()
 
