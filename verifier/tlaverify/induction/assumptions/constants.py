@@ -11,13 +11,10 @@ from itertools import pairwise, permutations
 from typing import Final
 
 from tlaverify.induction.assumptions.missing_assumptions import guess_assumptions
-from tlaverify.induction.assumptions.model_assumptions import (
-    generalise_constants,
-    holds_in_model,
-    state_nonempty,
-)
+from tlaverify.induction.assumptions.model_assumptions import generalise_constants, holds_in_model
 from tlaverify.induction.assumptions.restrictions import AssumptionFilter
 from tlaverify.induction.problem.additions import as_parsed
+from tlaverify.induction.problem.families import state_nonempty
 from tlaverify.induction.problem.finiteness import IS_FINITE
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.diagnostic import Diagnostic

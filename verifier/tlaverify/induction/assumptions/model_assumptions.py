@@ -13,7 +13,7 @@ from pathlib import Path
 from tlaverify.induction.assumptions.constant_types import read_constant_type
 from tlaverify.induction.problem.additions import STANDARD_HOMES, as_parsed
 from tlaverify.induction.problem.choices import find_choices
-from tlaverify.induction.problem.families import state_pairwise_intersection
+from tlaverify.induction.problem.families import state_nonempty, state_pairwise_intersection
 from tlaverify.induction.problem.finiteness import IS_FINITE, find_cardinality
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.fresh_names import pick_unused_name
@@ -111,10 +111,6 @@ def locate_instantiated_assumptions(module: ModuleInfo) -> dict[Term, str]:
     """The place of each ASSUME of an instantiated module, such as ``Abs.tla:4``."""
     facts = list_instantiated_assumptions(module)
     return {formula: f"{Path(fact.place.path).name}:{fact.place.line}" for formula, fact in facts.items()}
-
-
-def state_nonempty(set_: Term) -> Term:
-    return builtin("~", builtin("=", set_, builtin("{}")))
 
 
 def holds_in_model(

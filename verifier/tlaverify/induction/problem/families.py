@@ -81,11 +81,11 @@ def find_declared_families(instance: Instance) -> dict[Term, Term]:
 def state_pairwise_intersection(system: TransitionSystem, family: Term) -> Term:
     r"""``\A Q, R \in Quorum : Q \cap R # {}``."""
     one, two = (fresh(pick_unused_name(n, system.module.scope.names)) for n in ("Q", "R"))
-    common = _state_nonempty(builtin("\\cap", ref(one), ref(two)))
+    common = state_nonempty(builtin("\\cap", ref(one), ref(two)))
     return bind(Binder.FORALL, (Bound(one, family), Bound(two, family)), common)
 
 
-def _state_nonempty(term: Term) -> Term:
+def state_nonempty(term: Term) -> Term:
     return builtin("~", builtin("=", term, builtin("{}")))
 
 
@@ -205,7 +205,7 @@ def guess_family_operator_facts(
         name, one = choose_noun(family) or "Family", Bound(_MEMBER_SET, family)
         within = bind(Binder.FORALL, (one,), builtin("\\subseteq", ref(_MEMBER_SET), ref(_ANY_SET)))
         # S \in Quorums(S) would be stronger, but each further quorum multiplies the witnesses of overlaps.
-        exists = builtin("=>", _state_nonempty(ref(_ANY_SET)), _state_nonempty(family))
+        exists = builtin("=>", state_nonempty(ref(_ANY_SET)), state_nonempty(family))
         for sort in islice(sorts, 1):
             for_all = partial(bind, Binder.FORALL, (Bound(_ANY_SET, sort),))
             overlap = state_pairwise_intersection(system, family)

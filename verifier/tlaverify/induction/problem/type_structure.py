@@ -126,12 +126,9 @@ class TypeStructure:
         if is_builtin(found, "[->]"):
             for argument, own in self.list_members(args[0]):
                 yield from self.list_parts(builtin("APPLY", value, argument), args[1], (*bounds, *own))
-        elif is_builtin(found, "\\X"):
-            for i, a in enumerate(args, 1):
-                yield from self.list_parts(builtin("APPLY", value, Num(i)), a, bounds)
-        elif is_builtin(found, "RECSET"):
-            for field, a in zip(args[::2], args[1::2], strict=True):
-                yield from self.list_parts(builtin("APPLY", value, field), a, bounds)
+        elif fields := read_fields(found):
+            for field, own_type in fields.items():
+                yield from self.list_parts(builtin("APPLY", value, field), own_type, bounds)
         else:
             yield Template(value, bounds), type_
 
