@@ -53,21 +53,16 @@ def check_in_model(
     The predicates are not split into conjuncts, because the model may replace a whole conjunction.
     """
     # These import the model checker, which a module without a model does not need.
-    from tlaverify.induction.question.opening import open_exploration
     from tlaverify.induction.question.pacing import PacedExploration, has_assertions
-    from tlaverify.induction.table.reachable import ranges_over_numbers
+    from tlaverify.induction.table.reachable import open_model, ranges_over_numbers
     from tlaverify.models.modelcheck.exploration import MAX_STATES, ExplorationListener
 
     checks = tuple(Check(CheckKind.INVARIANT, name, formula) for name, formula in dict.fromkeys(given))
-    subject = replace(context.subject, checks=checks)
-    opened = open_exploration(
-        context.question,
-        subject,
-        context.workspace,
-        context.roots,
-        ExplorationListener(status=context.status),
-        resources=resources_of(context.prover.options.jobs, context.prover.options.memory),
+    subject, resources = (
+        context.subject,
+        resources_of(context.prover.options.jobs, context.prover.options.memory),
     )
+    opened = open_model(context, checks, ExplorationListener(status=context.status), resources)
     if (exploration := opened.exploration) is None:
         return ModelOutcome(warnings=opened.warnings)
     replaced = exploration.replaced_in([*subject.system.assumed, *(formula for _, formula in given)])

@@ -6,14 +6,14 @@ from collections.abc import Callable, Sequence
 from typing import Final
 
 from tlaverify.induction.question.context import QuestionContext
-from tlaverify.induction.question.opening import open_exploration
+from tlaverify.induction.question.opening import OpenedModel, open_exploration
 from tlaverify.kernel.mentions import reached_subterms, symbols_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bind
 from tlaverify.models.modelcheck.decision import ModelAnswer
 from tlaverify.models.modelcheck.exploration import ExplorationListener
 from tlaverify.models.modelcheck.instances import check_small_instances
-from tlaverify.models.modelcheck.resources import ONE_PROCESS
+from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources
 from tlaverify.models.modelcheck.results import Check, Finding, Status
 from tlaverify.models.systems.system import TransitionSystem
 
@@ -46,11 +46,12 @@ def find_violations(
     def show_status(*_: object) -> None:
         context.status("exploring small instances")
 
+    listener = ExplorationListener(report, context.status)
     unbounded = [check for check in checks if ranges_over_numbers(check, system)]
     bounded = [check for check in checks if check not in unbounded]
     for group, limit in ((bounded, max_states), (unbounded, max(max_states // _UNBOUNDED_DIVISOR, 1))):
-        if group and context.subject.model is not None:
-            _check_model(context, group, limit, report)
+        if group and (exploration := open_model(context, group, listener, ONE_PROCESS).exploration):
+            exploration.finish(limit, {})
         if not is_only_model and (left := [check for check in group if check in open_]):
             show_status()
             check_small_instances(
@@ -58,16 +59,14 @@ def find_violations(
             )
 
 
-def _check_model(
-    context: QuestionContext, checks: Sequence[Check], limit: int, report: Callable[[Check, Finding], None]
-) -> None:
-    subject = replace(context.subject, checks=tuple(checks), skipped=())
-    listener = ExplorationListener(report, context.status)
-    opened = open_exploration(
-        context.question, subject, context.workspace, context.roots, listener, resources=ONE_PROCESS
+def open_model(
+    context: QuestionContext, checks: Sequence[Check], listener: ExplorationListener, resources: Resources
+) -> OpenedModel:
+    """Begin to explore the question's model for these checks."""
+    subject = replace(context.subject, checks=tuple(checks))
+    return open_exploration(
+        context.question, subject, context.workspace, context.roots, listener, resources=resources
     )
-    if opened.exploration is not None:
-        opened.exploration.finish(limit, {})
 
 
 def ranges_over_numbers(check: Check, system: TransitionSystem) -> bool:
