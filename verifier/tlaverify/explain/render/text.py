@@ -152,12 +152,9 @@ def changes(layout: Layout, before: Values, after: Values) -> Iterator[str]:
 def _difference(layout: Layout, new_name: str, name: str, old: Value | None, new: Value) -> Iterator[str]:
     if isinstance(old, frozenset) and isinstance(new, frozenset) and old & new:
         yield f"    {new_name} = {name}"
-        for v in ORDER.sorted(new):
-            if v not in old:
-                yield from layout.assigned("+ ", v, 6)
-        for v in ORDER.sorted(old):
-            if v not in new:
-                yield from layout.assigned("- ", v, 6)
+        for sign, elements in (("+ ", new - old), ("- ", old - new)):
+            for element in ORDER.sorted(elements):
+                yield from layout.assigned(sign, element, 6)
     elif isinstance(old, FiniteFunction) and isinstance(new, FiniteFunction) and domain(old) == domain(new):
         before, after = pairs(old), pairs(new)
         for k in ORDER.sorted(domain(new)):

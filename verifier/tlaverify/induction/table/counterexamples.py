@@ -14,8 +14,6 @@ from enum import Enum
 from itertools import permutations
 from typing import Final
 
-from msgspec import Struct
-
 from tlaverify.explain.counterexample.action import STUTTERING
 from tlaverify.explain.counterexample.finite_search import (
     SCOPES,
@@ -51,13 +49,6 @@ class Scopes(Enum):
     LARGER = "three elements and three numbers, the sizes in a model, all integers, and near reachable states"
 
 
-class Refinement(Struct, frozen=True):
-    """The premises at the end of a search, and its counterexample in which all conjuncts hold, if any."""
-
-    premises: tuple[str, ...]
-    refutation: Refutation | None = None
-
-
 def _coincide(values: Mapping[Symbol, Value], one: Symbol, other: Symbol) -> bool:
     """Whether the value of ``one`` is the value of ``other``, or an element of it."""
     if one not in values or other not in values:
@@ -90,22 +81,24 @@ class CounterexampleSearch:
         self._columns: Final = list_columns(system)
         self._nearby: Final = NearbySearch(system)
 
-    def refine(self, key: CellKey, premises: Sequence[str], scopes: Scopes) -> Refinement:
+    def refine(
+        self, key: CellKey, premises: Sequence[str], scopes: Scopes
+    ) -> tuple[Sequence[str], Refutation | None]:
         """Add premises until there is no small counterexample, or one in which the whole candidate holds."""
-        premises = tuple(premises)
         while (found := self._search(key, premises, scopes)) is not None:
             whole = self.build_obligation(key, self._formulas)
             meaning = interpretation_of(found, whole)
             others = () if key.column == 0 else (name for name in self._formulas if name not in premises)
             false = next((name for name in others if truth(self._formulas[name], meaning) is not True), None)
-            if false is None and replay_on_text(self._system, key, _with_parameters(meaning, self._system)):
+            if false is not None:
+                premises = tuple(name for name in self._formulas if name == false or name in premises)
+                continue
+            if replay_on_text(self._system, key, _with_parameters(meaning, self._system)):
                 break
-            if false is None:
-                if key.column and (apart := [*self._list_separations(found)]):
-                    found = self._search(key, [*self._formulas], Scopes.SMALLEST, apart) or found
-                return Refinement(premises, self._read_refutation(key, whole, found))
-            premises = tuple(name for name in self._formulas if name == false or name in premises)
-        return Refinement(premises)
+            if key.column and (apart := [*self._list_separations(found)]):
+                found = self._search(key, [*self._formulas], Scopes.SMALLEST, apart) or found
+            return premises, self._read_refutation(key, whole, found)
+        return premises, None
 
     def _list_separations(self, found: Counterexample) -> Iterator[Term]:
         """Formulas that keep model values such as None apart from the other constants, as the TLC model does.

@@ -91,10 +91,10 @@ class FixedCells(Struct, dict=True):
 
     def refine(self, key: CellKey, premises: Sequence[str], scopes: Scopes) -> Sequence[str]:
         """Look for a counterexample with any constants.  Returns the premises that exclude spurious ones."""
-        found = self.search.refine(key, premises, scopes)
-        if found.refutation is not None:
-            self._refute(key, found.refutation)
-        return found.premises
+        premises, refutation = self.search.refine(key, premises, scopes)
+        if refutation is not None:
+            self._refute(key, refutation)
+        return premises
 
     def find_implying(self, name: str, others: Sequence[str]) -> Sequence[str]:
         """Those of the others that imply the conjunct in one state; all if undecided, and none if refuted."""
