@@ -9,7 +9,7 @@ import pytest
 
 from tlaverify import api
 from tlaverify.frontends.cli.start import run
-from tlaverify.induction.table.earlier_proof import find_lost_property
+from tlaverify.induction.table.written.target import find_lost_property
 
 pytestmark = pytest.mark.slow
 
