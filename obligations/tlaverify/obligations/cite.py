@@ -48,7 +48,7 @@ def _cite_one(context: Context, fact: ast.Expr, number: int, step: str, emitter:
     _refuse_own_theorem(context.scope, fact, place)
     match elaborate.resolve_fact(fact, context.scope):
         case Backend() as backend:
-            return replace(context, backends=context.backends | _pragmas(backend))
+            return replace(context, backends=context.backends | set(backend.provers))
         case StepEntry() as entry:
             facts = _cited(entry.data, entry.name, place)
             return context.with_facts(_recall(context, f, place) for f in facts)
@@ -61,11 +61,8 @@ def _cite_one(context: Context, fact: ast.Expr, number: int, step: str, emitter:
                 if (e.assumed or e.theorem) and not e.params
             )
         case FormulaFact(formula=formula):
-            if isinstance(formula, Sequent):
-                return _cite_sequent(
-                    context, sequent=formula, number=number, step=step, place=place, emitter=emitter
-                )
-            return _cite_formula(context, formula, number, step, place, emitter=emitter)
+            proved = _prove_cited(context, formula, f"fact{number}", step, place, emitter=emitter)
+            return context.with_facts((proved,))
 
 
 def _refuse_own_theorem(scope: Scope, fact: ast.Expr, place: Place) -> None:
@@ -78,10 +75,6 @@ def _refuse_own_theorem(scope: Scope, fact: ast.Expr, place: Place) -> None:
         return
     if entry.keyword not in ("ASSUME", "ASSUMPTION", "AXIOM"):
         raise error_at("unknown-fact", f"{entry.name} is cited in its own proof", place)
-
-
-def _pragmas(backend: Backend) -> frozenset[str]:
-    return frozenset(backend.provers or (backend.name.lower(),))
 
 
 def _cited(data: object, name: str, place: Place) -> tuple[ContextFact, ...]:
@@ -133,26 +126,21 @@ def _cited_fact(scope: Scope, entry: FactEntry) -> Cited:
     return Cited(name, kind, fact, entry.place)
 
 
-def _cite_formula(
-    context: Context, formula: Term, number: int, step: str, place: Place, emitter: Emitter
-) -> Context:
-    emitter.support(context, step, "fact", place, formula, suffix=f"fact{number}")
-    known = context.find(formula)
-    if known is not None:
-        return context.with_facts((replace(known, usable=True, domain=False),))
-    return context.with_facts((ContextFact(context.conclude(formula, "", place), usable=True),))
-
-
-def _cite_sequent(
-    context: Context, sequent: Sequent, number: int, step: str, place: Place, emitter: Emitter
-) -> Context:
-    """Cite an ASSUME/PROVE statement: it is proved under its own assumptions."""
-    declared = context.scope.declared
-    opened = open_sequent(sequent, step, len(declared))
-    scope = replace(context.scope, declared=(*declared, *declared_in(opened)))
-    facts = assumptions(opened, context.definitions, "", True, place)
-    emitter.emit(context.enter(opened, facts, scope), step, "fact", place, suffix=f"fact{number}")
-    return context.with_facts((ContextFact(context.conclude(sequent, "", place), usable=True),))
+def _prove_cited(
+    context: Context, statement: Term | Sequent, suffix: str, step: str, place: Place, emitter: Emitter
+) -> ContextFact:
+    """The fact for a cited formula, or for an ASSUME/PROVE, which is proved under its own assumptions."""
+    if isinstance(statement, Sequent):
+        declared = context.scope.declared
+        opened = open_sequent(statement, step, len(declared))
+        scope = replace(context.scope, declared=(*declared, *declared_in(opened)))
+        facts = assumptions(opened, context.definitions, "", True, place)
+        emitter.emit(context.enter(opened, facts, scope), step, "fact", place, suffix=suffix)
+    else:
+        emitter.support(context, step, "fact", place, statement, suffix=suffix)
+        if (known := context.find(statement)) is not None:
+            return replace(known, usable=True, domain=False)
+    return ContextFact(context.conclude(statement, "", place), usable=True)
 
 
 def hide(context: Context, node: ast.UseHide) -> Context:
@@ -166,7 +154,7 @@ def hide(context: Context, node: ast.UseHide) -> Context:
         place = context.scope.place(fact.span)
         match elaborate.resolve_fact(fact, context.scope):
             case Backend() as backend:
-                context = replace(context, backends=context.backends - _pragmas(backend))
+                context = replace(context, backends=context.backends - set(backend.provers))
             case StepEntry() as entry:
                 facts = _cited(entry.data, entry.name, place)
                 context = context.hide(f.hypothesis.statement for f in facts)

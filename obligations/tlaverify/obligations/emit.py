@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 
 from msgspec import Struct, field
 
 from tlaverify.kernel.binders import ScopeError
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.kernel.sequent import Cited, Definition, Hypothesis, Obligation, Place, Sequent
+from tlaverify.kernel.sequent import Cited, Definition, Hypothesis, Obligation, Place
 from tlaverify.kernel.term import Kind, Level, Symbol, Term, free_name
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.naming import NamesAt
@@ -55,8 +55,12 @@ class Emitter(Struct):
         for hypothesis in hypotheses[len(usable) :]:
             context.antecedent.require_fact(hypothesis)
         definitions = context.definitions
-        self._require_definitions((goal, *(h.statement for h in hypotheses)), definitions)
-        visible = visible_in((goal, *(h.statement for h in hypotheses)), context, self._symbols)
+        terms = list(terms_of((goal, *(h.statement for h in hypotheses))))
+        symbols = {s for term in terms for s in symbols_of(term, self._symbols)}
+        for symbol in symbols:  # a scope never gives a symbol two definitions, but it could give it none
+            if symbol.kind is Kind.DEFINED and symbol not in definitions:
+                raise ScopeError(f"{symbol.name} has no definition")
+        visible = visible_in(symbols, context, self._symbols)
         unusable = [fact.hypothesis for fact in context.facts if not fact.usable]
         hidden, around = context.around.unused(usable, unusable)
         self.obligations.append(
@@ -75,18 +79,10 @@ class Emitter(Struct):
                 backends=context.backends,
                 omitted=omitted,
                 rests_on=tuple(dict.fromkeys((*context.rests_on(), *rests))),
-                level=self._level((goal, *(h.statement for h in hypotheses)), definitions),
+                level=self._level(terms, definitions),
                 names=NamesAt(context.scope),
             )
         )
-
-    def _require_definitions(
-        self, statements: Iterable[Term | Sequent], definitions: Mapping[Symbol, Definition]
-    ) -> None:
-        """Raises ScopeError if a defined symbol has no definition.  A scope never gives it two."""
-        for symbol in {s for term in terms_of(statements) for s in symbols_of(term, self._symbols)}:
-            if symbol.kind is Kind.DEFINED and symbol not in definitions:
-                raise ScopeError(f"{symbol.name} has no definition")
 
     def refuse(self, context: Context, step: str, kind: str, place: Place, why: str) -> None:
         """Add the obligation of a step with an error; its result is that error."""
@@ -128,9 +124,8 @@ class Emitter(Struct):
         cause = error.diagnostics[0].message if error.diagnostics else "it depends on what could not be read"
         return f"not checked: {cause}"
 
-    def _level(self, statements: Iterable[Term | Sequent], definitions: Mapping[Symbol, Definition]) -> Level:
-        """The highest level of the statements.  The steps of a proof share most of them."""
-        terms = list(terms_of(statements))
+    def _level(self, terms: Sequence[Term], definitions: Mapping[Symbol, Definition]) -> Level:
+        """The highest level of the terms.  The steps of a proof share most of them."""
         for term in terms:
             if id(term) not in self._levels:
                 self._levels[id(term)] = term, level_of(term, definitions)

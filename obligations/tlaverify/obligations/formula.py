@@ -72,16 +72,19 @@ def matrix(sequent: Sequent, prepared: Callable[[Term], Term], hidden: Hidden) -
             domain = None if element.domain is None else prepared(element.domain)
             elements.append(New(element.symbol, domain))
         elif isinstance(element, Sequent):
-            inner = matrix(element, prepared, hidden)
-            if inner is None or inner.operators:
-                return None
-            formula = close(inner, hidden)
+            formula = as_formula(element, prepared, hidden)
             if formula is None:
                 return None
             elements.append(formula)
         else:
             elements.append(prepared(element))
     return Schema(tuple(operators), tuple(elements), prepared(sequent.goal))
+
+
+def as_formula(sequent: Sequent, prepared: Callable[[Term], Term], hidden: Hidden) -> Term | None:
+    """The closed ``matrix`` of a sequent that declares no operators; None if there is none."""
+    schema = matrix(sequent, prepared, hidden)
+    return None if schema is None or schema.operators else close(schema, hidden)
 
 
 def has_schema(sequent: Sequent) -> bool:
@@ -127,18 +130,13 @@ def implication(premises: tuple[Term, ...], conclusion: Term) -> Term:
 def _forall(declared: New, body: Term) -> Term:
     """``\\A x \\in S : body``; if ``x`` is a variable that is primed in the body, also over ``x'``."""
     symbol = declared.symbol
-    primed = builtin("'", ref(symbol))
+    stand_in = Symbol(f"{symbol.name}'", Kind.OPAQUE, 0, Level.ACTION, symbol.scope)
     if symbol.kind is Kind.VARIABLE:
-        stand_in = Symbol(f"{symbol.name}'", Kind.OPAQUE, 0, Level.ACTION, symbol.scope)
-        body = replace_terms(body, {primed: ref(stand_in)})
-        symbols = [symbol, stand_in]
-    elif symbol.kind is Kind.OPAQUE:
-        symbols = [symbol, Symbol(f"{symbol.name}'", Kind.OPAQUE, 0, Level.ACTION, symbol.scope)]
-    else:
-        symbols = [symbol]
-    symbols = [s for s in symbols if s is symbol or s in symbols_of(body)]
-    if symbol not in symbols_of(body) and declared.domain is None:
-        symbols.remove(symbol)
+        body = replace_terms(body, {builtin("'", ref(symbol)): ref(stand_in)})
+    used = symbols_of(body)
+    symbols = [symbol] if symbol in used or declared.domain is not None else []
+    if symbol.kind in (Kind.VARIABLE, Kind.OPAQUE) and stand_in in used:
+        symbols.append(stand_in)
     if not symbols:
         return body
     names = {s: fresh(s.name) for s in symbols}

@@ -105,12 +105,21 @@ class ProofContext(Struct, frozen=True, eq=False):
     def context(self) -> Context:
         """The context at the start of the theorem's proof: its assumptions and its goal."""
         assert isinstance(self.unit, TheoremUnit)
-        return _initial_context(self.module, self.unit, self._state)
+        statement = self.unit.opened
+        sequent = statement if isinstance(statement, Sequent) else Sequent((), statement)
+        context = self._state.context(self.unit.inner, sequent.goal)
+        place = self.module.source.place(self.unit.node.statement.span)
+        facts = assumptions(sequent, context.definitions, "", True, place)
+        return context.enter(sequent, facts, context.scope)
 
     def prove(self, proof: ast.Proof | None) -> tuple[TheoremObligations, tuple[Diagnostic, ...]]:
         """The result of ``obligations`` if the theorem had the given proof."""
-        assert isinstance(self.unit, TheoremUnit)
-        return _theorem(self.module, self.unit, self.context, proof, self._state.lost)
+        unit, emitter = self.unit, Emitter(lost=self._state.lost)
+        assert isinstance(unit, TheoremUnit)
+        place = self.module.source.place(unit.node.statement.span)
+        prove(self.context, proof, self.id, place, emitter, stated=unit.statement)
+        made = TheoremObligations(self.id, unit.id, unit.keyword, tuple(emitter.obligations))
+        return made, tuple(emitter.diagnostics)
 
 
 def obligations_of(module: ModuleInfo, program: Program) -> list[TheoremObligations]:
@@ -168,7 +177,7 @@ def _contexts(module: ModuleInfo, state: _State) -> Iterator[ProofContext]:
         elif isinstance(unit, UseHideUnit):
             own = f"{module.name}!{unit.id}"
             try:
-                after, raw = _use(module, unit, state)
+                after, raw = _use(own, unit, state)
             except DiagnosticError as error:
                 yield ProofContext(own, module, unit, state, refused=error.diagnostics)
                 what = "HIDE" if unit.node.hide else "USE"
@@ -180,25 +189,6 @@ def _contexts(module: ModuleInfo, state: _State) -> Iterator[ProofContext]:
         elif isinstance(unit, NestedUnit):
             around = with_inherited_assumes(state.around, unit.module)
             yield from _contexts(unit.module, replace(state, around=around))
-
-
-def _initial_context(module: ModuleInfo, unit: TheoremUnit, state: _State) -> Context:
-    statement = unit.opened
-    sequent = statement if isinstance(statement, Sequent) else Sequent((), statement)
-    context = state.context(unit.inner, sequent.goal)
-    place = module.source.place(unit.node.statement.span)
-    facts = assumptions(sequent, context.definitions, "", True, place)
-    return context.enter(sequent, facts, context.scope)
-
-
-def _theorem(
-    module: ModuleInfo, unit: TheoremUnit, context: Context, proof: ast.Proof | None, lost: str
-) -> tuple[TheoremObligations, tuple[Diagnostic, ...]]:
-    own = f"{module.name}!{unit.id}"
-    emitter = Emitter(lost=lost)
-    prove(context, proof, own, module.source.place(unit.node.statement.span), emitter, stated=unit.statement)
-    made = TheoremObligations(own, unit.id, unit.keyword, tuple(emitter.obligations))
-    return made, tuple(emitter.diagnostics)
 
 
 def _refused(own: str, unit: RefusedUnit) -> TheoremObligations:
@@ -218,13 +208,11 @@ def _refused(own: str, unit: RefusedUnit) -> TheoremObligations:
     return TheoremObligations(own, unit.id, unit.keyword, (obligation,))
 
 
-def _use(module: ModuleInfo, unit: UseHideUnit, state: _State) -> tuple[_State, TheoremObligations | None]:
+def _use(own: str, unit: UseHideUnit, state: _State) -> tuple[_State, TheoremObligations | None]:
     """Apply a module-level USE or HIDE; the obligations are those of the formulas that it cites.
 
     Raises DiagnosticError if it has an error.
     """
-    name = unit.id
-    own = f"{module.name}!{name}"
     emitter = Emitter(lost=state.lost)
     context = state.context(unit.before, _TRUE)
     if unit.node.hide:
@@ -238,4 +226,4 @@ def _use(module: ModuleInfo, unit: UseHideUnit, state: _State) -> tuple[_State, 
     state = replace(state, facts=facts, visible=context.visible, backends=context.backends)
     if not emitter.obligations:
         return state, None
-    return state, TheoremObligations(own, name, "USE", tuple(emitter.obligations))
+    return state, TheoremObligations(own, unit.id, "USE", tuple(emitter.obligations))

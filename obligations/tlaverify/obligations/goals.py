@@ -52,7 +52,7 @@ def _primed(inner: Term, term: Term) -> Term:
     return term
 
 
-def have(context: Context, node: ast.Have, step: str, name: str | None, emitter: Emitter) -> Context:
+def have(context: Context, node: ast.Have, step: str, name: str, emitter: Emitter) -> Context:
     """``HAVE e`` for the goal ``a => b``: prove that a implies e; the new goal is b, under the assumption e.
 
     Raises DiagnosticError if the goal is not an implication.
@@ -65,11 +65,11 @@ def have(context: Context, node: ast.Have, step: str, name: str | None, emitter:
     formula = elaborate.expression(node.formula, context.scope)
     given = ContextFact(assume(premise, context.definitions), usable=True)
     emitter.emit(context.assume((given,)), step, "have", place, goal=formula)
-    fact = ContextFact(assume(formula, context.definitions, name or "", place), usable=name is None)
+    fact = ContextFact(assume(formula, context.definitions, name, place), usable=not name)
     return replace(context.assume((fact,)), goal=conclusion)
 
 
-def take(context: Context, node: ast.Take, step: str, name: str | None, emitter: Emitter) -> Context:
+def take(context: Context, node: ast.Take, step: str, name: str, emitter: Emitter) -> Context:
     """``TAKE x \\in S`` for the goal ``\\A y \\in T : P``: prove that T is a subset of S; then prove P(x).
 
     Raises DiagnosticError if the goal does not have this form.
@@ -78,15 +78,13 @@ def take(context: Context, node: ast.Take, step: str, name: str | None, emitter:
     goal = context.goal
     for group in node.binds:
         introduced = elaborate.introduce((group,), context.scope.at(step))
-        values: dict[str, Term] = {new.symbol.name: ref(new.symbol) for new in introduced.news}
-        domains = {new.symbol.name: new.domain for new in introduced.news}
         declared = context.declare((new.symbol for new in introduced.news), introduced.scope)
-        for variable in group.names:
+        for variable, new in zip(group.names, introduced.news, strict=True):
             goal = unfold_head(goal, context.definitions)
             if not isinstance(goal, Bind) or goal.binder is not Binder.FORALL:
                 raise error_at("proof-goal", "TAKE needs a goal that is a universal formula", place)
-            bound, goal = goal.bounds[0], instantiate(goal, (values[variable],))
-            own = domains[variable]
+            bound, goal = goal.bounds[0], instantiate(goal, (ref(new.symbol),))
+            own = new.domain
             if (own is None) != (bound.domain is None):
                 hint = "write `TAKE x \\in S` for a goal `\\A x \\in S`, and `TAKE x` for a goal `\\A x`"
                 raise error_at(
@@ -101,10 +99,9 @@ def take(context: Context, node: ast.Take, step: str, name: str | None, emitter:
             if not is_builtin(goal, "=>") or goal.args[0] != pattern:
                 raise error_at("proof-goal", "TAKE and the goal have different tuple patterns", place)
             goal = goal.args[1]
-        inside = [builtin("\\in", ref(n.symbol), n.domain) for n in introduced.news if n.domain is not None]
         facts = [
-            ContextFact(assume(f, context.definitions, name or "", place), True, True)
-            for f in (*inside, *introduced.facts)
+            ContextFact(assume(f, context.definitions, name, place), True, True)
+            for f in (*introduced.memberships, *introduced.facts)
         ]
         context = declared.assume(facts)
     return replace(context, goal=goal)

@@ -64,17 +64,13 @@ class _Elimination:
     def exists(self, variables: frozenset[Symbol], parts: list[Term]) -> Term:
         """``\\E variables : parts[0] /\\ parts[1] ...``."""
         conjuncts = _flatten(parts)
-        if conjuncts is None:
-            return builtin("FALSE")
-        found = _equation(variables, conjuncts)
-        while found is not None:
+        while conjuncts is not None and (found := _equation(variables, conjuncts)) is not None:
             index, variable, value = found
             rest = [c for i, c in enumerate(conjuncts) if i != index]
             variables -= {variable}
             conjuncts = _flatten([substitute(c, {variable: value}) for c in rest])
-            if conjuncts is None:
-                return builtin("FALSE")
-            found = _equation(variables, conjuncts)
+        if conjuncts is None:
+            return builtin("FALSE")
         outside = [c for c in conjuncts if variables.isdisjoint(c.free)]
         inside = [c for c in conjuncts if not variables.isdisjoint(c.free)]
         if not inside:

@@ -15,11 +15,11 @@ from contextlib import suppress
 from tlaverify.kernel.binders import ScopeError, abstract_subterms
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.lint import checked_pass
-from tlaverify.kernel.operators import OPERATOR_LEVEL, is_formula
+from tlaverify.kernel.operators import OPERATOR_LEVEL, is_formula, is_operator
 from tlaverify.kernel.rewrite import canonical, map_children
 from tlaverify.kernel.rigidity import is_rigid
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Bind, Kind, Lambda, Let, Level, Symbol, Term, is_builtin
+from tlaverify.kernel.term import Apply, Bind, Kind, Let, Level, Symbol, Term, builtin, is_builtin
 from tlaverify.obligations.prime import distribute_prime
 from tlaverify.obligations.replace import symbols_of
 
@@ -89,15 +89,13 @@ class Opaque:
             primed = Symbol(f"{op.name}'", Kind.OPAQUE, op.arity, Level.ACTION, op.scope)
             self._hides[primed] = frozenset((op,))
             with suppress(DiagnosticError):  # an argument that the definition ignores may be an action
-                args = [distribute_prime(Apply(_PRIME, (a,)), self._definitions) for a in inner.args]
+                args = [distribute_prime(builtin("'", a), self._definitions) for a in inner.args]
                 return Apply(primed, tuple(self.hide(a) for a in args))
         return self._abstract(term)
 
     def _is_function(self, term: Apply) -> bool:
         """Whether the application is a function of the values of its arguments."""
-        if term.op.arity != len(term.args) or any(isinstance(a, Lambda) for a in term.args):
-            return False
-        if any(isinstance(a, Apply) and len(a.args) < a.op.arity for a in term.args):
+        if term.op.arity != len(term.args) or any(map(is_operator, term.args)):
             return False
         if not term.args:
             return True
@@ -124,9 +122,6 @@ class Opaque:
             self._symbols[pattern] = symbol
             self._hides[symbol] = symbols_of(operator)
         return Apply(symbol, tuple(self.hide(a) for a in args))
-
-
-_PRIME = Symbol("'", Kind.BUILTIN, 1)
 
 
 def _is_rigid_value(term: Term) -> bool:

@@ -17,7 +17,7 @@ from tlaverify.kernel.sequent import New, Obligation, Sequent
 from tlaverify.kernel.term import Bound, Kind, Level, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.kernel.work import at_most
 from tlaverify.obligations.distributed import Distributor
-from tlaverify.obligations.formula import Schema, close, has_schema, matrix
+from tlaverify.obligations.formula import Schema, as_formula, has_schema, matrix
 from tlaverify.obligations.one_point import eliminate_all
 from tlaverify.obligations.opaque import Opaque
 from tlaverify.obligations.prime import distribute_prime
@@ -105,8 +105,7 @@ class _Preparation:
                     schemas.append((schema, hypothesis.name))
                 continue
             else:
-                whole = matrix(statement, self.term, self._opaque.hidden_in)
-                formula = None if whole is None else close(whole, self._opaque.hidden_in)
+                formula = as_formula(statement, self.term, self._opaque.hidden_in)
             if formula is not None and not is_builtin(formula, "TRUE"):
                 terms.append(formula)
                 names.append(hypothesis.name)
@@ -150,8 +149,7 @@ class _Preparation:
         except NotInstantiable:
             return None
         late_values = [self._prepare_instance(values[symbol]) for symbol in later]
-        whole = matrix(instance, self._prepare_instance, self._opaque.hidden_in)
-        formula = None if whole is None else close(whole, self._opaque.hidden_in)
+        formula = as_formula(instance, self._prepare_instance, self._opaque.hidden_in)
         if formula is None:
             return None
         general = rules.assume(forall((Bound(v, None) for v in (*around, *later.values())), formula))

@@ -72,11 +72,9 @@ class _Distributor:
 
     def _prime_apply(self, term: Apply) -> Term:
         op, args = term.op, term.args
-        if op.kind is Kind.VARIABLE:
-            return builtin("'", term)
-        if op.kind is Kind.BOUND:
-            if not args and op.rigid:
-                return term
+        if op.kind is Kind.BOUND and not args and op.rigid:
+            return term
+        if op.kind in (Kind.VARIABLE, Kind.BOUND):
             return builtin("'", term)
         if op.kind is Kind.BUILTIN:
             level = OPERATOR_LEVEL.get(op.name, Level.CONSTANT)

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from msgspec import Struct
+
 from tlaverify.kernel.declarations import close_sequent
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.sequent import Place, Sequent
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Symbol, Term, builtin, ref
+from tlaverify.kernel.term import Symbol, Term
 from tlaverify.language.semantics import elaborate
 from tlaverify.language.semantics.scope import Broken, Meaning, Scope
 from tlaverify.language.syntax import ast
@@ -55,8 +57,21 @@ def prove(
     emitter.emit(context, step, kind, place, suffix=suffix)
 
 
+class _Step(Struct, frozen=True):
+    """A step with its id, and the place of its statement."""
+
+    node: ast.Step
+    id: str
+    place: Place
+
+    @property
+    def name(self) -> str:
+        """The name that cites the step; empty if it has none.  An unnamed step needs no citation."""
+        return "" if self.node.id.label is None else self.node.id.text
+
+
 class _Walk:
-    """Traverses the steps of one proof in order."""
+    """Traverses the steps of one proof in order.  ``_context`` is the context before the present step."""
 
     def __init__(self, context: Context, parent: str, emitter: Emitter, stated: Term | Sequent) -> None:
         self._context = context
@@ -69,176 +84,141 @@ class _Walk:
         """Emit the obligations of all steps."""
         emitter = self._emitter
         lost = emitter.lost
-        for step, name in zip(proof.steps, step_names(proof.steps), strict=True):
-            before = self._context
-            own = f"{self._parent}!{name}"
+        for node, name in zip(proof.steps, step_names(proof.steps), strict=True):
+            scope = self._context.scope
+            step = _Step(node, f"{self._parent}!{name}", scope.place(node.body.span))
             try:
-                self._step(step, own)
+                self._context = self._take_step(step)
             except DiagnosticError as error:
-                why = emitter.report(error)
-                emitter.refuse(before, own, "goal", before.scope.place(step.body.span), why)
-                scope = before.scope
-                if step.id.label is not None:
-                    scope = scope.bind(step.id.text, Broken(step.id.text))
-                self._context = replace(before, scope=scope)
-                if not _is_only_cited(step):
+                emitter.refuse(self._context, step.id, "goal", step.place, emitter.report(error))
+                if step.name:
+                    self._context = replace(self._context, scope=scope.bind(step.name, Broken(step.name)))
+                if not _is_only_cited(node):
                     emitter.lost = emitter.lost or f"not checked: it comes after {name}, which has an error"
         emitter.lost = lost  # an error in this proof does not affect the steps around it
 
-    def _step(self, step: ast.Step, own: str) -> None:
-        name = step.id.text if step.id.label is not None else None
-        context = self._context
+    def _take_step(self, step: _Step) -> Context:
+        """Emit the obligations of a step, and return the context after it."""
+        context, emitter, body = self._context, self._emitter, step.node.body
         scope = context.scope
-        place = scope.place(step.body.span)
-        check_step(step.body, self._stated, scope)
-        match step.body:
+        check_step(body, self._stated, scope)
+        match body:
             case ast.Qed():
-                prove(context, step.proof, own, place, self._emitter, stated=self._stated)
+                prove(context, step.node.proof, step.id, step.place, emitter, stated=self._stated)
+                return context
             case ast.Assertion(statement=statement):
-                self._assert(step, statement, own, name, place)
+                sequent, inner = elaborate.assume(statement, self._with_at(step.id))
+                after = self._assert(step, sequent, inner)
+                self._at = _right_side(statement, inner, self._at)
+                return after
             case ast.CaseStep(condition=condition):
-                formula = elaborate.formula(condition, scope)
-                self._asserted(
-                    step,
-                    sequent=Sequent((formula,), context.goal),
-                    inner=scope.at(own),
-                    own=own,
-                    name=name,
-                    place=place,
-                )
+                sequent = Sequent((elaborate.formula(condition, scope),), context.goal)
+                return self._assert(step, sequent, scope.at(step.id))
             case ast.Suffices(statement=statement):
-                self._suffices(step, statement, own, name, place)
+                return self._suffices(step, statement)
             case ast.Pick():
-                self._pick(step, step.body, own, name, place)
+                return self._pick(step, body)
             case ast.Take():
-                after = take(context, step.body, own, name, self._emitter)
-                self._context = self._named(after, step, name, ())
+                return self._named(take(context, body, step.id, step.name, emitter), step, ())
             case ast.Witness():
-                after = witness(context, step.body, own, self._emitter)
-                self._context = self._named(after, step, name, ())
+                return self._named(witness(context, body, step.id, emitter), step, ())
             case ast.Have():
-                after = have(context, step.body, own, name, self._emitter)
-                self._context = self._named(after, step, name, after.facts[len(context.facts) :])
+                after = have(context, body, step.id, step.name, emitter)
+                return self._named(after, step, after.facts[len(context.facts) :])
             case ast.Define(units=units):
-                self._named_otherwise(name, step, self._define(units, own))
+                return self._define(step, units)
             case ast.InstanceDef():
-                after_scope, _ = elaborate.define(step.body, scope.at(own))
-                self._context = replace(context, scope=after_scope)
-                self._named_otherwise(name, step, None)
+                after_scope, _ = elaborate.define(body, scope.at(step.id))
+                return self._named(replace(context, scope=after_scope), step, None)
             case ast.UseHide(hide=True):
-                self._context = hide(context, step.body)
-                self._named_otherwise(name, step, None)
+                return self._named(hide(context, body), step, None)
             case ast.UseHide(facts=facts, defs=defs, only=only):
-                self._context = cite(context, facts, defs, only, step=own, emitter=self._emitter)
-                self._named_otherwise(name, step, None)
+                after = cite(context, facts, defs, only, step=step.id, emitter=emitter)
+                return self._named(after, step, None)
 
     def _named(
         self,
         context: Context,
-        step: ast.Step,
-        name: str | None,
-        cited: tuple[ContextFact, ...],
+        step: _Step,
+        cited: tuple[ContextFact, ...] | tuple[Symbol, ...] | None,
         statement: Term | Sequent | None = None,
         inner: Scope | None = None,
     ) -> Context:
         """``context`` with the name of the step in scope.
 
-        cited      the facts that the name stands for in BY.
+        cited      the facts that the name stands for in BY, or the symbols that it stands for in DEF.
         statement  what the step asserts.
         inner      the scope inside its ASSUME/PROVE.
         """
-        if name is None:
+        if not step.name:
             return context
         before = self._with_at(self._context.scope.origin)
-        entry = elaborate.step_entry(name, step.body, before, data=cited, stated=statement, inner=inner)
+        entry = elaborate.step_entry(
+            step.name, step.node.body, before, data=cited, stated=statement, inner=inner
+        )
         return replace(context, scope=context.scope.bind_step(entry))
-
-    def _named_otherwise(self, name: str | None, step: ast.Step, data: object) -> None:
-        """Bind the name of a step that is not a fact; in DEF it stands for the symbols in ``data``."""
-        if name is not None:
-            entry = elaborate.step_entry(name, step.body, self._context.scope, data=data)
-            self._context = replace(self._context, scope=self._context.scope.bind_step(entry))
 
     def _with_at(self, own: str) -> Scope:
         """The scope for the statement of step ``own``, with ``@`` as the right side of the previous step."""
         scope = self._context.scope.at(own)
         return scope if self._at is None else scope.bind("@", self._at)
 
-    def _assert(
-        self, step: ast.Step, statement: ast.Expr | ast.AssumeProve, own: str, name: str | None, place: Place
-    ) -> None:
-        base = self._with_at(own)
-        sequent, inner = elaborate.assume(statement, base)
-        self._asserted(step, sequent, inner, own, name, place=place)
-        self._at = _right_side(statement, inner, self._at)
+    def _enter(self, step: _Step, sequent: Sequent, statement: Term | Sequent, inner: Scope) -> Context:
+        """The context inside the step's sequent, where its name stands for the assumptions."""
+        context = self._context
+        facts = assumptions(sequent, context.definitions, step.name, not step.name, step.place)
+        cited = tuple(f for f in facts if not f.domain)
+        return self._named(context.enter(sequent, facts, inner), step, cited, statement, inner)
 
-    def _asserted(
-        self, step: ast.Step, sequent: Sequent, inner: Scope, own: str, name: str | None, place: Place
-    ) -> None:
+    def _conclude(self, step: _Step, statement: Term | Sequent, *, usable: bool) -> Context:
+        """The context with a statement that is proved here as a fact, for which the step's name stands."""
+        fact = ContextFact(self._context.conclude(statement, step.name, step.place), usable)
+        return self._named(self._context.with_facts((fact,)), step, (fact,), statement)
+
+    def _assert(self, step: _Step, sequent: Sequent, inner: Scope) -> Context:
         """Prove the sequent, then add it as a fact."""
-        context = self._context
-        facts = assumptions(sequent, context.definitions, name or "", name is None, place)
-        inside = context.enter(sequent, facts, inner)
         statement = _closed(sequent)
-        cited = tuple(f for f in facts if not f.domain)
-        inside = self._named(inside, step=step, name=name, cited=cited, statement=statement, inner=inner)
-        stated = self._stated if isinstance(step.body, ast.CaseStep) else statement  # a CASE keeps the goal
-        prove(inside, step.proof, own, place, self._emitter, stated=stated)
-        fact = self._fact(statement, name, name is None, place)  # an unnamed step needs no citation
-        after = context.with_facts((fact,))
-        self._context = self._named(after, step, name, (fact,), statement)
+        inside = self._enter(step, sequent, statement, inner)
+        is_case = isinstance(step.node.body, ast.CaseStep)
+        stated = self._stated if is_case else statement  # a CASE keeps the goal
+        prove(inside, step.node.proof, step.id, step.place, self._emitter, stated=stated)
+        return self._conclude(step, statement, usable=not step.name)
 
-    def _fact(self, statement: Term | Sequent, name: str | None, usable: bool, place: Place) -> ContextFact:
-        """The fact for a statement that is proved here."""
-        return ContextFact(self._context.conclude(statement, name or "", place), usable)
-
-    def _suffices(
-        self, step: ast.Step, statement: ast.Expr | ast.AssumeProve, own: str, name: str | None, place: Place
-    ) -> None:
+    def _suffices(self, step: _Step, statement: ast.Expr) -> Context:
         """SUFFICES: prove the goal from the sequent; then prove the sequent's goal under its assumptions."""
-        context = self._context
-        sequent, inner = elaborate.assume(statement, self._with_at(own))
+        sequent, inner = elaborate.assume(statement, self._with_at(step.id))
         whole = _closed(sequent)
-        fact = self._fact(whole, name, True, place)
-        inside = self._named(context.with_facts((fact,)), step, name, (fact,), whole)
-        prove(inside, step.proof, own, place, self._emitter, kind="suffices", stated=whole)
-        facts = assumptions(sequent, context.definitions, name or "", name is None, place)
-        after = context.enter(sequent, facts, inner)
-        cited = tuple(f for f in facts if not f.domain)
-        self._context = self._named(after, step=step, name=name, cited=cited, statement=whole, inner=inner)
+        inside = self._conclude(step, whole, usable=True)
+        prove(inside, step.node.proof, step.id, step.place, self._emitter, kind="suffices", stated=whole)
+        return self._enter(step, sequent, whole, inner)
 
-    def _pick(self, step: ast.Step, node: ast.Pick, own: str, name: str | None, place: Place) -> None:
+    def _pick(self, step: _Step, node: ast.Pick) -> Context:
         """PICK: prove that such values exist; then add rigid constants for them."""
         context = self._context
         exists = elaborate.formula(ast.Quant("\\E", node.binds, node.body, span=node.span), context.scope)
         check_pick(node, exists, context.scope)
-        asked = self._named(replace(context, goal=exists), step, name, ())
-        prove(asked, proof=step.proof, step=own, place=place, emitter=self._emitter, kind="pick")
-        introduced = elaborate.introduce(node.binds, context.scope.at(own))
+        asked = self._named(replace(context, goal=exists), step, ())
+        prove(asked, step.node.proof, step.id, step.place, self._emitter, kind="pick")
+
+        def as_fact(formula: Term, *, domain: bool) -> ContextFact:
+            hypothesis = assume(formula, context.definitions, step.name, step.place)
+            return ContextFact(hypothesis, domain or not step.name, domain)
+
+        introduced = elaborate.introduce(node.binds, context.scope.at(step.id))
         body = elaborate.expression(node.body, introduced.scope)
-        cited: list[ContextFact] = []
-        facts: list[ContextFact] = []
-        for new in introduced.news:
-            if new.domain is not None:
-                inside = builtin("\\in", ref(new.symbol), new.domain)
-                facts.append(self._assumed(inside, name, True, place, domain=True))
-        cited += [self._assumed(f, name, True, place, domain=True) for f in introduced.facts]
-        cited.append(self._assumed(body, name, name is None, place))
+        domains = [as_fact(f, domain=True) for f in introduced.memberships]
+        cited = (*(as_fact(f, domain=True) for f in introduced.facts), as_fact(body, domain=False))
         picked = (new.symbol for new in introduced.news)
-        after = context.declare(picked, introduced.scope).assume((*facts, *cited))
-        self._context = self._named(after, step, name, tuple(cited))
+        after = context.declare(picked, introduced.scope).assume((*domains, *cited))
+        return self._named(after, step, cited)
 
-    def _assumed(
-        self, statement: Term, name: str | None, usable: bool, place: Place, domain: bool = False
-    ) -> ContextFact:
-        return ContextFact(assume(statement, self._context.definitions, name or "", place), usable, domain)
-
-    def _define(self, units: tuple[ast.Unit, ...], own: str) -> tuple[Symbol, ...]:
-        """Add the definitions of a DEFINE and return their symbols; those of an INSTANCE are not visible."""
-        scope, definitions = elaborate.define(units, self._with_at(own))
-        shown = {d.symbol for d in definitions if d.symbol.scope == own and "!" not in d.symbol.name}
-        self._context = replace(self._context, scope=scope, visible=self._context.visible | shown)
-        return tuple(d.symbol for d in definitions)
+    def _define(self, step: _Step, units: tuple[ast.Unit, ...]) -> Context:
+        """Add the definitions of a DEFINE; those of an INSTANCE are not visible."""
+        scope, definitions = elaborate.define(units, self._with_at(step.id))
+        symbols = tuple(d.symbol for d in definitions)
+        shown = {s for s in symbols if s.scope == step.id and "!" not in s.name}
+        after = replace(self._context, scope=scope, visible=self._context.visible | shown)
+        return self._named(after, step, symbols)
 
 
 def _closed(sequent: Sequent) -> Term | Sequent:

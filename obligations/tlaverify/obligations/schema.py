@@ -65,17 +65,14 @@ def _local_operators(obligation: Obligation, distribute: Callable[[Term], Term])
     memo: dict[Term, frozenset[Symbol]] = {}
     statements = (obligation.goal, *(h.statement for h in obligation.hypotheses))
     mentioned = frozenset(s for term in terms_of(statements) for s in symbols_of(term, memo))
+    local = {symbol for symbol in mentioned if "!" in symbol.scope and symbol.arity}
     out: list[Lambda] = []
     for definition in reversed(list(obligation.definitions.values())):
-        symbol = definition.symbol
-        if "!" not in symbol.scope or symbol not in mentioned or not definition.params:
-            continue
-        if any(p.arity for p in definition.params):
-            continue
-        params = tuple(fresh(p.name) for p in definition.params)
-        out.append(lambda_(params, distribute(Apply(symbol, tuple(map(ref, params))))))
+        if definition.symbol in local and not any(p.arity for p in definition.params):
+            params = tuple(fresh(p.name) for p in definition.params)
+            out.append(lambda_(params, distribute(Apply(definition.symbol, tuple(map(ref, params))))))
     for symbol in obligation.declared:
-        if "!" in symbol.scope and symbol in mentioned and symbol.arity:
+        if symbol in local:
             params = tuple(fresh(f"p{n}") for n in range(symbol.arity))
             out.append(lambda_(params, Apply(symbol, tuple(map(ref, params)))))
     return out

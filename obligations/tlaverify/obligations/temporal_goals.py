@@ -21,21 +21,15 @@ from tlaverify.language.semantics.scope import Scope
 from tlaverify.language.syntax import ast
 
 
-def is_temporal(statement: Term | Sequent, definitions: Mapping[Symbol, Definition]) -> bool:
+def is_temporal(statement: Term | Sequent | New, definitions: Mapping[Symbol, Definition]) -> bool:
     """Whether a formula, or any part of a sequent, is temporal."""
     if isinstance(statement, Term):
         return level_of(statement, definitions) is Level.TEMPORAL
-    if statement.boxed:
-        return True
-    parts: list[Term | Sequent] = [statement.goal]
-    for e in statement.context:
-        if not isinstance(e, New):
-            parts.append(e)
-        elif e.symbol.kind is not Kind.VARIABLE and e.symbol.level is Level.TEMPORAL:
+    if isinstance(statement, New):
+        if statement.symbol.kind is not Kind.VARIABLE and statement.symbol.level is Level.TEMPORAL:
             return True
-        elif e.domain is not None:
-            parts.append(e.domain)
-    return any(is_temporal(p, definitions) for p in parts)
+        return statement.domain is not None and is_temporal(statement.domain, definitions)
+    return statement.boxed or any(is_temporal(p, definitions) for p in (statement.goal, *statement.context))
 
 
 def check_step(step: ast.Node, proving: Term | Sequent, scope: Scope) -> None:

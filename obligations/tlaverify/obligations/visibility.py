@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.language.semantics.elaborate import definitions_in
 from tlaverify.language.semantics.expressions import Elaborator
@@ -30,20 +29,20 @@ from tlaverify.language.semantics.scope import (
 )
 from tlaverify.language.syntax import ast
 from tlaverify.obligations.context import Context
-from tlaverify.obligations.replace import symbols_of, terms_of
+from tlaverify.obligations.replace import symbols_of
 
 
 def visible_in(
-    statements: Iterable[Term | Sequent], context: Context, memo: dict[Term, frozenset[Symbol]]
+    mentioned: Iterable[Symbol], context: Context, memo: dict[Term, frozenset[Symbol]]
 ) -> frozenset[Symbol]:
-    """The definitions that are visible for these statements: those cited, and the names of theorems in them.
+    """The definitions that are visible for an obligation: those cited, and the ``mentioned`` theorems.
 
     memo  a cache for ``symbols_of``.
     """
     if "autouse" in context.backends:
         return frozenset(context.definitions)
     seen: set[Symbol] = set()
-    todo = [s for term in terms_of(statements) for s in symbols_of(term, memo)]
+    todo = list(mentioned)
     while todo:
         symbol = todo.pop()
         if symbol in seen or not (symbol in context.visible or symbol in context.formulas):
@@ -119,8 +118,6 @@ def resolve_definition(node: ast.OpApp, scope: Scope) -> tuple[Symbol, ...]:
         return ()
     if isinstance(entry, Broken):
         raise already_reported()
-    if isinstance(entry, InstanceEntry):
-        return tuple(d.symbol for d in definitions_in(entry.members.values()))
     if isinstance(entry, FactEntry) and entry.symbol is not None:
         return (entry.symbol,)
     if (

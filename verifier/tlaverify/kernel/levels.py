@@ -20,6 +20,9 @@ class Levels:
             known = self._cache[term] = self._of(term)
         return known
 
+    def has_constant_domains(self, term: Bind) -> bool:
+        return all(b.domain is None or self.of(b.domain) is Level.CONSTANT for b in term.bounds)
+
     def _of(self, term: Term) -> Level:
         inner = max((self.of(c) for c in children(term)), default=Level.CONSTANT)
         if isinstance(term, Apply):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import Final, NamedTuple
 
 from tlaverify.kernel.binders import inline_first
@@ -43,54 +43,40 @@ def stays(
     term: Term, levels: Levels, definitions: Mapping[Symbol, Definition] = _NO_DEFINITIONS
 ) -> Persistence:
     """Whether a term stays true, and whether it stays false; only ``definitions`` are expanded."""
-    return _Observer(levels, definitions).stays(term)
-
-
-class _Observer:
-    def __init__(self, levels: Levels, definitions: Mapping[Symbol, Definition]) -> None:
-        self._levels = levels
-        self._definitions = definitions
-
-    def stays(self, term: Term) -> Persistence:
-        """See the function ``stays``."""
-        if self._levels.of(term) is Level.CONSTANT:
-            return _BOTH
-        if isinstance(term, Let):
-            return _NEITHER if term.defs[0].recursive else self.stays(inline_first(term))
-        if isinstance(term, Bind):
-            return self._quantifier(term)
-        if not isinstance(term, Apply):
-            return _NEITHER
-        if term.op.kind is Kind.DEFINED:
-            return self._defined(term)
-        return self._builtin(term) if term.op.kind is Kind.BUILTIN else _NEITHER
-
-    def _quantifier(self, term: Bind) -> Persistence:
-        constant = all(b.domain is None or self._levels.of(b.domain) is Level.CONSTANT for b in term.bounds)
-        rigid = constant and term.binder in (Binder.FORALL, Binder.EXISTS)
-        return self.stays(term.body) if rigid else _NEITHER
-
-    def _defined(self, term: Apply) -> Persistence:
-        """Expand a temporal definition.  A definition of state or action level is not expanded, because
-        its value can change."""
-        definition = self._definitions.get(term.op)
+    if levels.of(term) is Level.CONSTANT:
+        return _BOTH
+    if isinstance(term, Let):
+        return _NEITHER if term.defs[0].recursive else stays(inline_first(term), levels, definitions)
+    if isinstance(term, Bind):
+        rigid = term.binder in (Binder.FORALL, Binder.EXISTS) and levels.has_constant_domains(term)
+        return stays(term.body, levels, definitions) if rigid else _NEITHER
+    if not isinstance(term, Apply):
+        return _NEITHER
+    if term.op.kind is Kind.DEFINED:
+        # Expand a temporal definition.  A definition of state or action level is not expanded, because its
+        # value can change.
+        definition = definitions.get(term.op)
         if definition is None or definition.recursive or term.op.level is not Level.TEMPORAL:
             return _NEITHER
-        return self.stays(expand_call(definition, term.args))
-
-    def _builtin(self, term: Apply) -> Persistence:
-        match term.op.name:
-            case "WF_" | "SF_":  # made of []<>P and <>[]P, whose truth does not depend on a finite prefix
-                return _BOTH
-            case "~>":
-                return Persistence(True, False)
-            case "[]":  # ~[]F is <>~F, which stays true if ~F does
-                return Persistence(True, self.stays(term.args[0]).false or is_builtin(term.args[0], "<>"))
-            case "<>":
-                return Persistence(self.stays(term.args[0]).true or is_builtin(term.args[0], "[]"), True)
-            case "/\\" | "\\/" | "<=>" | "=>" | "~":
-                return _connective(term.op.name, [self.stays(a) for a in term.args])
+        return stays(expand_call(definition, term.args), levels, definitions)
+    if term.op.kind is not Kind.BUILTIN:
         return _NEITHER
+    return _builtin(term, lambda operand: stays(operand, levels, definitions))
+
+
+def _builtin(term: Apply, of: Callable[[Term], Persistence]) -> Persistence:
+    match term.op.name:
+        case "WF_" | "SF_":  # made of []<>P and <>[]P, whose truth does not depend on a finite prefix
+            return _BOTH
+        case "~>":
+            return Persistence(True, False)
+        case "[]":  # ~[]F is <>~F, which stays true if ~F does
+            return Persistence(True, of(term.args[0]).false or is_builtin(term.args[0], "<>"))
+        case "<>":
+            return Persistence(of(term.args[0]).true or is_builtin(term.args[0], "[]"), True)
+        case "/\\" | "\\/" | "<=>" | "=>" | "~":
+            return _connective(term.op.name, [of(a) for a in term.args])
+    return _NEITHER
 
 
 def _connective(name: str, parts: list[Persistence]) -> Persistence:

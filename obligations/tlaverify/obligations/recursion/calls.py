@@ -80,12 +80,7 @@ class _Walk:
             return
         if is_builtin_of(term, OPERATOR_LEVEL):
             raise NotWellFounded("it is called in another state")
-        if is_builtin(term, "IF"):
-            test, yes, no = term.args
-            yield from self.walk(test, given, inner)
-            yield from self.walk(yes, self._under(given, test), inner)
-            yield from self.walk(no, self._under(given, builtin("~", test)), inner)
-        elif is_builtin(term, "CASE"):
+        if is_builtin_of(term, ("IF", "CASE")):  # IF has the operands of a CASE with one arm and OTHER
             tests = term.args[: len(term.args) // 2 * 2 : 2]
             for test, value in zip(tests, term.args[1::2], strict=False):
                 yield from self.walk(test, given, inner)

@@ -12,7 +12,7 @@ from typing import Final, TypeAlias
 from msgspec import Struct
 
 from tlaverify.kernel.rewrite import substitute
-from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
+from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, builtin, is_builtin_of, ref
 
 IS_SEQUENCE: Final = Symbol("is a sequence", Kind.BUILTIN, 1)
 """The formula ``\\E S : s \\in Seq(S)``, only used in encodings."""
@@ -26,7 +26,7 @@ _INTEGERS: Final = ("Nat", "Int", "..")
 def _ranges_over(term: Term, domains: Mapping[Symbol, Term], sets: tuple[str, ...]) -> bool:
     """Whether the term is a parameter whose domain is built by one of the operators ``sets``."""
     domain = domains.get(term.op) if isinstance(term, Apply) else None
-    return domain is not None and any(is_builtin(domain, s) for s in sets)
+    return is_builtin_of(domain, sets)
 
 
 class ByNumber(Struct, frozen=True):

@@ -138,10 +138,7 @@ def _of_sequences(
 
 def _leaves(term: Term) -> Iterator[Term]:
     """The terms that the value can be, according to the cases of IF and CASE."""
-    if is_builtin(term, "IF"):
-        yield from _leaves(term.args[1])
-        yield from _leaves(term.args[2])
-    elif is_builtin(term, "CASE"):
+    if is_builtin_of(term, ("IF", "CASE")):
         for value in (*term.args[1::2], *(term.args[-1:] if len(term.args) % 2 else ())):
             yield from _leaves(value)
     else:

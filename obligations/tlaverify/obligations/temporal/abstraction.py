@@ -224,7 +224,7 @@ class Abstractor:
         if self._levels.of(term) is not Level.TEMPORAL or term.binder not in (Binder.FORALL, Binder.EXISTS):
             return self._atom(term)
         bounds, body = open_bind(term)
-        constant = all(b.domain is None or self._levels.of(b.domain) is Level.CONSTANT for b in term.bounds)
+        constant = self._levels.has_constant_domains(term)
         junction, modality = ("/\\", "[]") if term.binder is Binder.FORALL else ("\\/", "<>")
         if is_builtin(body, junction):
             parts = [self.walk(bind(term.binder, bounds, a)) for a in body.args]

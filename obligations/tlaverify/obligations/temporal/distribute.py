@@ -8,6 +8,8 @@ If S may change and Q is temporal, ``[](\\A i \\in S : Q)`` becomes ``\\A i : []
 
 from __future__ import annotations
 
+from functools import partial
+
 from tlaverify.kernel.binders import bind, map_body, open_bind
 from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.lint import checked_pass
@@ -17,12 +19,12 @@ from tlaverify.kernel.term import (
     Bind,
     Binder,
     Bound,
-    Kind,
     Level,
     Term,
     builtin,
     conjunction,
     is_builtin,
+    is_builtin_of,
     ref,
 )
 
@@ -42,32 +44,27 @@ class _Distributor:
         if self._levels.of(term) is not Level.TEMPORAL or not _has_rigid_variables(term):
             return term
         out = map_children(term, self.walk)
-        if not isinstance(out, Apply) or out.op.kind is not Kind.BUILTIN:
-            return out
-        match out.op.name:
-            case "[]":
-                return self._modal("[]", "/\\", Binder.FORALL, out.args[0])
-            case "<>":
-                return self._modal("<>", "\\/", Binder.EXISTS, out.args[0])
-            case "~>":
-                premise, conclusion = out.args
-                later = self._modal("<>", "\\/", Binder.EXISTS, conclusion)
-                return self._modal("[]", "/\\", Binder.FORALL, builtin("=>", premise, later))
+        if is_builtin_of(out, ("[]", "<>")):
+            return self._modal(out.op.name, out.args[0])
+        if is_builtin(out, "~>"):
+            premise, conclusion = out.args
+            return self._modal("[]", builtin("=>", premise, self._modal("<>", conclusion)))
         return out
 
-    def _modal(self, op: str, junction: str, binder: Binder, body: Term) -> Term:
+    def _modal(self, op: str, body: Term) -> Term:
         """Move ``op`` into ``body``, through the junction and the quantifier."""
+        junction, binder = ("/\\", Binder.FORALL) if op == "[]" else ("\\/", Binder.EXISTS)
         if op == "[]" and is_builtin(body, "=>"):
             body = self._lift(body)
         if is_builtin(body, op):
             return body
         if is_builtin(body, junction):
-            return builtin(junction, *(self._modal(op, junction, binder, a) for a in body.args))
-        if isinstance(body, Bind) and body.binder is binder and self._is_constant(body):
-            return map_body(body, lambda inner: self._modal(op, junction, binder, inner))
-        quantified = op == "[]" and isinstance(body, Bind) and body.binder is binder
-        if quantified and isinstance(body, Bind) and self._levels.of(body.body) is Level.TEMPORAL:
-            return map_body(unbounded(body), lambda inner: self._modal(op, junction, binder, inner))
+            return builtin(junction, *(self._modal(op, a) for a in body.args))
+        if isinstance(body, Bind) and body.binder is binder:
+            if self._levels.has_constant_domains(body):
+                return map_body(body, partial(self._modal, op))
+            if op == "[]" and self._levels.of(body.body) is Level.TEMPORAL:
+                return map_body(unbounded(body), partial(self._modal, op))
         return builtin(op, body)
 
     def _lift(self, term: Apply) -> Term:
@@ -75,12 +72,9 @@ class _Distributor:
         premise, conclusion = term.args
         if not isinstance(premise, Bind) or premise.binder is not Binder.EXISTS:
             return term
-        if not self._is_constant(premise):
+        if not self._levels.has_constant_domains(premise):
             return term
         return map_body(premise, lambda body: self._lift(builtin("=>", body, conclusion)), Binder.FORALL)
-
-    def _is_constant(self, term: Bind) -> bool:
-        return all(b.domain is None or self._levels.of(b.domain) is Level.CONSTANT for b in term.bounds)
 
 
 def unbounded(term: Bind) -> Bind:

@@ -11,7 +11,7 @@ not ("Specifying Systems", 16.1.3, the liberal interpretation).
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Container, Iterable
 
 from tlaverify.kernel.binders import bind, fresh_like, instantiate, lambda_, let, open_let
 from tlaverify.kernel.lint import checked_pass
@@ -140,21 +140,8 @@ class Normaliser:
         if name in ("/\\", "\\/", "~", "=>", "<=>"):
             out = self._formula(term, False)
             return out if is_formula(out) else builtin("/\\", out)
-        if name in _FORMULA_ARGUMENTS or (name == "'" and is_formula(args[0])):
-            return builtin(name, *(self._formula(a, False) for a in args))
-        if name in ("WF_", "SF_", "[]_", "<<>>_"):
-            formula_at = 1 if name in ("WF_", "SF_") else 0
-            parts = [
-                self._formula(a, False) if i == formula_at else self._term(a) for i, a in enumerate(args)
-            ]
-            return builtin(name, *parts)
-        if name in ("IF", "CASE"):
-            last = len(args) - 1
-            tests = {0} if name == "IF" else set(range(0, last, 2))
-            return builtin(
-                name, *(self._formula(a, False) if i in tests else self._term(a) for i, a in enumerate(args))
-            )
-        parts = [self._term(a) for a in args]
+        formulas = _find_formula_places(term)
+        parts = [self._formula(a, False) if i in formulas else self._term(a) for i, a in enumerate(args)]
         if name == "=":
             parts.sort(key=self._key)
         return builtin(name, *parts)
@@ -183,3 +170,13 @@ class Normaliser:
         new = {fresh_like(s, f"${depth}"): depth for depth, s in enumerate(symbols, start)}
         self._depths |= new
         return list(new)
+
+
+def _find_formula_places(term: Apply) -> Container[int]:
+    """The positions at which a built-in operator, other than a connective, expects a formula."""
+    name, count = term.op.name, len(term.args)
+    if name in _FORMULA_ARGUMENTS or (name == "'" and is_formula(term.args[0])):
+        return range(count)
+    if name in ("IF", "CASE"):
+        return range(0, count - 1, 2)
+    return {"WF_": [1], "SF_": [1], "[]_": [0], "<<>>_": [0]}.get(name, ())

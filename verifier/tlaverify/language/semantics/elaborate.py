@@ -23,7 +23,6 @@ from tlaverify.language.semantics.definitions import define_operator, run_units
 from tlaverify.language.semantics.expressions import Elaborator
 from tlaverify.language.semantics.instance import instantiate, put
 from tlaverify.language.semantics.names import BUILTIN_ARITY
-from tlaverify.language.semantics.paths import select
 from tlaverify.language.semantics.problems import did_you_mean, refuse
 from tlaverify.language.semantics.scope import (
     Backend,
@@ -49,6 +48,11 @@ class Introduced(Struct, frozen=True):
     scope: Scope
     news: tuple[New, ...]
     facts: tuple[Term, ...]
+
+    @property
+    def memberships(self) -> list[Term]:
+        """``x \\in S`` for each of the ``news`` that has a domain."""
+        return [builtin("\\in", ref(new.symbol), new.domain) for new in self.news if new.domain is not None]
 
 
 class NamedFact(Struct, frozen=True):
@@ -226,7 +230,7 @@ def resolve_fact(node: ast.Expr, scope: Scope) -> ResolvedFact:
         return ModuleFact(tuple(m for m in entry.members.values() if isinstance(m, FactEntry) and m.theorem))
     entry, used, args = elab.resolve(bare, scope)
     if used < len(bare.path):
-        found = select(elab, node=bare, entry=entry, used=used, arg_nodes=args, scope=scope)
+        found = elab.select(bare, entry, used, args, scope)
         if isinstance(found, Lambda):
             raise refuse("not-a-formula", "this names an operator; give it its arguments", scope, bare.span)
         return FormulaFact(found)
