@@ -11,10 +11,10 @@ from types import MappingProxyType
 from typing import Final, NamedTuple
 
 from tlaverify.kernel.binders import let, open_let
-from tlaverify.kernel.operators import OPERATOR_LEVEL, OPERATORS
+from tlaverify.kernel.operators import OPERATOR_LEVEL, OPERATORS, is_formula
 from tlaverify.kernel.rewrite import expand_call, subterms
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Let, LetDef, Level, Symbol, Term
+from tlaverify.kernel.term import Apply, Bind, Kind, Lambda, Let, LetDef, Level, Symbol, Term
 from tlaverify.language.semantics.scope import OperatorInfo
 
 _GREATEST: Final = {"state": Level.STATE, "action": Level.ACTION}
@@ -85,11 +85,6 @@ def _value(info: Info) -> Info:
         return info
     limits = _lower(info.limits, [(p, Level.ACTION) for p in info.params])
     return info if limits is info.limits else Info(info.level, info.params, limits, info.fragile)
-
-
-_QUANTIFIERS: Final[frozenset[Binder]] = frozenset(
-    {Binder.FORALL, Binder.EXISTS, Binder.TEMPORAL_FORALL, Binder.TEMPORAL_EXISTS}
-)
 
 
 def _without(info: Info, symbols: Iterable[Symbol]) -> Info:
@@ -174,7 +169,7 @@ class Analysis:
         if isinstance(term, Bind):
             domains = [_value(self.of(b.domain)) for b in term.bounds if b.domain is not None]
             body = self.of(term.body)
-            if term.binder not in _QUANTIFIERS:
+            if not is_formula(term):
                 body = _value(body)
             info = _join([*domains, _without(body, [b.symbol for b in term.bounds])])
             if term.binder.temporal:

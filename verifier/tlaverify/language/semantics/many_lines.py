@@ -16,6 +16,11 @@ _SHORT: Final = 30
 _INSIDE: Final = frozenset({Binder.FILTER, Binder.MAP, Binder.FUNCTION})
 
 
+def _prefix(head: str, lines: Sequence[str]) -> list[str]:
+    """The lines with ``head`` before the first one."""
+    return [head + lines[0], *lines[1:]]
+
+
 class ManyLines(OneLine):
     """Writes terms in lines of up to ``width`` columns (longer if a term cannot be broken)."""
 
@@ -87,11 +92,10 @@ class ManyLines(OneLine):
         if op in ("=", "\\in", "<", "<=", "\\subseteq") and len(args) == 2:
             left = self.flat(args[0], names, 5)
             right = self._enclosed(args[1], names, indent + 3, 5)
-            return [f"{left} {op}", " " * (indent + 3) + right[0], *right[1:]]
+            return [f"{left} {op}", *_prefix(" " * (indent + 3), right)]
         if op in ("~", "[]", "<>", "ENABLED"):
             head = "ENABLED " if op == "ENABLED" else op
-            inner = self._enclosed(args[0], names, indent + len(head), PREFIX[op][1])
-            return [head + inner[0], *inner[1:]]
+            return _prefix(head, self._enclosed(args[0], names, indent + len(head), PREFIX[op][1]))
         if op in ("REC", "RECSET"):
             sign = "|->" if op == "REC" else ":"
             out = []
@@ -113,34 +117,33 @@ class ManyLines(OneLine):
         high = range_of(op)[1]
         out = self._enclosed(left, names, indent, high)
         for operand in reversed(operands):
-            first, *rest = self._enclosed(operand, names, indent + len(op) + 1, high)
-            out += [f"{' ' * indent}{op} {first}", *rest]
+            out += _prefix(f"{' ' * indent}{op} ", self._enclosed(operand, names, indent + len(op) + 1, high))
         return out
 
     def _enclosed(self, term: Term, names: Names, indent: int, least: int) -> list[str]:
         """The lines of an operand, in parentheses if its precedence is not higher than ``least``."""
         if self.one(term, names)[1] > least:
             return self.lines(term, names, indent)
-        found = self.lines(term, names, indent + 1)
-        found[0] = f"({found[0]}"
+        return self._parenthesise(term, names, indent)
+
+    def _parenthesise(self, term: Term, names: Names, indent: int) -> list[str]:
+        found = _prefix("(", self.lines(term, names, indent + 1))
         found[-1] += ")"
         return found
 
     def _below(self, term: Term, names: Names, indent: int) -> list[str]:
-        first, *rest = self.lines(term, names, indent)
-        return [" " * indent + first, *rest]
+        return _prefix(" " * indent, self.lines(term, names, indent))
 
     def _bullets(self, op: str, items: Sequence[Term], names: Names, indent: int) -> list[str]:
         out: list[str] = []
         for item in items:
-            first, *rest = self.lines(item, names, indent + 3)
-            out += [f"{'' if not out else ' ' * indent}{op} {first}", *rest]
+            out += _prefix(f"{' ' * indent if out else ''}{op} ", self.lines(item, names, indent + 3))
         return out
 
     def _arrow(self, op: str, args: Sequence[Term], names: Names, indent: int) -> list[str]:
         left = self._operand(args[0], names, indent, op)
         right = self._operand(args[1], names, indent + len(op) + 1, op)
-        return [*left, f"{' ' * indent}{op} {right[0]}", *right[1:]]
+        return [*left, *_prefix(f"{' ' * indent}{op} ", right)]
 
     def _operand(self, term: Term, names: Names, indent: int, op: str) -> list[str]:
         """One side of an arrow.  A list needs no parentheses, because the indentation ends it."""
@@ -150,21 +153,11 @@ class ManyLines(OneLine):
             found = self.lines(term, names, indent + 2)
             if len(found) == 1:
                 return found
-        first, *rest = self.lines(term, names, indent + 1)
-        whole = [f"({first}", *rest]
-        whole[-1] += ")"
-        return whole
+        return self._parenthesise(term, names, indent)
 
     def _branches(self, args: Sequence[Term], names: Names, indent: int) -> list[str]:
         test = self.lines(args[0], names, indent + 3)
         then = self.lines(args[1], names, indent + 7)
         other = self.lines(args[2], names, indent + 7)
         pad = " " * (indent + 2)
-        return [
-            f"IF {test[0]}",
-            *test[1:],
-            f"{pad}THEN {then[0]}",
-            *then[1:],
-            f"{pad}ELSE {other[0]}",
-            *other[1:],
-        ]
+        return [*_prefix("IF ", test), *_prefix(f"{pad}THEN ", then), *_prefix(f"{pad}ELSE ", other)]

@@ -36,6 +36,7 @@ from tlaverify.language.semantics.scope import (
     Entry,
     FactEntry,
     KnownStatement,
+    LazyStatement,
     ModuleEntry,
     OperatorInfo,
     Scope,
@@ -121,6 +122,23 @@ def _names_of(unit: ast.Unit) -> tuple[str, ...]:
             return (ANY_NAME,)
     name = getattr(unit, "name", None)
     return (name,) if isinstance(name, str) else ()
+
+
+def _make_fact(
+    unit: ast.Theorem | ast.Assumption, name: str, stated: LazyStatement, symbol: Symbol | None, scope: Scope
+) -> FactEntry:
+    return FactEntry(
+        name=name,
+        keyword=unit.keyword,
+        module=scope.module,
+        path=scope.source.path,
+        stated=stated,
+        symbol=symbol,
+        place=scope.place(unit.span),
+        assumed=isinstance(unit, ast.Assumption),
+        theorem=isinstance(unit, ast.Theorem),
+        library=scope.library,
+    )
 
 
 class _Module:
@@ -235,15 +253,12 @@ class _Module:
         scope = self._with_module(info, scope).with_definitions(info.definitions, info.scope.operators)
         exports = {k: e for k, e in info.exports.items() if not self._redefines_optional(k, e, info)}
         added = imported_names(exports, scope, span)
-        for symbol in info.constants:
-            self.constants[symbol] = None
-        for symbol in info.variables:
-            self.variables[symbol] = None
+        self.constants |= dict.fromkeys(info.constants)
+        self.variables |= dict.fromkeys(info.variables)
         known = {id(a) for a in self.assumes}  # two extended modules may extend the same one
         self.assumes.extend(a for a in info.assumes if id(a) not in known)
         self._add_instantiated(info.instantiated_assumes)
-        for other in (*info.all_extends, name):
-            self.all_extends[other] = None
+        self.all_extends |= dict.fromkeys((*info.all_extends, name))
         scope = scope.bind_all(added)
         seen = set(scope.declared)
         scope = scope.with_declared(s for s in (*info.constants, *info.variables) if s not in seen)
@@ -353,18 +368,7 @@ class _Module:
         # So those are elaborated when they are needed, which saves a tenth of the run after an edit.
         if not (scope.library and isinstance(unit.statement, ast.AssumeProve)):
             after, symbol = self._formula_symbol(unit.name, stated.statement, scope)
-        place = scope.place(unit.span)
-        entry = FactEntry(
-            name=ident,
-            keyword=unit.keyword,
-            module=scope.module,
-            path=scope.source.path,
-            stated=stated,
-            symbol=symbol,
-            place=place,
-            theorem=True,
-            library=scope.library,
-        )
+        entry = _make_fact(unit, ident, stated, symbol, scope)
         made = TheoremUnit(
             id=ident,
             name=unit.name,
@@ -374,7 +378,7 @@ class _Module:
             node=unit,
             before=scope,
             defined=after,
-            place=place,
+            place=entry.place,
         )
         return after if unit.name is None else after.bind(unit.name, entry), made
 
@@ -392,23 +396,12 @@ class _Module:
         term = self.elab.body(unit.body, scope)
         self.elab.require(term, Level.CONSTANT, unit.body.span, scope, "an assumption")
         after, symbol = self._formula_symbol(unit.name, term, scope)
-        place = scope.place(unit.span)
-        entry = FactEntry(
-            name=unit.name or self._line_id(unit.span, assumed=True),
-            keyword=unit.keyword,
-            module=scope.module,
-            path=scope.source.path,
-            stated=KnownStatement(term, statements.text_of(unit.body, scope, scope)),
-            symbol=symbol,
-            place=place,
-            assumed=True,
-            theorem=False,
-            library=scope.library,
-        )
+        stated = KnownStatement(term, statements.text_of(unit.body, scope, scope))
+        entry = _make_fact(unit, unit.name or self._line_id(unit.span, assumed=True), stated, symbol, scope)
         self.assumes.append(entry)
         if unit.name is not None:
             after = after.bind(unit.name, entry)
-        return after, AssumedUnit(unit.name, unit.keyword, term, entry, place)
+        return after, AssumedUnit(unit.name, unit.keyword, term, entry, entry.place)
 
     def _instance(self, unit: ast.InstanceDef, scope: Scope) -> tuple[Scope, Unit]:
         scope = self._with_module(self._known(unit.module, unit.span, scope), scope)

@@ -390,12 +390,12 @@ class _Walker:
         for defs in reversed(at.lets):
             term = let(defs, term)
         params = (*self.text.prefix, *at.params)
-        if len(params) == 0:
-            return term if self.text.transform is None else self.text.transform(term)
         # The instance's parameters are free in the result of ``transform``; the others are bound here.
         result: Term = lambda_(at.params, term) if at.params else term
         if self.text.transform is not None:
             result = self.text.transform(result)
+        if not params:
+            return result
         own, body = open_lambda(result) if isinstance(result, Lambda) and at.params else ((), result)
         operator = lambda_((*self.text.prefix, *own), body)
         if not self.args:

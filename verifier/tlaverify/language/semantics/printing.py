@@ -14,7 +14,7 @@ from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.operators import STANDARD_MODULE
 from tlaverify.kernel.rewrite import subterms, with_symbols
 from tlaverify.kernel.sequent import Definition, Naming, New, Path, Sequent
-from tlaverify.kernel.term import Apply, Bind, Kind, LetDef, Symbol, Term
+from tlaverify.kernel.term import Apply, Bind, Kind, LetDef, Symbol, Term, free_name
 from tlaverify.language.semantics.many_lines import ManyLines
 from tlaverify.language.semantics.one_line import Names, declared, plain
 
@@ -116,10 +116,7 @@ class Writer:
             return found
         # After _define_unnamed, only operators of the standard modules are left.
         module = STANDARD_MODULE[symbol.name]
-        name, n = module, 1
-        while self._here.means(name):
-            name, n = f"{module}_{n}", n + 1
-        self._instances[module] = name
+        name = self._instances[module] = free_name(module, self._here.means, "_")
         return ((name, 0), (symbol.name, symbol.arity))
 
     def _means(self, name: str) -> bool:

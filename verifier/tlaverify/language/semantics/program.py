@@ -249,18 +249,13 @@ def _constant(entry: Entry, scope: Scope) -> bool:
     return not isinstance(entry, FactEntry) or _constant_statement(entry.statement, scope)
 
 
-def _constant_statement(statement: Term | Sequent, scope: Scope) -> bool:
+def _constant_statement(statement: Term | Sequent | New, scope: Scope) -> bool:
     if isinstance(statement, Term):
         return level_of(statement, scope.definitions) is Level.CONSTANT
-    for e in statement.context:
-        if isinstance(e, New):
-            if e.symbol.level is not Level.CONSTANT:
-                return False
-            if e.domain is not None and not _constant_statement(e.domain, scope):
-                return False
-        elif not _constant_statement(e, scope):
-            return False
-    return _constant_statement(statement.goal, scope)
+    if isinstance(statement, New):
+        has_constant_domain = statement.domain is None or _constant_statement(statement.domain, scope)
+        return statement.symbol.level is Level.CONSTANT and has_constant_domain
+    return all(_constant_statement(part, scope) for part in (*statement.context, statement.goal))
 
 
 class Program(Struct, frozen=True, eq=False):

@@ -45,7 +45,8 @@ class Expression(Struct, eq=False):
         lines, anchors = self.lines, self.anchors
         self.lines, self.anchors = [], []
         for line, anchor in zip(lines, anchors, strict=True):
-            self._add_line(anchor)
+            self.lines.append([])
+            self.anchors.append(anchor)
             end = shift = 0  # where the previous token ended, and how far it has moved
             for token in line:
                 gap, end, old = token.column - end, token.end, token.column
@@ -69,13 +70,17 @@ class Expression(Struct, eq=False):
         if not self.lines or not other.lines:
             self.lines, self.anchors = self.lines + other.lines, self.anchors + other.anchors
             return
+        self._extend(other)
+        self._follow_anchors()
+
+    def _extend(self, other: Expression) -> None:
+        """Continue the last line with the tokens of ``other``.  Neither may be empty."""
         width = self.lines[-1][-1].end
         for token in other.lines[0]:
             token.column += width
         self.lines[-1] += other.lines[0]
         self.lines += other.lines[1:]
         self.anchors += other.anchors[1:]
-        self._follow_anchors()
 
     def named(self, names: Collection[str]) -> set[Token]:
         """The tokens with one of these names, except names of fields."""
@@ -95,10 +100,6 @@ class Expression(Struct, eq=False):
                 at += 1
         return found
 
-    def _add_line(self, anchor: tuple[Token, int] | None) -> None:
-        self.lines.append([])
-        self.anchors.append(anchor)
-
     def _put(self, token: Token, value: Expression) -> None:
         """Replace the token, which must be the last one so far, by the value."""
         if value.single:
@@ -107,12 +108,7 @@ class Expression(Struct, eq=False):
                 token.origin = value.single.origin
             return
         token.text = "("
-        value = value.copy()
-        for first in value.lines[0]:
-            first.column += token.end
-        self.lines[-1] += value.lines[0]
-        self.lines += value.lines[1:]
-        self.anchors += value.anchors[1:]
+        self._extend(value.copy())
         self.lines[-1].append(Token(")", self.lines[-1][-1].end, origin=token.origin))
 
     def _follow_anchors(self) -> None:

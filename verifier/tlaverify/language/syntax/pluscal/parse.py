@@ -208,11 +208,8 @@ class _Parser:
 
     def _unit_procedure(self) -> Unit:
         self._forget_labels()
-        origin = self._origin()
-        name = self._name()
-        unit = self._unit(name, self._parenthesised(self._declaration), "procedure")
-        unit.origin = origin
-        return unit
+        origin, name = self._origin(), self._name()
+        return self._unit(name, origin, self._parenthesised(self._declaration), "procedure")
 
     def _process(self) -> Unit:
         self._forget_labels()
@@ -223,11 +220,11 @@ class _Parser:
         origin, name = self._origin(), self._name()
         identity = (self._sign(), self._expression())
         self._delimit(braces=")")
-        unit = self._unit(name, [], "process")
-        unit.identity, unit.fair, unit.origin = identity, fair, origin
+        unit = self._unit(name, origin, [], "process")
+        unit.identity, unit.fair = identity, fair
         return unit
 
-    def _unit(self, name: str, parameters: list[Declaration], what: str) -> Unit:
+    def _unit(self, name: str, origin: Span, parameters: list[Declaration], what: str) -> Unit:
         variables = self._variables()
         self._begin()
         unit = Unit(
@@ -238,6 +235,7 @@ class _Parser:
             called=self._called,
             minus=self._minus,
             plus=self._plus,
+            origin=origin,
         )
         self._end(what)
         self._skip(";")
