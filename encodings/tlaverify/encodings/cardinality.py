@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import combinations, islice, permutations, product
-from typing import Final
+from typing import Final, TypeGuard
 
 from tlaverify.encodings.binder_names import spell_like
 from tlaverify.encodings.lemmas import Lemmas
@@ -144,7 +144,7 @@ def _simplify_domains(s: Term) -> Term:
         return _simplify_domains(builtin("DOMAIN", f.args[0]))
     if isinstance(f, Bind) and f.binder is Binder.FUNCTION and len(f.bounds) == 1 and f.bounds[0].domain:
         return _simplify_domains(f.bounds[0].domain)
-    return map_children(s, _simplify_domains) if _is_combination(s) else s
+    return map_children(s, _simplify_domains) if is_builtin_of(s, SET_OPERATIONS) else s
 
 
 def _size_from_operands(s: Term, finite: Sequence[Term], lemmas: Lemmas) -> Iterator[Fact]:
@@ -204,7 +204,7 @@ def derive_size(s: Term, lemmas: Lemmas) -> Iterator[Fact]:
 def _combined(term: Term, measured: frozenset[Term]) -> Iterator[Term]:
     """The unions, intersections and differences with an operand in ``measured``, inner ones first."""
     for t in reversed(list(subterms(term))):
-        if _is_combination(t) and not measured.isdisjoint(_parts(t)):
+        if is_builtin_of(t, SET_OPERATIONS) and not measured.isdisjoint(_parts(t)):
             yield t
 
 
@@ -247,23 +247,18 @@ def _measured(term: Term) -> Iterator[Term]:
                 yield from _measured(instantiate(family, t.args[:1]))
 
 
-def _is_combination(t: Term) -> bool:
-    return is_builtin_of(t, SET_OPERATIONS)
-
-
 def _parts(s: Term) -> Iterator[Term]:
     """The operands of a set operation, or the domains of a set comprehension."""
     if isinstance(s, Bind):
         if s.binder in (Binder.FILTER, Binder.MAP):
             yield from (b.domain for b in s.bounds if b.domain is not None)
-    elif _is_combination(s) or is_builtin_of(s, ("\\X", "SUBSET", "[->]")):
-        assert isinstance(s, Apply)
+    elif is_builtin_of(s, (*SET_OPERATIONS, "\\X", "SUBSET", "[->]")):
         yield from s.args
 
 
 def _may_be_part(a: Term, b: Term) -> bool:
     """Whether to state the subset rule for ``a`` and ``b``: not if one is {} or ``b`` is built from ``a``."""
-    return a != _EMPTY and b != _EMPTY and not (_is_combination(b) and a in b.args)  # type: ignore[attr-defined]
+    return a != _EMPTY and b != _EMPTY and not (is_builtin_of(b, SET_OPERATIONS) and a in b.args)
 
 
 def _size(s: Term, lemmas: Lemmas) -> Iterator[Fact]:
@@ -272,7 +267,7 @@ def _size(s: Term, lemmas: Lemmas) -> Iterator[Fact]:
         yield from _size_of_comprehension(s, lemmas)
     elif is_builtin(s, "{}"):
         yield _size_of_list(s.args, lemmas)
-    elif isinstance(s, Apply) and _adds_or_removes_one(s):
+    elif _adds_or_removes_one(s):
         rest, one = s.args
         name = "AddElement" if s.op.name == "\\cup" else "RemoveElement"
         yield lemmas.instance(name, rest, *children(one))
@@ -321,7 +316,7 @@ def _updated_elements(t: Term) -> Iterator[Term]:
     """The argument i of ``[f EXCEPT ![i] = v]``, and the element e of ``S \\cup {e}`` and ``S \\ {e}``."""
     if is_builtin(t, "EXCEPT"):
         yield t.args[1]
-    elif isinstance(t, Apply) and _adds_or_removes_one(t):
+    elif _adds_or_removes_one(t):
         yield from t.args[1].args  # type: ignore[attr-defined]
 
 
@@ -340,14 +335,14 @@ def _changed_by_one(hypotheses: Sequence[Term]) -> dict[Term, Fact]:
         if not is_builtin(h, "="):
             continue
         left, right = h.args
-        if isinstance(right, Apply) and _adds_or_removes_one(right):
+        if _adds_or_removes_one(right):
             found[left] = rules.assume(h)
-        if isinstance(left, Apply) and _adds_or_removes_one(left):
+        if _adds_or_removes_one(left):
             found[right] = rules.symmetric(rules.assume(h))
     return found
 
 
-def _adds_or_removes_one(s: Apply) -> bool:
+def _adds_or_removes_one(s: Term) -> TypeGuard[Apply]:
     if not is_builtin_of(s, ("\\cup", "\\")):
         return False
     one = s.args[1]
@@ -361,7 +356,7 @@ def _size_of_filter(s: Term, changed: Mapping[Term, Fact], lemmas: Lemmas) -> It
     domain = s.bounds[0].domain
     equation = changed.get(domain) or rules.renaming(domain, domain)
     _, change = children(equation.term)
-    if not isinstance(change, Apply) or not _adds_or_removes_one(change):
+    if not _adds_or_removes_one(change):
         return
     rest, one = change.args
     name = "FilterOfMore" if change.op.name == "\\cup" else "FilterOfLess"

@@ -69,7 +69,7 @@ def unknown_conjuncts(goal: Term, known: Container[Term]) -> Term:
     left = [p for p in parts if not _holds(p, known)]
     if len(left) == len(parts):
         return goal
-    return conjunction(left) if left else _TRUE
+    return conjunction(left)
 
 
 def _holds(t: Term, known: Container[Term]) -> bool:

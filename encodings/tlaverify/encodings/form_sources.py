@@ -79,14 +79,10 @@ def _collect(goal: OpenSequent) -> _Candidates:
 
 def _key(t: Term) -> Key | None:
     """The key of ``t`` if it is a constant, a variable or a primed variable, otherwise None."""
-    if not isinstance(t, Apply):
-        return None
     if is_builtin(t, "'"):
         inner = t.args[0]
-        if isinstance(inner, Apply) and inner.op.kind is Kind.VARIABLE:
-            return inner.op, True
-        return None
-    if t.op.kind in (Kind.CONSTANT, Kind.VARIABLE) and not t.args and t.op.arity == 0:
+        return (inner.op, True) if isinstance(inner, Apply) and inner.op.kind is Kind.VARIABLE else None
+    if isinstance(t, Apply) and t.op.kind in (Kind.CONSTANT, Kind.VARIABLE) and t.op.arity == 0:
         return t.op, False
     return None
 

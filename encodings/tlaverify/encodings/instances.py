@@ -47,13 +47,15 @@ def instances(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
     sought = [h for h in hypotheses if any(_patterns(h))]
     if not sought:
         return subsets
-    present: dict[Apply, None] = {}
-    for t in (*hypotheses, goal):
-        for part in subterms(t):
-            if isinstance(part, Apply) and not part.free and (_is_form(part) or _is_about_a_set(part)):
-                present[part] = None
+    calls = list_closed_calls((*hypotheses, goal))
+    present = [t for t in calls if _is_form(t) or _is_about_a_set(t)]
     made = (instance(rules.assume(h), values) for h in sought for values in _matches(h, present))
     return new_facts((*subsets, *map(rules.compute, made)), hypotheses)
+
+
+def list_closed_calls(statements: Sequence[Term]) -> dict[Apply, None]:
+    parts = (t for whole in statements for t in subterms(whole))
+    return dict.fromkeys(t for t in parts if isinstance(t, Apply) and t.args and not t.free)
 
 
 def new_facts(facts: Iterable[Fact], hypotheses: Container[Term] = ()) -> list[Fact]:
@@ -139,7 +141,7 @@ def _variable(t: Term) -> Symbol | None:
     return t.op if isinstance(t, Apply) and t.op.kind is Kind.BOUND and not t.args else None
 
 
-def _matches(h: Term, present: dict[Apply, None]) -> list[dict[Symbol, Term]]:
+def _matches(h: Term, present: Sequence[Apply]) -> list[dict[Symbol, Term]]:
     """The values of the variables for which a pattern of ``h`` equals one of the terms ``present``."""
     out: list[dict[Symbol, Term]] = []
     for pattern, variables in _patterns(h):

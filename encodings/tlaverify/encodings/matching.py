@@ -160,10 +160,7 @@ def _completed(h: Fact, hypotheses: Sequence[Term]) -> list[Fact]:
     parts = [p for p in conditions(h.term) if not p.free.isdisjoint(every)]
     parts.sort(key=lambda p: -len(p.free & every))
     variables = every & frozenset[Symbol]().union(*(p.free for p in parts))
-    found = (
-        covers(parts, hypotheses, variables, {}, iter(range(MAX_MATCH_ATTEMPTS))) if variables else iter(())
-    )
-    return [instance(h, values) for values in islice(found, MAX_INSTANCES)]
+    return [instance(h, values) for values in find_covers(parts, hypotheses, variables)] if variables else []
 
 
 def conditions(h: Term) -> Iterator[Term]:
@@ -194,6 +191,14 @@ def _matching_values(stages: Sequence[_Stage], sought: Iterable[Term]) -> list[_
                     if len(out) >= MAX_INSTANCES:
                         return out
     return out
+
+
+def find_covers(
+    parts: Sequence[Term], hypotheses: Sequence[Term], variables: frozenset[Symbol]
+) -> list[_Values]:
+    """The first few ``covers``."""
+    found = covers(parts, hypotheses, variables, {}, iter(range(MAX_MATCH_ATTEMPTS)))
+    return list(islice(found, MAX_INSTANCES))
 
 
 def covers(

@@ -70,8 +70,6 @@ def _marked(t: Term, mark: Callable[[Apply], Term]) -> Term:
         if t.binder not in (Binder.FORALL, Binder.EXISTS):
             return t
         return map_parts(t, lambda body: _marked(body, mark))
-    if not isinstance(t, Apply):
-        return t
     if is_builtin(t, "="):
         return mark(t)
     if is_builtin_of(t, ("/\\", "\\/")):

@@ -49,7 +49,7 @@ def _quantify(is_universal: bool, quantifier: Expr, body: Expr) -> Expr:
     if is_universal and quantifier.pats:
         return smt.forall(bound, body, quantifier.pats)
     op, join, bind = (smt.OR, smt.disj, smt.forall) if is_universal else (smt.AND, smt.conj, smt.exists)
-    parts = body.args if body.op is op else (body,)
+    parts = smt.operands(op, body)
     outside = [part for part in parts if part.free.isdisjoint(bound)]
     return join((*outside, bind(bound, join(part for part in parts if part not in outside))))
 

@@ -9,7 +9,7 @@ instantiation", 2017.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from itertools import zip_longest
 
 from tlaverify.encodings import smt
@@ -29,26 +29,16 @@ def numeric_script(assertions: Iterable[SmtAssertion], names: Sequence[str] = ()
     kept: list[tuple[Expr, str]] = []
     for statement, name in zip_longest(stated(assertions), names, fillvalue=""):
         assert isinstance(statement, SmtAssertion)
-        part = _numeric_part(statement.assertion)
-        if part is not None and part != TRUE:
+        part = smt.conj(filter(_is_numeric, smt.operands(smt.AND, statement.assertion)))
+        if part != TRUE:
             kept.append((part, name))
     if not any(e.quantified for e, _ in kept):
         raise Unencodable("there is no quantifier over numbers alone")
-    constants = {c.name: c.sort for e, _ in kept for c in _constants(e)}
+    constants = {c.name: c.sort for e, _ in kept for c in list_subterms(e) if c.op is smt.APPLY}
     lines = ["(set-logic ALL)"]
     lines += [f"(declare-fun {symbol_text(name)} () {sort})" for name, sort in sorted(constants.items())]
     lines += [f"(assert (! {text(e)} :named |{n}|))" if n else f"(assert {text(e)})" for e, n in kept]
     return "\n".join(lines) + "\n"
-
-
-def _numeric_part(e: Expr) -> Expr | None:
-    """The conjunction of the conjuncts that are about numbers alone; None if there are none."""
-    if e.op is smt.AND:
-        kept = tuple(a for a in e.args if _is_numeric(a))
-        if not kept:
-            return None
-        return kept[0] if len(kept) == 1 else Expr(smt.AND, kept, BOOL)
-    return e if _is_numeric(e) else None
 
 
 def _is_numeric(e: Expr) -> bool:
@@ -58,7 +48,3 @@ def _is_numeric(e: Expr) -> bool:
         and all(b.sort in (INT, BOOL) for b in part.bound)
         for part in list_subterms(e)
     )
-
-
-def _constants(e: Expr) -> Iterator[Expr]:
-    return (part for part in list_subterms(e) if part.op is smt.APPLY)

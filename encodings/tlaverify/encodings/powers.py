@@ -9,12 +9,11 @@ The encoding of a power with a non-literal exponent only says that it is an inte
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import islice
 from typing import Final
 
+from tlaverify.encodings.instances import list_closed_calls
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.kernel.compute import fold_constants
-from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import Apply, Num, Term, builtin, is_builtin
 
@@ -23,9 +22,7 @@ _MAX_POWER_TERMS: Final = 6
 
 def power_facts(hypotheses: Sequence[Term], goal: Term, lemmas: Lemmas) -> Iterator[Fact]:
     """Instances of the lemmas about powers, for the closed powers in the sequent."""
-    parts = (t for whole in (goal, *hypotheses) for t in subterms(whole))
-    found = dict.fromkeys(t for t in parts if is_builtin(t, "^") and not t.free)
-    chosen = list(islice(found, _MAX_POWER_TERMS))
+    chosen = [t for t in list_closed_calls((goal, *hypotheses)) if is_builtin(t, "^")][:_MAX_POWER_TERMS]
     for power in dict.fromkeys((*chosen, *map(_previous_power, chosen))):
         for name in ("PowerStep", "PowerOfOne", "PowerOfZero", "PowerIsPositive"):
             yield lemmas.instance(name, *power.args)

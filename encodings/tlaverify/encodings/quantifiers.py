@@ -68,7 +68,7 @@ def _quantifier(e: Expr, polarity: int) -> Expr:
     if marked:
         join = smt.OR if e.op is smt.FORALL else smt.AND
         marks = (smt.not_(smt.mark(v)) if join is smt.OR else smt.mark(v) for v in marked)
-        body = Expr(join, (*marks, *(body.args if body.op is join else (body,))), BOOL)
+        body = Expr(join, (*marks, *smt.operands(join, body)), BOOL)
     return smt.quantified(e.op, body, e.bound, patterns)
 
 
@@ -84,7 +84,7 @@ def _flattened(e: Expr, take_last: bool = False) -> tuple[tuple[Expr, ...], list
         bound += e.bound
         body = e.args[0]
         rest: list[Expr] = []
-        for p in body.args if body.op is smt.OR else (body,):
+        for p in smt.operands(smt.OR, body):
             if p.op is smt.NOT and p.args[0].op is smt.APPLY and p.args[0].args:
                 guards.append(p.args[0])
             else:

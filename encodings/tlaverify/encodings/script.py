@@ -132,9 +132,7 @@ def list_problems(enc: Encoder, assertions: Sequence[SmtAssertion]) -> list[tupl
     if sum(count_characters(e, counted) for e in (*facts, goal)) > _MAX_PROBLEM:
         raise Unencodable("it is too large to instantiate from models")
     return [
-        tuple(
-            part for e in (*facts, case) for part in (e.args if e.op is smt.AND else (e,)) if part is not TRUE
-        )
+        tuple(part for e in (*facts, case) for part in smt.operands(smt.AND, e) if part is not TRUE)
         for case in dict.fromkeys(list_cases(goal))
     ]
 

@@ -128,7 +128,7 @@ def split(
         left = without_preserved(final, s.known)
         if is_preserved(_conclusion(goal), s.known) or (left is not final and is_builtin(left, "TRUE")):
             continue
-        for s2, g in _goals(s, left, how.by_conjunct):
+        for s2, g in _goals(s, left) if how.by_conjunct else [(s, left)]:
             _add_recursion(s2, g, recursive, unfolds=unfolds, sums=how.sums)
             if how.instances:
                 last = _elaborate(s2, g, how)
@@ -310,9 +310,7 @@ def _assume_premise(state: Branch, goal: Term) -> Term:
 def _introduce(state: Branch, goal: Term) -> Term:
     """Move universal quantifiers and premises of the goal to the hypotheses; return the rest of the goal."""
     while True:
-        pointwise = _pointwise(goal)
-        if pointwise is not None:
-            goal = pointwise
+        goal = _pointwise(goal) or goal
         if isinstance(goal, Bind) and goal.binder is Binder.FORALL and _has_constant_domains(goal):
             goal = state.name_witness(goal)
         elif is_builtin(goal, "=>"):
@@ -383,19 +381,16 @@ def _split_cases(state: Branch, goal: Term) -> list[Branch]:
     return done
 
 
-def _goals(state: Branch, goal: Term, by_conjunct: bool) -> list[tuple[Branch, Term]]:
-    if not by_conjunct:
-        return [(state, goal)]
+def _goals(state: Branch, goal: Term) -> list[tuple[Branch, Term]]:
+    """One goal for each conjunct, with its hypotheses."""
     if is_builtin(goal, "/\\"):
-        out: list[tuple[Branch, Term]] = []
-        for a in goal.args:
-            out.extend(_goals(state, a, True))
+        out = [part for a in goal.args for part in _goals(state, a)]
         return out if len(out) <= _MAX_SEQUENTS else [(state, goal)]
     if is_builtin(goal, "<=>"):
         a, b = goal.args
-        return [*_goals(state, builtin("=>", a, b), True), *_goals(state, builtin("=>", b, a), True)]
+        return [*_goals(state, builtin("=>", a, b)), *_goals(state, builtin("=>", b, a))]
     s = state.copy()
     final = _introduce(s, goal)
     if final == goal or not is_builtin_of(final, ("/\\", "<=>")):
         return [(s, final)]
-    return _goals(s, final, True)
+    return _goals(s, final)

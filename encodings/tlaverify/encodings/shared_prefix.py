@@ -172,7 +172,8 @@ class SharedPrefix:
         assumed  whether later formulas may be simplified with this hypothesis.
         """
         enc = self._encoder
-        operators = _operators((hypothesis, *(t for s in steps for t in s.terms)))
+        terms = (hypothesis, *(t for s in steps for t in s.terms))
+        operators = dict.fromkeys(op for t in terms for op in _hidden(t))
         stamp = (
             assumed,
             hypothesis,
@@ -259,11 +260,7 @@ def _next_combination(
     return None
 
 
-def _operators(terms: Iterable[Term]) -> list[Symbol]:
-    """The operators in the terms whose definitions are not expanded."""
-    return list(dict.fromkeys(op for t in terms for op in _hidden(t)))
-
-
 @lru_cache(1024)
 def _hidden(term: Term) -> tuple[Symbol, ...]:
+    """The operators in the term whose definitions are not expanded."""
     return tuple(s for s in symbols_in(term) if s.kind is Kind.DEFINED)

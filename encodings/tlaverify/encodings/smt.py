@@ -231,6 +231,11 @@ def _junction(items: Iterable[Expr], op: Op, unit: Expr, zero: Expr) -> Expr:
     return next(iter(out)) if out else unit
 
 
+def operands(op: Op, e: Expr) -> tuple[Expr, ...]:
+    """The conjuncts for AND, or the disjuncts for OR.  Any other formula is its own only operand."""
+    return e.args if e.op is op else (e,)
+
+
 def implies(a: Expr, b: Expr) -> Expr:
     """``a => b`` as a disjunction."""
     return disj((not_(a), b)) if a.op is not AND else disj((*(not_(x) for x in a.args), b))
@@ -385,10 +390,8 @@ def _quantify(kind: Op, bound: tuple[Expr, ...], body: Expr, pats: tuple[tuple[E
             return conj(_quantify(kind, bound, b, pats) for b in body.args)
         if kind is EXISTS and body.op is OR:
             return disj(_quantify(kind, bound, b, pats) for b in body.args)
-        if body.op is kind and not pats and not body.pats:
-            inner = body
-            if not set(inner.bound) & set(bound):
-                bound, body = bound + inner.bound, inner.args[0]
+        if body.op is kind and not pats and not body.pats and set(body.bound).isdisjoint(bound):
+            bound, body = bound + body.bound, body.args[0]
         point = _one_point(kind, bound, body)
         if point is None:
             break
@@ -402,10 +405,7 @@ def _quantify(kind: Op, bound: tuple[Expr, ...], body: Expr, pats: tuple[tuple[E
 
 
 def _one_point(kind: Op, bound: tuple[Expr, ...], body: Expr) -> tuple[Expr, Expr, Expr] | None:
-    if kind is EXISTS:
-        parts = body.args if body.op is AND else (body,)
-    else:
-        parts = body.args if body.op is OR else (body,)
+    parts = operands(AND if kind is EXISTS else OR, body)
     for i, p in enumerate(parts):
         lit = p
         if kind is FORALL:
@@ -448,9 +448,7 @@ def replace(e: Expr, values: Mapping[Expr, Expr]) -> Expr:
         return values.get(e, e)
     if e.bound:
         live = {v: t for v, t in values.items() if v in e.free}
-        incoming: set[Expr] = set()
-        for t in live.values():
-            incoming |= t.free
+        incoming = _EMPTY.union(*(t.free for t in live.values()))
         bound = list(e.bound)
         for i, b in enumerate(bound):
             if any(b.name == x.name for x in incoming):  # SMT-LIB ignores the sort of a name

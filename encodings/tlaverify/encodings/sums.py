@@ -15,9 +15,9 @@ from itertools import combinations, islice
 from typing import Final
 
 from tlaverify.encodings.cardinality import derive_size
+from tlaverify.encodings.instances import list_closed_calls
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.sum_definitions import Sum, SumDefinition, apply_lemma, read_sum
-from tlaverify.encodings.unfold import list_closed_calls
 from tlaverify.kernel import rules
 from tlaverify.kernel.instantiation import NotInstantiable
 from tlaverify.kernel.mentions import symbols_in, variables_in

@@ -89,11 +89,10 @@ def _covering_guards(kind: smt.Op, body: Expr, wanted: frozenset[Expr]) -> tuple
 def _guards(kind: smt.Op, body: Expr) -> list[Expr]:
     """The relational atoms that guard the body: negated disjuncts of ``\\A``, or conjuncts of ``\\E``."""
     if kind is smt.EXISTS:
-        parts = body.args if body.op is smt.AND else (body,)
-        return [p for p in parts if p.op is smt.APPLY and p.args and not is_mark(p)]
-    parts = body.args if body.op is smt.OR else (body,)
-    inner = [p.args[0] for p in parts if p.op is smt.NOT]
-    return [p for p in inner if p.op is smt.APPLY and p.args and not is_mark(p)]
+        parts = smt.operands(smt.AND, body)
+    else:
+        parts = tuple(p.args[0] for p in smt.operands(smt.OR, body) if p.op is smt.NOT)
+    return [p for p in parts if p.op is smt.APPLY and p.args and not is_mark(p)]
 
 
 def _body_triggers(

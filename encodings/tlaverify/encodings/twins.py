@@ -85,5 +85,5 @@ def creates_witnesses(e: Expr, polarity: int = 1) -> bool:
 
 def without_witnesses(e: Expr) -> Expr:
     """The conjuncts whose instances create no witness."""
-    parts = e.args if e.op is smt.AND else (e,)
+    parts = smt.operands(smt.AND, e)
     return smt.conj(part for part in parts if part.op is not smt.FORALL or not creates_witnesses(part))

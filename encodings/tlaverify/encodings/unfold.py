@@ -12,12 +12,13 @@ from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from typing import Final
 
+from tlaverify.encodings.instances import list_closed_calls
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.matching import match
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import fresh, lambda_
 from tlaverify.kernel.compute import is_literal
-from tlaverify.kernel.rewrite import replace_terms, subterms
+from tlaverify.kernel.rewrite import replace_terms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import Apply, Term, is_builtin, is_builtin_of, ref
 from tlaverify.kernel.work import at_most
@@ -85,11 +86,6 @@ def _arguments(term: Term, flatten: bool) -> tuple[Term, ...]:
     if flatten and is_builtin(term, "APPLY") and is_builtin(term.args[1], "<<>>"):
         return (term.args[0], *term.args[1].args)
     return term.args
-
-
-def list_closed_calls(statements: Sequence[Term]) -> dict[Apply, None]:
-    parts = (t for whole in statements for t in subterms(whole))
-    return dict.fromkeys(t for t in parts if isinstance(t, Apply) and t.args and not t.free)
 
 
 def _axiom_instances(axioms: Sequence[Axiom], term: Apply) -> Iterator[Fact]:

@@ -122,7 +122,8 @@ class Vocabulary(Knowledge):
             bound = tuple(smt.var(f"f{i}", U) for i in range(len(fields)))
             e = self.call(name, bound, U)
             facts = [smt.eq(self.app_u(e, self.string_u(f)), b) for f, b in zip(fields, bound, strict=True)]
-            dom = self.set_of_u(tuple(self.string_u(f) for f in fields))
+            x = smt.var("x", U)
+            dom = self.closure("set", x, smt.disj([smt.eq(x, self.string_u(f)) for f in fields]))
             facts += [self.is_fcn_u(e), smt.eq(self.dom_u(e), dom)]
             self.axiom_about(e, smt.conj(facts))
         return self.call(name, args, U)
@@ -143,11 +144,6 @@ class Vocabulary(Knowledge):
             for f in facts:
                 self.axiom_about(e, f)
         return self.call(name, args, U)
-
-    def set_of_u(self, elements: tuple[Expr, ...]) -> Expr:
-        """The set of these elements, which are closed expressions of sort U."""
-        x = smt.var("x", U)
-        return self.closure("set", x, smt.disj(smt.eq(x, e) for e in elements))
 
     def set_u(self, member: Callable[[Expr], Expr]) -> Expr:
         """The set of all x with ``member(x)``, as an expression of sort U."""

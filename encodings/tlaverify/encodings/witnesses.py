@@ -7,13 +7,12 @@ After:  the hypothesis ``~(c \\in S /\\ A(c) /\\ B(c))`` is added; it follows fr
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import islice
 from typing import TypeGuard
 
 from tlaverify.encodings.cases import equal_sets
 from tlaverify.encodings.concatenations import split_concatenations
 from tlaverify.encodings.instances import new_facts
-from tlaverify.encodings.matching import MAX_INSTANCES, MAX_MATCH_ATTEMPTS, covers, match
+from tlaverify.encodings.matching import find_covers, match
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.rewrite import children, conjuncts
@@ -59,10 +58,8 @@ def _negated_instances(fact: Fact, possible: Sequence[Term]) -> Iterator[Fact]:
     parts = [p for p in (*conjuncts(body), *guards) if not p.free.isdisjoint(variables)]
     parts.sort(key=lambda p: -len(p.free & variables))
     smallest = _smallest_sets(parts, variables)
-    found = list(
-        islice(covers(parts, possible, variables, {}, iter(range(MAX_MATCH_ATTEMPTS))), MAX_INSTANCES)
-    )
-    found[:0] = split_concatenations(parts, variables, possible)
+    found = split_concatenations(parts, variables, possible)
+    found += find_covers(parts, possible, variables)
     found += _combined_factors(parts, variables, possible)
     for values in (*found, smallest) if smallest.keys() == variables else found:
         yield rules.deny(fact, [values.get(b.symbol) for b in bounds])

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Final, TypeVar
 from tlaverify.encodings.finite.circuit import FALSE, Lit
 from tlaverify.encodings.finite.combine import make_function
 from tlaverify.encodings.finite.construct import MAX_COMBINATIONS, list_if_small
-from tlaverify.encodings.finite.environment import Env, SymbolicFrame
+from tlaverify.encodings.finite.environment import Env, SymbolicFrame, bind_row
 from tlaverify.encodings.finite.quantifiers import ground_domains
 from tlaverify.encodings.finite.spaces import as_space
 from tlaverify.encodings.finite.symbolic import (
@@ -38,17 +38,11 @@ def ground_filter(grounder: Grounder, term: Bind, env: Env, frame: SymbolicFrame
     for part in conjuncts(term.body):
         if is_builtin(part, "<=") and _is_size_of(part.args[0], x) and x not in part.args[1].free:
             limit = grounder.value(part.args[1], env, frame)
+            is_length = is_builtin(part.args[0], "Len")
             # Cardinality says nothing about an infinite set.
-            is_finite = is_builtin(part.args[0], "Len") or any(
-                _is_call(p, "IsFiniteSet", x) for p in conjuncts(term.body)
-            )
+            is_finite = is_length or any(_is_call(p, "IsFiniteSet", x) for p in conjuncts(term.body))
             over = as_space(grounder, base)
-            if (
-                isinstance(limit, int)
-                and is_finite
-                and over
-                and (over.op == "Seq") == is_builtin(part.args[0], "Len")
-            ):
+            if isinstance(limit, int) and is_finite and over and (over.op == "Seq") == is_length:
                 space.most = max(0, limit) if over.op in ("Seq", "SUBSET") else None
     return list_if_small(grounder, space)
 
@@ -58,11 +52,8 @@ def _is_size_of(term: Term, x: Symbol) -> bool:
 
 
 def _is_call(term: Term, name: str, x: Symbol) -> bool:
-    return isinstance(term, Apply) and (term.op.scope, term.op.name, term.args) == (
-        "FiniteSets",
-        name,
-        (ref(x),),
-    )
+    is_operator = isinstance(term, Apply) and (term.op.scope, term.op.name) == ("FiniteSets", name)
+    return is_operator and tuple(children(term)) == (ref(x),)
 
 
 def list_images(grounder: Grounder, term: Bind, env: Env, frame: SymbolicFrame) -> tuple[Elements, Lit]:
@@ -110,10 +101,6 @@ def _is_used_whole(function: Symbol, term: Term) -> bool:
     if is_builtin(term, "APPLY") and term.args[0] == ref(function):
         return any(_is_used_whole(function, argument) for argument in term.args[1:])
     return term == ref(function) or any(_is_used_whole(function, child) for child in children(term))
-
-
-def bind_row(term: Bind, row: Sequence[Symbolic], env: Env) -> Env:
-    return {**env, **{bound.symbol: value for bound, value in zip(term.bounds, row, strict=True)}}
 
 
 def list_rows(

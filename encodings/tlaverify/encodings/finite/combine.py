@@ -266,11 +266,15 @@ class Combine:
         if kind == "atom":
             return self._merge_atoms(branches)
         if kind == "number":
-            node = self.node_of(branches[-1][1])
-            for guard, number in branches[:-1]:
-                node = self.circuit.compute("ite", guard, self.node_of(number), node)
-            return SymbolicInt(node)
+            return self.merge_numbers(branches)
         return self._merge_sets(branches) if kind == "set" else self._merge_functions(branches)
+
+    def merge_numbers(self, branches: _Branches) -> SymbolicInt:
+        """The number whose guard is true, or else the last one."""
+        node = self.node_of(branches[-1][1])
+        for guard, number in branches[:-1]:
+            node = self.circuit.compute("ite", guard, self.node_of(number), node)
+        return SymbolicInt(node)
 
     def node_of(self, number: Symbolic) -> int:
         assert isinstance(number, int | SymbolicInt)

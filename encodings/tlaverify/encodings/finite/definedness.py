@@ -10,12 +10,12 @@ from __future__ import annotations
 from collections.abc import Hashable, Iterator, Sequence
 from typing import Final
 
-from tlaverify.encodings.finite.binding import bind_row, list_rows
+from tlaverify.encodings.finite.binding import list_rows
 from tlaverify.encodings.finite.choose import list_arms
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Lit
 from tlaverify.encodings.finite.combine import MAX_ELEMENTS, SETS, elements_of
 from tlaverify.encodings.finite.elements import pick_element
-from tlaverify.encodings.finite.environment import PRIME, Env, SymbolicFrame
+from tlaverify.encodings.finite.environment import PRIME, Env, SymbolicFrame, bind_row
 from tlaverify.encodings.finite.ground import Grounder
 from tlaverify.encodings.finite.numbers import is_between
 from tlaverify.encodings.finite.spaces import estimate_size, list_fields

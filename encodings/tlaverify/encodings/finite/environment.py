@@ -6,7 +6,7 @@ that it reads.  So the parts of an invariant that an action does not touch are g
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Mapping
+from collections.abc import Hashable, Mapping, Sequence
 from typing import Final
 
 from msgspec import Struct, field
@@ -55,6 +55,10 @@ class SymbolicClosure(SymbolicThunk, eq=False):
 
 
 Env = dict[Symbol, "Symbolic | SymbolicThunk"]
+
+
+def bind_row(term: Bind, row: Sequence[Symbolic], env: Env) -> Env:
+    return {**env, **{bound.symbol: value for bound, value in zip(term.bounds, row, strict=True)}}
 
 
 class TermReads(Struct, eq=False):

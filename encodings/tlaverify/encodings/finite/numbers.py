@@ -20,10 +20,7 @@ def as_number(combine: Combine, value: Symbolic) -> tuple[Number, Lit]:
     cases = [(guard, case) for guard, case in split(value) if isinstance(case, int | SymbolicInt)]
     if len(cases) <= 1:
         return (cases[0][1], cases[0][0]) if cases else (0, FALSE)
-    node = combine.node_of(cases[-1][1])
-    for guard, case in cases[:-1]:
-        node = combine.circuit.compute("ite", guard, combine.node_of(case), node)
-    return SymbolicInt(node), combine.circuit.any_case([guard for guard, _ in cases])
+    return combine.merge_numbers(cases), combine.circuit.any_case([guard for guard, _ in cases])
 
 
 def compare_numbers(combine: Combine, relation: str, a: Number, b: Number) -> Lit:

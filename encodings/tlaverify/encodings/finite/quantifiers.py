@@ -19,7 +19,7 @@ from tlaverify.encodings.finite.circuit import FALSE, TRUE, Assignment, Lit
 from tlaverify.encodings.finite.combine import MAX_ELEMENTS, SETS, as_function
 from tlaverify.encodings.finite.construct import MAX_COMBINATIONS, construct
 from tlaverify.encodings.finite.elements import pick_witness
-from tlaverify.encodings.finite.environment import Env, SymbolicFrame
+from tlaverify.encodings.finite.environment import Env, SymbolicFrame, bind_row
 from tlaverify.encodings.finite.spaces import as_space, estimate_size
 from tlaverify.encodings.finite.symbolic import (
     NEVER,
@@ -119,10 +119,7 @@ def _ground_instance(
     guards = [guard for _, guard in row]
     if NEVER in guards:
         return NEVER
-    inner = dict(env)
-    for bound, (value, _) in zip(term.bounds, row, strict=True):
-        inner[bound.symbol] = value
-    body = grounder.formula(term.body, inner, frame)
+    body = grounder.formula(term.body, bind_row(term, [value for value, _ in row], env), frame)
     shown = negate(body) if term.binder is Binder.FORALL else body
     return NEVER if shown == NEVER else grounder.combine.all_of([*guards, shown])
 

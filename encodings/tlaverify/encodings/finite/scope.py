@@ -258,8 +258,7 @@ class Unknowns:
         for c in self.grounder.constants.values():
             if isinstance(c, (frozenset, SymbolicSet)):
                 out.update(dict.fromkeys(v for v, _ in elements_of(c) if isinstance(v, Model)))
-        for n in self.scope.integers()[1:]:
-            out[n] = None
+        out.update(dict.fromkeys(self.scope.integers()[1:]))
         for t in self._type_facts.terms:
             for s in subterms(t):
                 if isinstance(s, Str) and len(out) < 24:

@@ -15,12 +15,11 @@ from contextlib import suppress
 from itertools import product
 from typing import Final, NamedTuple
 
-from tlaverify.encodings.finite.binding import bind_row
 from tlaverify.encodings.finite.choose import list_arms
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Lit
 from tlaverify.encodings.finite.combine import SETS, elements_of
 from tlaverify.encodings.finite.elements import pick_witness
-from tlaverify.encodings.finite.environment import PRIME, Env, SymbolicFrame, Unassigned
+from tlaverify.encodings.finite.environment import PRIME, Env, SymbolicFrame, Unassigned, bind_row
 from tlaverify.encodings.finite.ground import Grounder
 from tlaverify.encodings.finite.quantifiers import ground_domains, keep_relevant
 from tlaverify.encodings.finite.spaces import as_space, estimate_size

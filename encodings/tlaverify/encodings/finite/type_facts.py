@@ -129,22 +129,22 @@ class TypeFacts:
 
     def is_set(self, symbol: Symbol) -> bool:
         """Whether the symbol is used as a set."""
-        for whole in [*self.terms, *(d.body for d in self.definitions.values())]:
-            for t in subterms(whole):
-                if isinstance(t, Bind) and any(b.domain == ref(symbol) for b in t.bounds):
-                    return True
-                # The library defines these two, so OPERATORS does not have the kinds of their arguments.
-                if (
-                    isinstance(t, Apply)
-                    and t.op.name in ("IsFiniteSet", "Cardinality")
-                    and ref(symbol) in t.args
-                ):
-                    return True
-                if is_builtin_of(t, OPERATORS):
-                    kinds = OPERATORS[t.op.name].kinds(len(t.args))
-                    if any(k == "set" and a == ref(symbol) for k, a in zip(kinds, t.args, strict=True)):
-                        return True
-        return False
+        wholes = [*self.terms, *(d.body for d in self.definitions.values())]
+        own = ref(symbol)
+        return any(own in _list_set_operands(t) for whole in wholes for t in subterms(whole))
+
+
+def _list_set_operands(term: Term) -> Sequence[Term | None]:
+    """The parts that the outermost operator uses as sets."""
+    if isinstance(term, Bind):
+        return [b.domain for b in term.bounds]
+    # The library defines these two, so OPERATORS does not have the kinds of their arguments.
+    if isinstance(term, Apply) and term.op.name in ("IsFiniteSet", "Cardinality"):
+        return term.args
+    if is_builtin_of(term, OPERATORS):
+        kinds = OPERATORS[term.op.name].kinds(len(term.args))
+        return [a for kind, a in zip(kinds, term.args, strict=True) if kind == "set"]
+    return ()
 
 
 def _open_universals(facts: Iterable[Term]) -> Iterator[tuple[Bound, Term]]:

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import partial, reduce
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.encoder import Encoder, Env, Rule
-from tlaverify.encodings.rules.by_form import as_integer, by_cases, interval, lifted, unspecified
+from tlaverify.encodings.rules.by_form import as_integer, by_cases, interval, lifted, strict, unspecified
 from tlaverify.encodings.smt import BOOL, FALSE, INT, TRUE, Expr, U
 from tlaverify.encodings.types import ANY, IntT
 from tlaverify.encodings.values import BoolVal, IntVal, SetVal, Value
@@ -20,23 +21,22 @@ def _integers(enc: Encoder, args: tuple[Value, ...]) -> tuple[Expr, tuple[Expr, 
     return smt.conj(guard for guard, _ in found), tuple(i for _, i in found)
 
 
+def _by_case(encode: Callable[[Encoder, tuple[Value, ...]], Value]) -> Rule:
+    """The rule that applies ``encode`` to each case of conditional operands."""
+    return strict(lambda enc, *args: lifted(enc, partial(encode, enc), args, len(args)))
+
+
 def _operator(name: str, operation: Operation, condition: Operation | None = None) -> Rule:
-    def rule(enc: Encoder, t: Apply, env: Env) -> Value:
-        args = tuple(enc.value(a, env) for a in t.args)
+    def encode(enc: Encoder, args: tuple[Value, ...]) -> Value:
+        guard, ints = _integers(enc, args)
+        if condition is not None:
+            guard = smt.conj((guard, condition(*ints)))
+        return enc.ite(guard, lambda: IntVal(operation(*ints)), lambda: unspecified(enc, name, args))
 
-        def use(args: tuple[Value, ...]) -> Value:
-            guard, ints = _integers(enc, args)
-            if condition is not None:
-                guard = smt.conj((guard, condition(*ints)))
-
-            return enc.ite(guard, lambda: IntVal(operation(*ints)), lambda: unspecified(enc, name, args))
-
-        return lifted(enc, use, args, len(args))
-
-    return rule
+    return _by_case(encode)
 
 
-def _compare(enc: Encoder, name: str, operation: Operation, args: tuple[Value, ...]) -> Value:
+def _compare(name: str, operation: Operation, enc: Encoder, args: tuple[Value, ...]) -> Value:
     guard, ints = _integers(enc, args)
 
     def other() -> Value:
@@ -48,18 +48,8 @@ def _compare(enc: Encoder, name: str, operation: Operation, args: tuple[Value, .
     return enc.ite(guard, lambda: BoolVal(operation(*ints)), other)
 
 
-def _comparison(name: str, operation: Operation) -> Rule:
-    def rule(enc: Encoder, t: Apply, env: Env) -> Value:
-        args = tuple(enc.value(a, env) for a in t.args)
-
-        return lifted(enc, lambda args: _compare(enc, name, operation, args), args, 2)
-
-    return rule
-
-
-def _range(enc: Encoder, t: Apply, env: Env) -> Value:
+def _range(enc: Encoder, low: Value, high: Value) -> Value:
     """``a .. b``, which is ``{i \\in Int : a <= i /\\ i <= b}`` for all values a and b (module Naturals)."""
-    low, high = (enc.value(a, env) for a in t.args)
     if isinstance(low, IntVal) and isinstance(high, IntVal):
         return interval(enc, low.e, high.e)
 
@@ -75,19 +65,16 @@ def _range(enc: Encoder, t: Apply, env: Env) -> Value:
 
 
 def _at_most(enc: Encoder, a: Value, b: Value) -> Expr:
-    return enc.truth(lifted(enc, lambda args: _compare(enc, "<=", smt.le, args), (a, b), 2))
+    return enc.truth(lifted(enc, partial(_compare, "<=", smt.le, enc), (a, b), 2))
 
 
-def _numbers(lower: int | None) -> Rule:
-    def rule(enc: Encoder, t: Apply, env: Env) -> Value:
-        @by_cases
-        def member(x: Value) -> Expr:
-            guard, i = as_integer(enc, x)
-            return smt.conj((guard, TRUE if lower is None else smt.le(smt.integer(lower), i)))
+def _numbers(enc: Encoder, lower: int | None) -> Value:
+    @by_cases
+    def member(x: Value) -> Expr:
+        guard, i = as_integer(enc, x)
+        return smt.conj((guard, TRUE if lower is None else smt.le(smt.integer(lower), i)))
 
-        return SetVal(member, lambda: (IntT(),))
-
-    return rule
+    return SetVal(member, lambda: (IntT(),))
 
 
 def _real(enc: Encoder, t: Apply, env: Env) -> Value:
@@ -107,46 +94,29 @@ def _opaque(name: str) -> Rule:
     return lambda enc, t, env: unspecified(enc, name, [enc.value(a, env) for a in t.args])
 
 
-def _power(enc: Encoder, t: Apply, env: Env) -> Value:
+def _power(enc: Encoder, args: tuple[Value, ...]) -> Value:
     """``x ^ n``: a product if n is a small literal, otherwise an uninterpreted integer function."""
-    args = tuple(enc.value(a, env) for a in t.args)
-
-    def use(args: tuple[Value, ...]) -> Value:
-        guard, (x, n) = _integers(enc, args)
-        if n.op is smt.LITERAL and 1 <= int(n.name) <= 8:
-
-            def product() -> Value:
-                out = x
-                for _ in range(int(n.name) - 1):
-                    out = smt.mul(out, x)
-                return IntVal(out)
-
-            return enc.ite(guard, product, lambda: unspecified(enc, "^", args))
-        guard = smt.conj((guard, smt.lt(smt.integer(0), n)))
-        return enc.ite(
-            guard, lambda: IntVal(enc.call("power!", (x, n), INT)), lambda: unspecified(enc, "^", args)
-        )
-
-    return lifted(enc, use, args, 2)
+    guard, (x, n) = _integers(enc, args)
+    otherwise = partial(unspecified, enc, "^", args)
+    if n.op is smt.LITERAL and 1 <= int(n.name) <= 8:
+        return enc.ite(guard, lambda: IntVal(reduce(smt.mul, [x] * int(n.name))), otherwise)
+    guard = smt.conj((guard, smt.lt(smt.integer(0), n)))
+    return enc.ite(guard, lambda: IntVal(enc.call("power!", (x, n), INT)), otherwise)
 
 
-def _bitwise_and(enc: Encoder, t: Apply, env: Env) -> Value:
+def _bitwise_and(enc: Encoder, args: tuple[Value, ...]) -> Value:
     """``x & y``: ``x % 2^k`` if y is the literal ``2^k - 1``, otherwise an uninterpreted integer function."""
-
-    def use(args: tuple[Value, ...]) -> Value:
-        guard, ints = _integers(enc, args)
-        natural = smt.conj((guard, *(smt.le(smt.integer(0), i) for i in ints)))
-        x, y = ints if ints[1].op is smt.LITERAL else ints[::-1]
-        mask = int(y.name) if y.op is smt.LITERAL else -1
-        if x.op is smt.LITERAL:
-            found = smt.integer(int(x.name) & mask)
-        elif mask >= 0 and not mask & (mask + 1):
-            found = smt.mod(x, smt.integer(mask + 1))
-        else:
-            found = enc.call("and!", ints, INT)
-        return enc.ite(natural, lambda: IntVal(found), lambda: unspecified(enc, "&", args))
-
-    return lifted(enc, use, tuple(enc.value(a, env) for a in t.args), 2)
+    guard, ints = _integers(enc, args)
+    natural = smt.conj((guard, *(smt.le(smt.integer(0), i) for i in ints)))
+    x, y = ints if ints[1].op is smt.LITERAL else ints[::-1]
+    mask = int(y.name) if y.op is smt.LITERAL else -1
+    if x.op is smt.LITERAL:
+        found = smt.integer(int(x.name) & mask)
+    elif mask >= 0 and not mask & (mask + 1):
+        found = smt.mod(x, smt.integer(mask + 1))
+    else:
+        found = enc.call("and!", ints, INT)
+    return enc.ite(natural, lambda: IntVal(found), lambda: unspecified(enc, "&", args))
 
 
 def _positive(_: Expr, b: Expr) -> Expr:
@@ -161,14 +131,14 @@ RULES: dict[str, Rule] = {
     # floored division; its divisor must be positive ("Specifying Systems", section 18.4)
     "\\div": _operator("div", smt.div, _positive),
     "%": _operator("mod", smt.mod, _positive),
-    "<": _comparison("<", smt.lt),
-    "<=": _comparison("<=", smt.le),
-    "..": _range,
-    "Nat": _numbers(0),
-    "Int": _numbers(None),
+    "<": _by_case(partial(_compare, "<", smt.lt)),
+    "<=": _by_case(partial(_compare, "<=", smt.le)),
+    "..": strict(_range),
+    "Nat": lambda enc, t, env: _numbers(enc, 0),
+    "Int": lambda enc, t, env: _numbers(enc, None),
     "Real": _real,
     "Infinity": _opaque("Infinity"),
     "/": _opaque("/"),
-    "^": _power,
-    "&": _bitwise_and,
+    "^": _by_case(_power),
+    "&": _by_case(_bitwise_and),
 }

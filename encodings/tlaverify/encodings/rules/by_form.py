@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable
 from functools import partial
 
 from tlaverify.encodings import smt
-from tlaverify.encodings.encoder import Encoder
+from tlaverify.encodings.encoder import Encoder, Rule
 from tlaverify.encodings.forms import build, sorts, type_of
 from tlaverify.encodings.named import name_equations
 from tlaverify.encodings.smt import BOOL, FALSE, INT, TRUE, Expr, U, var
@@ -47,7 +47,7 @@ def apply(enc: Encoder, f: Value, x: Value) -> Value:
             guard, index = as_integer(enc, x)
             inside = smt.conj((guard, smt.le(smt.integer(1), index), smt.le(index, f.length)))
             return enc.ite(inside, lambda: f.at(index), lambda: apply_uninterpreted(enc, f, x))
-    return UVal(enc.app_u(enc.to_u(f), enc.to_u(x)))
+    return apply_uninterpreted(enc, f, x)
 
 
 def by_cases(use: Callable[[Value], Expr]) -> Callable[[Value], Expr]:
@@ -79,6 +79,11 @@ def lifted(
                 a.test, partial(lifted, enc, use, then, count), partial(lifted, enc, use, other, count)
             )
     return use(args)
+
+
+def strict(encode: Callable[..., Value]) -> Rule:
+    """The rule that evaluates the operands from left to right, and passes their values to ``encode``."""
+    return lambda enc, t, env: encode(enc, *[enc.value(a, env) for a in t.args])
 
 
 def unspecified(enc: Encoder, name: str, args: Iterable[Value]) -> Value:
@@ -159,13 +164,12 @@ def asserted(enc: Encoder, t: Term) -> Expr:
     """Encode a top-level hypothesis.  After ``DOMAIN f = S``, the domain of f is known in the formulas
     that are encoded later."""
     equation = domain_equation(t)
-    if equation is None:
-        return enc.formula(name_equations(t), {})
-    f, s = (enc.value(x, {}) for x in equation)
-    if not isinstance(f, UVal):
-        return enc.formula(name_equations(t), {})
-    enc.domains.setdefault(f.e, s)
-    return smt.eq(enc.dom_u(f.e), enc.to_u(s))
+    if equation is not None:
+        f, s = (enc.value(x, {}) for x in equation)
+        if isinstance(f, UVal):
+            enc.domains.setdefault(f.e, s)
+            return smt.eq(enc.dom_u(f.e), enc.to_u(s))
+    return enc.formula(name_equations(t), {})
 
 
 def is_function(enc: Encoder, f: Value) -> Expr:

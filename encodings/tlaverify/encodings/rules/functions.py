@@ -12,6 +12,7 @@ from tlaverify.encodings.rules.by_form import (
     domain,
     equal,
     is_function,
+    strict,
     unspecified,
 )
 from tlaverify.encodings.smt import FALSE, TRUE, Expr
@@ -24,16 +25,7 @@ def _apply(enc: Encoder, t: Apply, env: Env) -> Value:
     return apply(enc, enc.value(t.args[0], env), enc.value(t.args[1], env))
 
 
-def _unspecified(enc: Encoder, t: Apply, env: Env) -> Value:
-    return unspecified(enc, "unspecified", [enc.value(a, env) for a in t.args])
-
-
-def _domain(enc: Encoder, t: Apply, env: Env) -> Value:
-    return domain(enc, enc.value(t.args[0], env))
-
-
-def _function_set(enc: Encoder, t: Apply, env: Env) -> Value:
-    source, target = enc.value(t.args[0], env), enc.value(t.args[1], env)
+def _function_set(enc: Encoder, source: Value, target: Value) -> Value:
     named = isinstance(source, UVal) and source.e.op is smt.VARIABLE
 
     def member(f: Value) -> Expr:
@@ -59,11 +51,6 @@ def _inside(enc: Encoder, f: Value, x: Value) -> Value:
     """``f[x]`` for an x that is known to be in the domain of f."""
     with enc.assuming(enc.member(x, domain(enc, f))):
         return apply(enc, f, x)
-
-
-def _except(enc: Encoder, t: Apply, env: Env) -> Value:
-    f, key, new = (enc.value(a, env) for a in t.args)
-    return _update(enc, f, key, new)
 
 
 def _update(enc: Encoder, f: Value, key: Value, new: Value) -> Value:
@@ -112,18 +99,12 @@ def _function(enc: Encoder, t: Bind, env: Env) -> Value:
     def at(values: tuple[Value, ...]) -> Value:
         return enc.value(t.body, {**env, **dict(zip(symbols, values, strict=True))})
 
-    if len(symbols) == 1:
-        whole: Value = domains[0]
-
-        def value(x: Value) -> Value:
+    def value(x: Value) -> Value:
+        if len(symbols) == 1:
             return at((x,))
-    else:
-        whole = _pairs(enc, domains)
-
-        def value(x: Value) -> Value:
-            if isinstance(x, TupVal) and len(x.items) == len(symbols):
-                return at(x.items)
-            return at(tuple(apply(enc, x, _literal(i + 1)) for i in range(len(symbols))))
+        if isinstance(x, TupVal) and len(x.items) == len(symbols):
+            return at(x.items)
+        return at(tuple(apply(enc, x, _literal(i + 1)) for i in range(len(symbols))))
 
     def result() -> Type:
         found: list[Type] = []
@@ -136,7 +117,7 @@ def _function(enc: Encoder, t: Bind, env: Env) -> Value:
         enc.quantify(False, binds, note)
         return join(found)
 
-    return FunVal(whole, value, result)
+    return FunVal(domains[0] if len(symbols) == 1 else _pairs(enc, domains), value, result)
 
 
 def _pairs(enc: Encoder, domains: list[Value]) -> Value:
@@ -159,9 +140,9 @@ def _pairs(enc: Encoder, domains: list[Value]) -> Value:
 
 RULES: dict[str, Rule] = {
     "APPLY": _apply,
-    "UNSPECIFIED": _unspecified,
-    "DOMAIN": _domain,
-    "[->]": _function_set,
-    "EXCEPT": _except,
+    "UNSPECIFIED": strict(lambda enc, *args: unspecified(enc, "unspecified", args)),
+    "DOMAIN": strict(domain),
+    "[->]": strict(_function_set),
+    "EXCEPT": strict(_update),
 }
 BINDERS: dict[str, BindRule] = {"FUNCTION": _function}

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from tlaverify.encodings import smt
 from tlaverify.encodings.encoder import BindRule, Encoder, Env, Rule, Unencodable
 from tlaverify.encodings.named import EQUAL_VALUES, NAMED_EQUAL
-from tlaverify.encodings.rules.by_form import equal
+from tlaverify.encodings.rules.by_form import equal, strict
 from tlaverify.encodings.smt import FALSE, TRUE, Expr, U
 from tlaverify.encodings.twins import name_mark
 from tlaverify.encodings.types import ANY, BoolT
@@ -58,18 +58,16 @@ def _eq(enc: Encoder, t: Apply, env: Env) -> Value:
     return BoolVal(equal(enc, enc.value(t.args[0], env), enc.value(t.args[1], env)))
 
 
-def _eq_by_name(enc: Encoder, t: Apply, env: Env) -> Value:
+def _eq_by_name(enc: Encoder, a: Value, b: Value) -> Value:
     """An asserted equation: between elements and, if one side has no form, also between values of sort U."""
-    a, b = enc.value(t.args[0], env), enc.value(t.args[1], env)
     e = equal(enc, a, b)
     if e.op is smt.LITERAL or not (_is_set_and_opaque(a, b) or _is_set_and_opaque(b, a)):
         return BoolVal(e)
     return BoolVal(smt.conj((e, smt.eq(enc.to_u(a), enc.to_u(b)))))
 
 
-def _eq_as_values(enc: Encoder, t: Apply, env: Env) -> Value:
+def _eq_as_values(enc: Encoder, a: Value, b: Value) -> Value:
     """An asserted equation between sets, both between elements and between values of sort U."""
-    a, b = enc.value(t.args[0], env), enc.value(t.args[1], env)
     if isinstance(a, IntVal | BoolVal | StrVal):  # the mark cannot know the type of ``f[p]``
         return BoolVal(equal(enc, a, b))
     return BoolVal(smt.conj((equal(enc, a, b), smt.eq(enc.to_u(a), enc.to_u(b)))))
@@ -189,8 +187,8 @@ RULES: dict[str, Rule] = {
     "=>": _implies,
     "<=>": _iff,
     "=": _eq,
-    NAMED_EQUAL.name: _eq_by_name,
-    EQUAL_VALUES.name: _eq_as_values,
+    NAMED_EQUAL.name: strict(_eq_by_name),
+    EQUAL_VALUES.name: strict(_eq_as_values),
     "IF": _if,
     "CASE": _case,
     "BOOLEAN": _boolean,

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from tlaverify.encodings import smt
 from tlaverify.encodings.encoder import Encoder, Env, Rule
 from tlaverify.encodings.forms import type_of
-from tlaverify.encodings.rules.by_form import apply, by_cases, lifted, unspecified
+from tlaverify.encodings.rules.by_form import apply, by_cases, lifted, strict, unspecified
 from tlaverify.encodings.smt import FALSE, INT, TRUE, Expr, U, var
 from tlaverify.encodings.types import ANY, SeqT, Type, join
 from tlaverify.encodings.values import BoolVal, IntVal, SeqVal, SetVal, TupVal, UVal, Value
@@ -137,9 +137,8 @@ def _concatenate(enc: Encoder, seqs: tuple[SeqVal, ...], rest: tuple[Value, ...]
     return SeqVal(smt.add(s.length, t.length), at, lambda: join((s.element(), t.element())))
 
 
-def _subsequence(enc: Encoder, t: Apply, env: Env) -> Value:
+def _subsequence(enc: Encoder, s: Value, m: Value, n: Value) -> Value:
     """``SubSeq(s, m, n)``, which is ``[i \\in 1..(1+n-m) |-> s[i+m-1]]``, even beyond the ends of s."""
-    s, m, n = (enc.value(a, env) for a in t.args)
 
     if not (isinstance(m, IntVal) and isinstance(n, IntVal)):
         lo, hi = enc.to_u(m), enc.to_u(n)
@@ -169,8 +168,7 @@ def _slice(enc: Encoder, s: Value, m: Expr, n: Expr) -> Value:
     return SeqVal(length, at, element)
 
 
-def _seq(enc: Encoder, t: Apply, env: Env) -> Value:
-    base = enc.value(t.args[0], env)
+def _seq(enc: Encoder, base: Value) -> Value:
 
     @by_cases
     def member(x: Value) -> Expr:
@@ -199,11 +197,11 @@ def _is_sequence(enc: Encoder, t: Apply, env: Env) -> Value:
 
 RULES: dict[str, Rule] = {
     IS_SEQUENCE.name: _is_sequence,
-    "Seq": _seq,
+    "Seq": strict(_seq),
     "Len": _on_sequences("Len", _len, 1),
     "Append": _on_sequences("Append", _append, 1),
     "Head": _head,
     "Tail": _on_sequences("Tail", _tail, 1, _nonempty),
     "\\o": _on_sequences("\\o", _concatenate, 2),
-    "SubSeq": _subsequence,
+    "SubSeq": strict(_subsequence),
 }

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from tlaverify.encodings import smt
 from tlaverify.encodings.encoder import BindRule, Encoder, Env, Rule
 from tlaverify.encodings.forms import match, type_of
-from tlaverify.encodings.rules.by_form import by_cases, enumeration, equal, subset
+from tlaverify.encodings.rules.by_form import by_cases, enumeration, equal, strict, subset
 from tlaverify.encodings.smt import FALSE, TRUE, Expr
 from tlaverify.encodings.types import ANY, AnyT, SetT, TupT, Type, combine, flat, merge
 from tlaverify.encodings.values import BoolVal, SetVal, TupVal, UVal, Value
@@ -18,16 +18,7 @@ def _in(enc: Encoder, t: Apply, env: Env) -> Value:
     return BoolVal(enc.member(enc.value(t.args[0], env), enc.value(t.args[1], env)))
 
 
-def _subseteq(enc: Encoder, t: Apply, env: Env) -> Value:
-    return BoolVal(subset(enc, enc.value(t.args[0], env), enc.value(t.args[1], env)))
-
-
-def _enum(enc: Encoder, t: Apply, env: Env) -> Value:
-    return enumeration(enc, tuple(enc.value(a, env) for a in t.args))
-
-
-def _union(enc: Encoder, t: Apply, env: Env) -> Value:
-    a, b = enc.value(t.args[0], env), enc.value(t.args[1], env)
+def _union(enc: Encoder, a: Value, b: Value) -> Value:
 
     def member(x: Value) -> Expr:
         first = enc.member(x, a)
@@ -50,8 +41,7 @@ def _listed(a: Value, b: Value) -> bool:
     return any(isinstance(s, SetVal) and s.over is not None for s in (a, b))
 
 
-def _intersection(enc: Encoder, t: Apply, env: Env) -> Value:
-    a, b = enc.value(t.args[0], env), enc.value(t.args[1], env)
+def _intersection(enc: Encoder, a: Value, b: Value) -> Value:
 
     def member(x: Value) -> Expr:
         first = enc.member(x, a)
@@ -64,8 +54,7 @@ def _intersection(enc: Encoder, t: Apply, env: Env) -> Value:
     )
 
 
-def _difference(enc: Encoder, t: Apply, env: Env) -> Value:
-    a, b = enc.value(t.args[0], env), enc.value(t.args[1], env)
+def _difference(enc: Encoder, a: Value, b: Value) -> Value:
 
     def member(x: Value) -> Expr:
         first = enc.member(x, a)
@@ -84,8 +73,7 @@ def _narrower(a: tuple[Type, ...], b: tuple[Type, ...]) -> tuple[Type, ...]:
     return b if any(isinstance(t, AnyT) for t in a) else a
 
 
-def _powerset(enc: Encoder, t: Apply, env: Env) -> Value:
-    base = enc.value(t.args[0], env)
+def _powerset(enc: Encoder, base: Value) -> Value:
 
     def name() -> Expr:
         whole = UVal(enc.to_u(base))
@@ -94,8 +82,7 @@ def _powerset(enc: Encoder, t: Apply, env: Env) -> Value:
     return SetVal(lambda x: subset(enc, x, base), lambda: (SetT(enc.types(base)),), name=name)
 
 
-def _big_union(enc: Encoder, t: Apply, env: Env) -> Value:
-    family = enc.value(t.args[0], env)
+def _big_union(enc: Encoder, family: Value) -> Value:
 
     def member(x: Value) -> Expr:
         return enc.each(False, "S", family, lambda s: enc.member(x, s))
@@ -114,8 +101,7 @@ def _big_union(enc: Encoder, t: Apply, env: Env) -> Value:
     return SetVal(member, types, over)
 
 
-def _product(enc: Encoder, t: Apply, env: Env) -> Value:
-    factors = tuple(enc.value(a, env) for a in t.args)
+def _product(enc: Encoder, *factors: Value) -> Value:
 
     @by_cases
     def member(x: Value) -> Expr:
@@ -208,13 +194,13 @@ def _map(enc: Encoder, t: Bind, env: Env) -> Value:
 
 RULES: dict[str, Rule] = {
     "\\in": _in,
-    "\\subseteq": _subseteq,
-    "{}": _enum,
-    "\\cup": _union,
-    "\\cap": _intersection,
-    "\\": _difference,
-    "SUBSET": _powerset,
-    "UNION": _big_union,
-    "\\X": _product,
+    "\\subseteq": strict(lambda enc, a, b: BoolVal(subset(enc, a, b))),
+    "{}": strict(lambda enc, *items: enumeration(enc, items)),
+    "\\cup": strict(_union),
+    "\\cap": strict(_intersection),
+    "\\": strict(_difference),
+    "SUBSET": strict(_powerset),
+    "UNION": strict(_big_union),
+    "\\X": strict(_product),
 }
 BINDERS: dict[str, BindRule] = {"FILTER": _filter, "MAP": _map}
