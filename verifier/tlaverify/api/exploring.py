@@ -33,7 +33,7 @@ from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.language.semantics.files import state_of
 from tlaverify.language.semantics.readings import ONE_FIXED_VALUE
 from tlaverify.models.evaluate.show import show_value
-from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile
+from tlaverify.models.modelcheck.checkpoints import CheckpointFile
 from tlaverify.models.modelcheck.decision import contradiction
 from tlaverify.models.modelcheck.exploration import Exploration, ExplorationListener
 from tlaverify.models.modelcheck.model import TlcModel

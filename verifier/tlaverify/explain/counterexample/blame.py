@@ -1,21 +1,26 @@
-"""Find the smallest false part of a formula, and the values that make it false."""
+"""Find the smallest false part of a formula, and the values that make it false.
+
+For a membership, a note explains why a value is not an element, or a set not a subset, of another set.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain, islice, product
 from typing import Final
 
 from msgspec import Struct
 
-from tlaverify.explain.counterexample.misfit import why_not_member
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Term, is_builtin, is_builtin_of
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.frames import Env, Frame, Thunk
+from tlaverify.models.evaluate.lazy import FunctionSet, Powerset, RecordSet, Sequences
 from tlaverify.models.evaluate.machine import Machine
-from tlaverify.models.evaluate.values import Boolean, LazySet, Undefined, Value
+from tlaverify.models.evaluate.parts import Cup
+from tlaverify.models.evaluate.show import show_value
+from tlaverify.models.evaluate.values import Boolean, FiniteFunction, LazySet, Undefined, Value, domain, pairs
 from tlaverify.models.evaluate.work import Work
 
 _MAX_DEPTH: Final = 40
@@ -53,94 +58,92 @@ class Blame(Struct, frozen=True):
 
 def why_false(machine: Machine, goal: Term, frame: Frame) -> list[Blame]:
     """The path from the goal to its smallest false part, one reason for each level."""
-    return list(_Trace(machine).follow(goal, {}, frame, primed=False, holds=False, depth=0))
+    return list(_Formula(machine, goal, {}, frame).follow(depth=0))
 
 
-class _Trace(Struct, frozen=True):
+class _Formula(Struct, frozen=True):
+    """A formula with all that gives it its value.  ``primed`` and ``holds`` are as in ``Blame``."""
+
     machine: Machine
+    term: Term
+    env: Env
+    frame: Frame
+    primed: bool = False
+    holds: bool = False
 
-    def follow(
-        self,
-        term: Term,
-        env: Env,
-        frame: Frame,
-        primed: bool,
-        holds: bool,
-        depth: int,
-        conjunct: bool = False,
-    ) -> Iterator[Blame]:
+    def follow(self, depth: int, conjunct: bool = False) -> Iterator[Blame]:
         """The path from a formula that is FALSE, or TRUE if ``holds`` is set."""
-        here = Blame(term, bound_values(self.machine, term, env, frame), primed, holds, conjunct=conjunct)
-        step = None if depth > _MAX_DEPTH else self._below(term, env, frame, primed, holds)
-        if step is None:
-            yield self._last(here, term, env, frame, depth)
+        here = Blame(self.term, self._list_bound_values(), self.primed, self.holds, conjunct=conjunct)
+        below = None if depth > _MAX_DEPTH else self._below()
+        if below is None:
+            yield self._last(here, depth)
             return
-        shown, part, inner, then, later, wanted = step
-        if shown:
+        is_shown = not isinstance(self.term, Let) and not is_builtin_of(self.term, ("'", "/\\", "\\/"))
+        if is_shown:
             yield here
-        chosen = is_builtin(term, "/\\") or (conjunct and not shown)
-        yield from self.follow(
-            part, env=inner, frame=then, primed=later, holds=wanted, depth=depth + 1, conjunct=chosen
-        )
+        yield from below.follow(depth + 1, is_builtin(self.term, "/\\") or (conjunct and not is_shown))
 
-    def _below(
-        self, term: Term, env: Env, frame: Frame, primed: bool, holds: bool
-    ) -> tuple[bool, Term, Env, Frame, bool, bool] | None:
-        """Find the subformula that determines the truth value, with a flag to show the whole formula too."""
-        m = self.machine
+    def _below(self) -> _Formula | None:
+        """Find the subformula that determines the truth value."""
+        m, term, env, frame, holds = self.machine, self.term, self.env, self.frame, self.holds
         if isinstance(term, Bind):
-            return self._instance(term, env, frame, primed, holds)
+            return self._instance(term)
         if isinstance(term, Let):
-            return False, term.body, m.opened(term, env), frame, primed, holds
+            return replace(self, term=term.body, env=m.opened(term, env))
         if not isinstance(term, Apply):
             return None
         if term.op.kind is Kind.DEFINED:
             definition = m.definitions.get(term.op)
             if definition is None or definition.recursive or (holds and term.args):
                 return None
-            inner = m.arguments(definition.params, term.args, env)
-            return True, definition.body, inner, frame, primed, holds
+            return replace(self, term=definition.body, env=m.arguments(definition.params, term.args, env))
         if is_builtin(term, "~"):
-            return True, term.args[0], env, frame, primed, not holds
+            return replace(self, term=term.args[0], holds=not holds)
         if is_builtin(term, "'") and frame.following is not None:
-            return False, term.args[0], env, frame.following, True, holds
+            return replace(self, term=term.args[0], frame=frame.following, primed=True)
         if is_builtin(term, "=>") and not holds:
-            return True, term.args[1], env, frame, primed, False
+            return replace(self, term=term.args[1])
         if is_builtin(term, "IF"):
             test = m.truth(term.args[0], env, frame)
             if not isinstance(test, Undefined):
-                return True, term.args[1 if test else 2], env, frame, primed, holds
-        if (is_builtin(term, "/\\") and not holds) or (is_builtin(term, "\\/") and holds):
-            part = next((p for p in term.args if m.truth(p, env, frame) is holds), None)
-            if part is not None:
-                return False, part, env, frame, primed, holds
+                return replace(self, term=term.args[1 if test else 2])
+        if is_builtin(term, "\\/" if holds else "/\\"):
+            return next((replace(self, term=p) for p in term.args if m.truth(p, env, frame) is holds), None)
         return None
 
-    def _instance(
-        self, term: Bind, env: Env, frame: Frame, primed: bool, holds: bool
-    ) -> tuple[bool, Term, Env, Frame, bool, bool] | None:
+    def _instance(self, term: Bind) -> _Formula | None:
         r"""Find the instance that decides a quantifier. A false \E needs a one-element domain."""
-        if term.binder is (Binder.EXISTS if holds else Binder.FORALL):
-            for inner in rows(self.machine, term, env, frame):
-                if self.machine.truth(term.body, inner, frame) is holds:
-                    return True, term.body, inner, frame, primed, holds
-        elif term.binder is Binder.EXISTS and all(b.domain is not None for b in term.bounds):
-            few = list(islice(rows(self.machine, term, env, frame), 2))
-            if len(few) == 1 and self.machine.truth(term.body, few[0], frame) is False:
-                return True, term.body, few[0], frame, primed, False
+        instances = rows(self.machine, term, self.env, self.frame)
+        if term.binder is not (Binder.EXISTS if self.holds else Binder.FORALL):
+            is_bounded = term.binder is Binder.EXISTS and all(b.domain is not None for b in term.bounds)
+            if not is_bounded or len(few := list(islice(instances, 2))) != 1:
+                return None
+            instances = iter(few)
+        for inner in instances:
+            if self.machine.truth(term.body, inner, self.frame) is self.holds:
+                return replace(self, term=term.body, env=inner)
         return None
 
-    def _last(self, here: Blame, term: Term, env: Env, frame: Frame, depth: int) -> Blame:
-        culprit, note = (None, "") if here.holds else self._note(term, env, frame)
-        parts = () if isinstance(term, Bind) else tuple(self._parts(term, env, frame))
+    def _last(self, here: Blame, depth: int) -> Blame:
+        culprit, note = (None, "") if self.holds else self._note()
+        parts = tuple(self._parts())
         each: tuple[tuple[Term, Blame], ...] = ()
-        if is_builtin(term, "\\/") and not here.holds and depth <= _MAX_DEPTH:
-            paths = (self.follow(t, env, frame, here.primed, holds=False, depth=depth + 1) for t in term.args)
-            each = tuple((t, last) for t, (*_, last) in zip(term.args, paths, strict=True))
+        if is_builtin(self.term, "\\/") and not self.holds and depth <= _MAX_DEPTH:
+            each = tuple((t, [*replace(self, term=t).follow(depth + 1)][-1]) for t in self.term.args)
         return replace(here, note=note, culprit=culprit, parts=parts, each=each)
 
-    def _note(self, term: Term, env: Env, frame: Frame) -> tuple[Value | None, str]:
-        m = self.machine
+    def _list_bound_values(self) -> tuple[tuple[str, Value], ...]:
+        """The values of the bound variables that occur in the term, in the order of the text."""
+        out = []
+        for symbol in (s for s in symbols_in(self.term) if s in self.term.free):
+            found = self.env.get(symbol)
+            value = self.machine.force(found, self.frame) if isinstance(found, Thunk) else found
+            if isinstance(value, Value):
+                out.append((symbol.name, value))
+        return tuple(out)
+
+    def _note(self) -> tuple[Value | None, str]:
+        m, term, env, frame = self.machine, self.term, self.env, self.frame
         if isinstance(term, Bind) and term.binder is Binder.EXISTS:
             few = list(islice(rows(m, term, env, frame), 1))
             return None, "none does" if few else "there is none to choose from"
@@ -154,16 +157,16 @@ class _Trace(Struct, frozen=True):
                 return why_not_member(left, right, m.work, inside=is_builtin(term, "\\subseteq"))
         return None, ""
 
-    def _parts(self, term: Term, env: Env, frame: Frame) -> Iterator[tuple[Term, Value]]:
+    def _parts(self) -> Iterator[tuple[Term, Value]]:
         """The values of the largest subexpressions that do not depend on variables bound in the formula."""
         seen: dict[Term, None] = {}
-        todo = [term]
+        todo = [self.term]
         while todo and len(seen) < _MAX_PARTS:
             t = todo.pop()
             if not isinstance(t, Apply) or t in seen or is_builtin(t, "ENABLED"):
                 continue
-            if t is not term and self._is_informative(t):
-                value = self.machine.value(t, env, frame)
+            if t is not self.term and self._is_informative(t):
+                value = self.machine.value(t, self.env, self.frame)
                 if not isinstance(value, (Undefined, Boolean)):
                     seen[t] = None
                     yield t, value
@@ -219,12 +222,69 @@ def _small_integers(domain: LazySet, work: Work) -> Iterator[Value]:
         yield from (x for x in (n, -n) if compare.member(x, domain, work) is True)
 
 
-def bound_values(machine: Machine, term: Term, env: Env, frame: Frame) -> tuple[tuple[str, Value], ...]:
-    """The values of the bound variables that occur in the term, in the order of the text."""
-    out = []
-    for symbol in (s for s in symbols_in(term) if s in term.free):
-        found = env.get(symbol)
-        value = machine.force(found, frame) if isinstance(found, Thunk) else found
-        if isinstance(value, Value):
-            out.append((symbol.name, value))
-    return tuple(out)
+def why_not_member(value: Value, within: Value, work: Work, inside: bool = False) -> tuple[Value | None, str]:
+    r"""Explain why ``value \in within``, or with ``inside`` set ``value \subseteq within``, is false.
+
+    Returns the element of ``value`` that is not in ``within``, or None if the text is about ``value`` itself.
+    The text is empty if there is nothing to add.
+
+        f \in [S -> Nat]  where f[1] = -1      None, "[1] is -1, which is not in Nat"
+    """
+    if isinstance(within, Powerset):
+        return why_not_member(value, within.base, work, inside=True)
+    if not inside:
+        return None, _member(value, within, work)
+    found = _outside(value, within, work)
+    return (None, "") if found is None else (found, _member(found, within, work))
+
+
+def _outside(value: Value, within: Value, work: Work) -> Value | None:
+    """The first element of ``value`` that is not in ``within``."""
+    listed = compare.elements(value, work)
+    if isinstance(listed, Undefined):
+        return None
+    return next((x for x in listed if compare.member(x, within, work) is False), None)
+
+
+def _member(value: Value, within: Value, work: Work) -> str:
+    """Explain why the value is not an element; empty if there is nothing to add."""
+    if isinstance(within, Powerset):
+        odd = _outside(value, within.base, work)
+        return "" if odd is None else f"{show_value(odd)} is not in {_set(within.base)}"
+    if isinstance(within, Cup):
+        # the intended set is the one whose records have the same fields
+        return _member(value, within.left, work) or _member(value, within.right, work)
+    if isinstance(within, RecordSet) and isinstance(value, FiniteFunction):
+        fields = within.sets()
+        return _values(pairs(value), fields, work) if pairs(value).keys() == fields.keys() else ""
+    if isinstance(within, FunctionSet) and isinstance(value, FiniteFunction):
+        if compare.equal(domain(value), within.domain, work) is False:
+            return f"its domain is {show_value(domain(value))}"
+        return _values(pairs(value), dict.fromkeys(pairs(value), within.codomain), work)
+    if isinstance(within, Sequences) and isinstance(value, tuple):
+        for i, item in enumerate(value, 1):
+            if compare.member(item, within.base, work) is False:
+                return f"[{i}] is {show_value(item)}, which is not in {_set(within.base)}"
+    return ""
+
+
+def _values(items: Mapping[Value, Value], fields: Mapping[Value, Value], work: Work) -> str:
+    bad = [k for k, s in fields.items() if compare.member(items[k], s, work) is False]
+    if not bad or any(_tag(fields[k], items[k]) for k in bad):
+        return ""
+    key, within = bad[0], fields[bad[0]]
+    place = f".{key}" if isinstance(key, str) else f"[{show_value(key)}]"
+    deeper = _member(items[key], within, work)
+    if deeper.startswith((".", "[")):
+        return place + deeper
+    return f"{place} is {show_value(items[key])}, which is not in {_set(within)}"
+
+
+def _tag(within: Value, value: Value) -> bool:
+    """Whether the field is a tag: a single fixed string that identifies a kind of record."""
+    return isinstance(value, str) and isinstance(within, frozenset) and len(within) == 1
+
+
+def _set(value: Value) -> str:
+    text = show_value(value)
+    return text if len(text) <= 40 else "the set that is required"

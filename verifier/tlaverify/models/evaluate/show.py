@@ -18,10 +18,9 @@ from tlaverify.models.evaluate.values import (
 from tlaverify.models.evaluate.work import Work
 
 
-def tabulate(value: Value, size: int = 2_000) -> Value:
-    """Replace all lazy sets in the value that have at most ``size`` elements by explicit sets."""
-    work = Work(size=size)
-    return _tabulate(value, work)
+def tabulate(value: Value) -> Value:
+    """Replace all lazy sets in the value that have at most 2,000 elements by explicit sets."""
+    return _tabulate(value, Work(size=2_000))
 
 
 def _tabulate(value: Value, work: Work) -> Value:
@@ -36,16 +35,9 @@ def _tabulate(value: Value, work: Work) -> Value:
     if isinstance(value, FiniteFunction):
         return function({_tabulate(k, work): _tabulate(v, work) for k, v in pairs(value).items()})
     if isinstance(value, LazyFunction):
-        keys = compare.elements(value.domain, work)
-        if isinstance(keys, Undefined):
-            return value
-        items: dict[Value, Value] = {}
-        for k in keys:
-            item = value.call(k)
-            if isinstance(item, Undefined):
-                return value
-            items[k] = _tabulate(item, work)
-        return function(items)
+        table = compare.values_at(compare.elements(value.domain, work), value.call)
+        if not isinstance(table, Undefined):
+            return function({k: _tabulate(item, work) for k, item in table.items()})
     return value
 
 

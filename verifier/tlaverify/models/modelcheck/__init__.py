@@ -12,27 +12,25 @@
 ``checks``      what each check asks of states and steps, and the reports of violations.
 ``traversal``   breadth-first search and random walks; ``graph`` holds what they have found.
 ``disk``        the part of the graph that does not fit into the memory.
-``checkpoints`` saves a search and resumes it; ``checkpoint_file`` has the format.
+``checkpoints`` saves a search in a file and resumes it.
 ``waves``       the same search for many states at once.
 ``workers``     forked processes that share the work; ``value_log`` keeps their keys the same.
-``channel``     the messages between them.
 ``cluster``     the same work on other machines, whose side is in ``replicas``; ``parcels`` carries the keys.
 ``simulation``  the random choices of a walk.
 ``resources``   the number of jobs, and the limit on memory.
 ``space``       states as integers (``keys``), with the cached ``transitions`` and ``formulas``.
 ``ground``      the ground instances of actions and invariants; ``trees`` keeps their results by cells.
-``reduction``   SYMMETRY and VIEW; ``symmetry`` chooses one state of each orbit.
+``reduction``   SYMMETRY and VIEW, and the choice of one state of each orbit.
 ``temporal``    temporal formulas in negation normal form, and their truth on a lasso.
-``simplify``    equivalent temporal formulas with smaller automata.
 ``split``       the parts of a property that states and steps decide.
 ``postconditions``  formulas that are evaluated at the end.
 ``logs``        the line of a log that no step matches.
-``tableau``     the automaton of a temporal formula.
+``tableau``     the automaton of a temporal formula, and equivalent formulas with smaller automata.
 ``step_tests``  its guards and conditions, evaluated on the steps of the graph.
 ``liveness``    the search for a fair cycle in the product of the state graph and that automaton.
 ``instances``   the assumptions of an instance; small instances in place of a configuration.
 ``evaluator``   the evaluator with the meanings of a model; ``recompute`` checks a sample with it.
-``shown``       ALIAS, and the abstract state of a refinement; ``state_graph`` has the states for a drawing.
+``shown``       ALIAS, and the abstract state of a refinement.
 ``violations``  from a path to a trace: its actions, the culprit in the formula, and what it depends on.
 
 Sources: Y. Yu, P. Manolios and L. Lamport, "Model checking TLA+ specifications" (1999); L. Lamport,

@@ -15,12 +15,11 @@ from typing import Final
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.structs import replace
-from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile, UnusableCheckpoint
-from tlaverify.models.modelcheck.checkpoints import Checkpoints
+from tlaverify.models.modelcheck.checkpoints import CheckpointFile, Checkpoints, UnusableCheckpoint
 from tlaverify.models.modelcheck.checks import Checks, not_checked
 from tlaverify.models.modelcheck.cluster import RemoteModel
 from tlaverify.models.modelcheck.disk import DiskValues
-from tlaverify.models.modelcheck.graph import ExploredGraph
+from tlaverify.models.modelcheck.graph import ExploredGraph, LabelledGraph, label_graph
 from tlaverify.models.modelcheck.liveness import LassoSearch
 from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.modelcheck.postconditions import postcondition_holds
@@ -43,7 +42,6 @@ from tlaverify.models.modelcheck.results import (
     Status,
 )
 from tlaverify.models.modelcheck.space import StateSpace
-from tlaverify.models.modelcheck.state_graph import LabelledGraph, label_graph
 from tlaverify.models.modelcheck.traversal import ITERATIONS_PER_STATE, STATES_PER_BATCH, Traversal
 from tlaverify.models.modelcheck.violations import unconfirmed
 from tlaverify.models.modelcheck.workers import WaveWorkers
@@ -286,6 +284,7 @@ class ModelChecker:
         except sqlite3.Error as error:
             self._shortage = DiskLimit(f"states cannot be stored in the temporary folder (TMPDIR): {error}")
         finally:
+            self._graph.walk = []
             self._traversal.pause()
             instance.allow(None)
 
@@ -455,35 +454,29 @@ class ModelChecker:
         chance = Random(self._traversal.walked)
         starts = list(islice(self._graph.queue, _WALK_STARTS if self.needs_states else 0))
         end = self._traversal.walked + steps
-        try:
-            with self._limited(steps):
-                while (
-                    self.needs_states
-                    and starts
-                    and self._traversal.walked < end
-                    and self._checks.open.keys() - self._checks.unwalkable()
-                ):
-                    self._graph.walk = [chance.choice(starts)]
-                    while len(self._graph.walk) <= _WALK_LENGTH and self._traversal.walk_on(chance):
-                        pass
-                    self._workers.pulse()
-        finally:
-            self._graph.walk = []
+        with self._limited(steps):
+            while (
+                self.needs_states
+                and starts
+                and self._traversal.walked < end
+                and self._checks.open.keys() - self._checks.unwalkable()
+            ):
+                self._graph.walk = [chance.choice(starts)]
+                while len(self._graph.walk) <= _WALK_LENGTH and self._traversal.walk_on(chance):
+                    pass
+                self._workers.pulse()
 
     def simulate(self, simulation: Simulation, limit: int) -> None:
         """Check random behaviours instead of exploring.  With over ``limit`` initial states, none passes."""
         graph, traversal = self._graph, self._traversal
         steps = simulation.runs * simulation.depth
-        try:
-            with self._limited(limit + steps):
-                traversal.start_simulation(limit + 1)
-                for _ in traversal.simulate(simulation):
-                    self._take_stock()
-                graph.walk = []
-                self._check_liveness(limit, parallel=False)
-                self._is_simulated = graph.is_started and not self._checks.failures
-        finally:
+        with self._limited(limit + steps):
+            traversal.start_simulation(limit + 1)
+            for _ in traversal.simulate(simulation):
+                self._take_stock()
             graph.walk = []
+            self._check_liveness(limit, parallel=False)
+            self._is_simulated = graph.is_started and not self._checks.failures
 
     def labelled_graph(self) -> LabelledGraph:
         """The known states, and the steps between them.  Raises NotExplored."""
