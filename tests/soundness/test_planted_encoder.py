@@ -52,8 +52,8 @@ MISTAKES = {
     "CASE takes its first arm": Mistake("enc.ite(alone(i), ", "enc.ite(guards[i], "),
     "Tail of the empty sequence is a sequence": Mistake('"Tail", _tail, 1, _nonempty)', '"Tail", _tail, 1)'),
     "operands of arithmetic are integers": Mistake(
-        "            guard, ints = _integers(enc, args)\n            if condition",
-        "            guard, ints = TRUE, _integers(enc, args)[1]\n            if condition",
+        "guard, ints = _integers(enc, args)\n        if condition",
+        "guard, ints = TRUE, _integers(enc, args)[1]\n        if condition",
     ),
     "divisors are positive": Mistake("smt.div, _positive)", "smt.div)"),
     "EXCEPT extends the function": Mistake(
