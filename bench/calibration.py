@@ -44,7 +44,7 @@ FILES = {
     "models/modelcheck/": "states",
     "evaluate/evaluate.py": "states",
     "encodings/finite/": "gates",
-    "cti/sat.py": "SAT",
+    "solvers/sat.py": "SAT",
     "search/infer/": "learner",
     "search/properties/ranking/": "learner",
     "search/invariance/": "proof text",
