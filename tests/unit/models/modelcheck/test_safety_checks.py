@@ -6,6 +6,7 @@ from collections.abc import Callable
 
 import pytest
 
+from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.models.modelcheck.results import Status
 from tlaverify.report.answers.table import summary
 from tlaverify.search.answers.answer import CheckAnswer
@@ -31,6 +32,14 @@ def test_every_check_gets_its_own_shortest_trace(explore: Explore) -> None:
         "First": "initial states only: true in all 4 states; not proved",
         "no deadlock": "violated after 3 steps",
     }
+
+
+@pytest.mark.parametrize("name", ["Next", "Below"])
+def test_the_error_for_an_invariant_points_at_its_name(explore: Explore, name: str) -> None:
+    with pytest.raises(DiagnosticError) as error:
+        explore(UP + "Below(n) == x < n", f"SPECIFICATION Spec\nINVARIANT\n  {name}")
+    place = error.value.diagnostics[0].annotations[0].place
+    assert (place.line, place.column) == (3, 3)
 
 
 def test_the_bound_variables_of_a_violation(explore: Explore) -> None:

@@ -461,10 +461,11 @@ class TlcModel(Struct, frozen=True):
 
     def _formulas(self, section: str, highest: Level) -> Iterator[tuple[str, Term]]:
         for name in dict.fromkeys(self.configuration.named(section)):
-            formula = formula_named(self.module, name, self.place)
+            place = self.configuration.places.get(name, self.place)
+            formula = formula_named(self.module, name, place)
             if level_of(formula, self.module.definitions) > highest:
                 wanted = "a state predicate" if highest is Level.STATE else "a state predicate or an action"
-                raise error_at("configuration", f"{name} is not {wanted}", self.place)
+                raise error_at("configuration", f"{name} is not {wanted}", place)
             yield name, formula
 
 
