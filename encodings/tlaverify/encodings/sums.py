@@ -4,7 +4,7 @@ Before: ``Sum(f, S)``, ``Sum(f', S)`` and ``f' = [f EXCEPT ![x] = e]`` occur in 
 After:  ``Sum(f', S) + f[x] = Sum(f, S) + f'[x]`` is added, under the premise that f and f' agree elsewhere.
 
 Each law is an instance of a theorem of ImplicitSums.  Only closed terms get laws, so a sum under a quantifier
-needs an instance first.
+needs an instance first, or the same call in the other state.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ from tlaverify.kernel.instantiation import NotInstantiable
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.rewrite import canonical, children, replace_terms, subterms
 from tlaverify.kernel.rules import Fact
-from tlaverify.kernel.term import Bind, Binder, Kind, Num, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Num, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.obligations.recursion import Unfolding
 
 _MAX_SUMS: Final = 10
@@ -106,7 +106,21 @@ def _find_sums(definitions: Sequence[SumDefinition], statements: Sequence[Term],
             )
             primed = (part for part in subterms(term) if is_builtin(part, "'"))
             terms.append(replace_terms(term, {part: part.args[0] for part in primed}))
+            terms += _list_twin_calls(term, definition, definitions)
     return list(found.values())
+
+
+def _list_twin_calls(call: Term, own: SumDefinition, definitions: Sequence[SumDefinition]) -> Iterator[Term]:
+    r"""The same call in the other state.  An operator that reads a variable has a symbol for each state.
+
+    The sequent may have that call only under a quantifier, as in ``\A c \in C : Total(c) = N``.
+    """
+    arguments = tuple(children(call))
+    for other in definitions:
+        pattern = other.unfolding.axioms[0].pattern
+        is_twin = other is not own and other.unfolding.name == own.unfolding.name
+        if is_twin and isinstance(pattern, Apply) and len(pattern.args) == len(arguments):
+            yield Apply(pattern.op, arguments)
 
 
 def _list_parts(collection: Term) -> Sequence[Term]:
@@ -146,9 +160,11 @@ def _list_places(pair: Sequence[Sum], statements: Sequence[Term]) -> list[Term]:
     parts = builtin("<<>>", *(term for one in pair for term in (one.summand, one.indices)))
     read = {symbol for symbol in symbols_in(parts) if symbol.kind is not Kind.BUILTIN}
     places: list[Term] = []
-    for term in list_closed_calls(statements):
-        if not read.isdisjoint(symbols_in(term.args[0])):
-            places += term.args[1:2] if is_builtin(term, "EXCEPT") else _list_single_elements(term)
+    # Only the place must be closed: ``[r \in R |-> [held[r] EXCEPT ![t] = 0]]`` changes each row at t.
+    for term in (term for whole in statements for term in subterms(whole) if isinstance(term, Apply)):
+        changed = term.args[1:2] if is_builtin(term, "EXCEPT") else _list_single_elements(term)
+        if changed and not read.isdisjoint(symbols_in(term.args[0])):
+            places += (place for place in changed if not place.free)
     first, second = (_list_ends(one.indices) for one in pair)
     places += (end for end in (*first, *second) if (end in first) != (end in second))
     places = list(dict.fromkeys(places))[:_MAX_PLACES] or [Num(0)]

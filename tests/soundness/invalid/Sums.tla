@@ -101,4 +101,16 @@ Inverted(U) == IF \E y \in U : TRUE THEN 0 ELSE LET x == CHOOSE x \in U : TRUE I
 \* the test of emptiness has the wrong sign, so that each set with an element has the sum 0
 THEOREM SumsInverted == ASSUME f \in [S -> Nat], NEW U \in SUBSET S, NEW x \in S \ U, U # {}
                         PROVE Inverted(U \cup {x}) = Inverted(U) + f[x] BY Fin DEF Inverted
+RECURSIVE Column(_, _)
+Column(U, k) == IF U = {} THEN 0 ELSE LET x == CHOOSE x \in U : TRUE IN f[k][x] + Column(U \ {x}, k)
+\* if i = j, only the second update counts
+THEOREM SumsMoved == ASSUME NEW K, f \in [K -> [S -> Int]], \A k \in K : Column(S, k) = 5, NEW c \in K, NEW i \in S, NEW j \in S,
+                            f' = [f EXCEPT ![c][i] = f[c][i] - 1, ![c][j] = f[c][j] + 1]
+                     PROVE \A k \in K : Column(S, k)' = 5 BY Fin DEF Column
+\* the call in the next state is not that in the present one
+THEOREM SumsOtherState == ASSUME NEW K, f \in [K -> [S -> Int]], f' \in [K -> [S -> Int]], \A k \in K : Column(S, k) = 5
+                          PROVE \A k \in K : Column(S, k)' = 5 BY Fin DEF Column
+\* each row changes at a place of its own, too
+THEOREM SumsRows == ASSUME f \in [S -> [S -> Int]], NEW i \in S, f' = [k \in S |-> [f[k] EXCEPT ![i] = 0, ![k] = 0]], NEW c \in S
+                    PROVE Column(S, c)' = Column(S, c) - f[c][i] BY Fin DEF Column
 ====

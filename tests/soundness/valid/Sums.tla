@@ -71,4 +71,13 @@ Skip(q) == IF q = <<>> \/ Head(q) > 0 THEN q ELSE Skip(Tail(q))
 \* a recursion that is no sum leaves the laws of the others alone
 THEOREM SmsSkip == ASSUME NEW q \in Seq(Int), NEW x \in Int, NEW r, r = Skip(q)
                    PROVE Sliced(Append(q, x)) = Sliced(q) + x BY DEF Sliced, Skip
+RECURSIVE Column(_, _)
+Column(U, k) == IF U = {} THEN 0 ELSE LET x == CHOOSE x \in U : TRUE IN f[k][x] + Column(U \ {x}, k)
+\* the operator reads a variable, and only a quantifier has its call in the present state
+THEOREM SmsMoved == ASSUME NEW K, f \in [K -> [S -> Int]], \A k \in K : Column(S, k) = 5,
+                           NEW c \in K, NEW i \in S, NEW j \in S, i # j, f' = [f EXCEPT ![c][i] = @ - 1, ![c][j] = @ + 1]
+                    PROVE \A k \in K : Column(S, k)' = 5 BY Fin DEF Column
+\* each row changes at the same place
+THEOREM SmsRows == ASSUME NEW K, f \in [K -> [S -> Int]], NEW i \in S, f' = [k \in K |-> [f[k] EXCEPT ![i] = 0]], NEW c \in K
+                   PROVE Column(S, c)' = Column(S, c) - f[c][i] BY Fin DEF Column
 ====

@@ -72,7 +72,8 @@ class FoldCall(Struct, frozen=True):
     @property
     def summand(self) -> Term | None:
         """What each ELEMENT adds, if the fold is a sum."""
-        return find_summand(self.step) if self.base == Num(0) else None
+        only_adds = self.base == Num(0) or self.accumulator is not None
+        return find_summand(self.step) if only_adds else None
 
 
 def find_folds(texts: Iterable[Term], system: TransitionSystem) -> list[tuple[Site, FoldCall]]:

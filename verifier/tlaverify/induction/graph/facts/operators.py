@@ -53,8 +53,10 @@ def needs_theorems(site: Site, fold: FoldCall, system: TransitionSystem) -> bool
     """False if the encoder's laws of sums serve better.  It has them only for closed terms."""
     if fold.summand is None or (fold.call.op.scope, fold.call.op.name) == FOLD_LEFT:
         return True
+    if not variables_in(fold.step, system.definitions):
+        return bool(site.scope) or fold.accumulator is not None
     # A theorem about the elements of a set does not say what happens if their summands change.
-    return bool(site.scope) and (fold.over == "sequence" or not variables_in(fold.step, system.definitions))
+    return bool(site.scope) and fold.over == "sequence"
 
 
 def guess_facts(
