@@ -138,7 +138,7 @@ def _of_sequences(
 
 def _leaves(term: Term) -> Iterator[Term]:
     """The terms that the value can be, according to the cases of IF and CASE."""
-    if is_builtin_of(term, ("IF", "CASE")):
+    if is_builtin_of(term, ("IF", "CASE")):  # IF has the operands of a CASE with one arm and OTHER
         for value in (*term.args[1::2], *(term.args[-1:] if len(term.args) % 2 else ())):
             yield from _leaves(value)
     else:

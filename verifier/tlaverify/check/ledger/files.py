@@ -57,7 +57,7 @@ def _flat_name(path: str) -> str:
 
 
 def model_ledger_file(folder: Path, ledger: ModelLedger | InductiveLedger) -> Path:
-    """The file for a model's ledger: ``models/specs.Queue.cfg.json`` for ``../specs/Queue.cfg``."""
+    """The file for the ledger of a model or of inductive checks, such as ``models/specs.Queue.cfg.json``."""
     return folder / _SUBFOLDERS[type(ledger)] / _flat_name(ledger.path)
 
 

@@ -26,8 +26,8 @@ def open_selected(
 
     example  what can be selected, if an empty selection does not mean everything.
     with_cited  whether to add the theorems on which the selected ones depend, and the links to proofs.
-
     formats  the only ones that the settings may ask for; by default, any.
+
     Raises UsageProblem.
     """
     if example and not selectors and flags.keywords is None:

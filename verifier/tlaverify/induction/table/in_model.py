@@ -58,10 +58,8 @@ def check_in_model(
     from tlaverify.models.modelcheck.exploration import MAX_STATES, ExplorationListener
 
     checks = tuple(Check(CheckKind.INVARIANT, name, formula) for name, formula in dict.fromkeys(given))
-    subject, resources = (
-        context.subject,
-        resources_of(context.prover.options.jobs, context.prover.options.memory),
-    )
+    subject = context.subject
+    resources = resources_of(context.prover.options.jobs, context.prover.options.memory)
     opened = open_model(context, checks, ExplorationListener(status=context.status), resources)
     if (exploration := opened.exploration) is None:
         return ModelOutcome(warnings=opened.warnings)

@@ -28,7 +28,10 @@ def parse_keywords(text: str) -> Test:
 
 def _take(word: str, tokens: list[str]) -> bool:
     """Remove the first token if it is this word."""
-    return bool(tokens and tokens[0].lower() == word and tokens.pop(0))
+    if not tokens or tokens[0].lower() != word:
+        return False
+    del tokens[0]
+    return True
 
 
 def _either(tokens: list[str]) -> Test:
