@@ -10,10 +10,11 @@ from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.induction.graph.facts.laws import read_laws
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.kernel.binders import abstract_subterms
-from tlaverify.kernel.mentions import reached_subterms, symbols_in
+from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.operators import OPERATOR_LEVEL, is_formula
-from tlaverify.kernel.rewrite import beta, canonical, children
+from tlaverify.kernel.rewrite import beta, canonical, children, subterms
 from tlaverify.kernel.term import Apply, Kind, Lambda, Level, Symbol, Term, free_name, ref
+from tlaverify.kernel.work import OutOfWork
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.obligations.expand import Expander
 
@@ -81,13 +82,24 @@ def _state_theorems(
 
 def _find_selections(system: TransitionSystem, formulas: Iterable[Term]) -> Iterator[Lambda]:
     """Each call as an operator of its sequence, and of the values that its test uses."""
-    for call in reached_subterms(formulas, system.definitions):
-        if isinstance(call, Apply) and (call.op.scope, call.op.name) == SELECT_SEQ:
+    for whole in reached(formulas, system.definitions):
+        if not any(map(_is_selection, subterms(whole))):
+            continue
+        # The test may be an operator of a LET around the call.
+        try:
+            without_lets = Expander(system.definitions, frozenset()).expand(whole)
+        except OutOfWork:
+            without_lets = whole
+        for call in filter(_is_selection, subterms(without_lets)):
             own = frozenset(s for s in symbols_in(call, system.definitions) if s in system.own)
             expanded = Expander(system.definitions, own).expand(call)
             operator, _ = abstract_subterms(expanded, _is_value, shared=False)
             if not operator.free and all(_is_statable(s, system) for s in symbols_in(operator)):
                 yield operator
+
+
+def _is_selection(term: Term) -> bool:
+    return isinstance(term, Apply) and (term.op.scope, term.op.name) == SELECT_SEQ
 
 
 def _is_statable(symbol: Symbol, system: TransitionSystem) -> bool:
