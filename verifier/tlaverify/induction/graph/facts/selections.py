@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterable, Iterator
+from contextlib import suppress
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof
@@ -83,14 +84,7 @@ def _state_theorems(
 def _find_selections(system: TransitionSystem, formulas: Iterable[Term]) -> Iterator[Lambda]:
     """Each call as an operator of its sequence, and of the values that its test uses."""
     for whole in reached(formulas, system.definitions):
-        if not any(map(_is_selection, subterms(whole))):
-            continue
-        # The test may be an operator of a LET around the call.
-        try:
-            without_lets = Expander(system.definitions, frozenset()).expand(whole)
-        except OutOfWork:
-            without_lets = whole
-        for call in filter(_is_selection, subterms(without_lets)):
+        for call in _list_calls(whole, system):
             own = frozenset(s for s in symbols_in(call, system.definitions) if s in system.own)
             expanded = Expander(system.definitions, own).expand(call)
             operator, _ = abstract_subterms(expanded, _is_value, shared=False)
@@ -98,13 +92,24 @@ def _find_selections(system: TransitionSystem, formulas: Iterable[Term]) -> Iter
                 yield operator
 
 
-def _is_selection(term: Term) -> bool:
-    return isinstance(term, Apply) and (term.op.scope, term.op.name) == SELECT_SEQ
+def _list_calls(whole: Term, system: TransitionSystem) -> list[Term]:
+    """The calls with their tests, which a LET may define, or a helper may get as an argument."""
+    used = symbols_in(whole, system.definitions)
+    if not any(map(_is_selection, used)):
+        return []
+    helpers = (s for s in used if s in system.own and any(p.arity for p in system.own[s].params))
+    with suppress(OutOfWork):
+        whole = Expander(system.definitions, frozenset(helpers)).expand(whole)
+    return [term for term in subterms(whole) if isinstance(term, Apply) and _is_selection(term.op)]
+
+
+def _is_selection(symbol: Symbol) -> bool:
+    return (symbol.scope, symbol.name) == SELECT_SEQ
 
 
 def _is_statable(symbol: Symbol, system: TransitionSystem) -> bool:
     """Whether a theorem about constants can mention the symbol."""
-    named = (symbol.scope, symbol.name) == SELECT_SEQ or system.module.scope.lookup(symbol.name) is not None
+    named = _is_selection(symbol) or system.module.scope.lookup(symbol.name) is not None
     return (
         symbol.level is Level.CONSTANT
         and symbol.name not in OPERATOR_LEVEL
