@@ -90,7 +90,8 @@ def main() -> int:
         names = [n for n in invariants(folder / configuration) if not (without_types and "type" in n.lower())]
         command = [flags.verify, "infer", str(folder / module), "--config", str(folder / configuration)]
         command += ["--jobs", "1", "--no-cache"]
-        run = survey(command, names, flags.logs / f"{stem}.txt", flags.end or flags.cpu, not flags.end)
+        log = flags.logs / f"{folder.name}+{stem}.txt"  # many repositories have an MC.tla
+        run = survey(command, names, log, flags.end or flags.cpu, not flags.end)
         times = {name: seconds for name, seconds in run.settled.items() if seconds <= flags.cpu}
         totals.update(models=1, ended=int(not run.stopped), invariants=len(names), settled=len(times))
         count = f"{len(times)} of {len(names)} by {max(times.values(), default=0):3.0f} s"

@@ -80,4 +80,8 @@ THEOREM SmsMoved == ASSUME NEW K, f \in [K -> [S -> Int]], \A k \in K : Column(S
 \* each row changes at the same place
 THEOREM SmsRows == ASSUME NEW K, f \in [K -> [S -> Int]], NEW i \in S, f' = [k \in K |-> [f[k] EXCEPT ![i] = 0]], NEW c \in K
                    PROVE Column(S, c)' = Column(S, c) - f[c][i] BY Fin DEF Column
+\* elements under a binder do not hide the place of the update
+THEOREM SmsCrowded == ASSUME f \in [S -> Nat], NEW a, NEW b, NEW c, s' = [x \in S |-> {y \in S : f[y] > f[x]} \ {a, b, c}],
+                             NEW i \in S, f' = [f EXCEPT ![i] = @ + 1]
+                      PROVE Balance(S)' = Balance(S) + 1 BY Fin DEF Balance
 ====
