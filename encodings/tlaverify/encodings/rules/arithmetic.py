@@ -27,13 +27,13 @@ def _by_case(encode: Callable[[Encoder, tuple[Value, ...]], Value]) -> Rule:
 
 
 def _operator(name: str, operation: Operation, condition: Operation | None = None) -> Rule:
-    def encode(enc: Encoder, args: tuple[Value, ...]) -> Value:
+    def use(enc: Encoder, args: tuple[Value, ...]) -> Value:
         guard, ints = _integers(enc, args)
         if condition is not None:
             guard = smt.conj((guard, condition(*ints)))
         return enc.ite(guard, lambda: IntVal(operation(*ints)), lambda: unspecified(enc, name, args))
 
-    return _by_case(encode)
+    return _by_case(use)
 
 
 def _compare(name: str, operation: Operation, enc: Encoder, args: tuple[Value, ...]) -> Value:
