@@ -82,7 +82,7 @@ def main() -> int:
     flags = parser.parse_args()
     flags.logs.mkdir(parents=True, exist_ok=True)
     totals: Counter[str] = Counter()
-    for line in flags.list.read_text(encoding="utf-8").splitlines():
+    for row, line in enumerate(flags.list.read_text(encoding="utf-8").splitlines(), 1):
         repository, _, module, configuration, *without_types = line.split("\t")
         if not re.search(flags.only, module):
             continue
@@ -90,7 +90,7 @@ def main() -> int:
         names = [n for n in invariants(folder / configuration) if not (without_types and "type" in n.lower())]
         command = [flags.verify, "infer", str(folder / module), "--config", str(folder / configuration)]
         command += ["--jobs", "1", "--no-cache"]
-        log = flags.logs / f"{folder.name}+{stem}.txt"  # many repositories have an MC.tla
+        log = flags.logs / f"{flags.list.stem}-{row}-{stem}.txt"  # many modules are called MC
         run = survey(command, names, log, flags.end or flags.cpu, not flags.end)
         times = {name: seconds for name, seconds in run.settled.items() if seconds <= flags.cpu}
         totals.update(models=1, ended=int(not run.stopped), invariants=len(names), settled=len(times))

@@ -161,9 +161,9 @@ def _list_places(pair: Sequence[Sum], statements: Sequence[Term]) -> list[Term]:
     read = {symbol for symbol in symbols_in(parts) if symbol.kind is not Kind.BUILTIN}
     places: list[Term] = []
     # Only the place must be closed: ``[r \in R |-> [held[r] EXCEPT ![t] = 0]]`` changes each row at t.
-    # Such places come last, or they could take the room of the update that matters.
+    # Few places are kept, so updates come before the elements of sets, and closed terms first among each.
     calls = (term for whole in statements for term in subterms(whole) if isinstance(term, Apply))
-    for term in sorted(calls, key=lambda call: bool(call.free)):
+    for term in sorted(calls, key=lambda call: (not is_builtin(call, "EXCEPT"), bool(call.free))):
         changed = term.args[1:2] if is_builtin(term, "EXCEPT") else _list_single_elements(term)
         if changed and not read.isdisjoint(symbols_in(term.args[0])):
             places += (place for place in changed if not place.free)

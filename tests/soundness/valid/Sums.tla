@@ -84,4 +84,8 @@ THEOREM SmsRows == ASSUME NEW K, f \in [K -> [S -> Int]], NEW i \in S, f' = [k \
 THEOREM SmsCrowded == ASSUME f \in [S -> Nat], NEW a, NEW b, NEW c, s' = [x \in S |-> {y \in S : f[y] > f[x]} \ {a, b, c}],
                              NEW i \in S, f' = [f EXCEPT ![i] = @ + 1]
                       PROVE Balance(S)' = Balance(S) + 1 BY Fin DEF Balance
+\* nor do closed elements hide an update under a binder
+THEOREM SmsRowsCrowded == ASSUME NEW K, f \in [K -> [S -> Int]], NEW i \in S, f' = [k \in K |-> [f[k] EXCEPT ![i] = 0]], NEW c \in K,
+                                 NEW a, NEW b, NEW d, s' = S \ {a, b, d}
+                          PROVE Column(S, c)' = Column(S, c) - f[c][i] BY Fin DEF Column
 ====
