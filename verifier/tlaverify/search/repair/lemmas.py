@@ -8,7 +8,6 @@ from typing import Final, TypeAlias
 from msgspec import Struct
 
 from tlaverify.check.proofs.edit import Edit
-from tlaverify.check.session.outcome.results import covers
 from tlaverify.kernel.rewrite import conjuncts as conjuncts_of_term
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.language.semantics.scope import Defined
@@ -66,8 +65,7 @@ class _InvariantRepair(Struct, frozen=True):
         return list_inductions(version.editor.tree)[self.number]
 
     def _fails(self, version: Version, node: ast.Theorem | ast.Step) -> bool:
-        name = version.find_id(node)
-        return any(covers(name, o.step) for o in self.bench.list_failures(version))
+        return self.bench.has_failure(version, version.find_id(node))
 
     def run(self, version: Version) -> Version:
         induction = self._find_induction(version)
@@ -192,7 +190,7 @@ class _InvariantRepair(Struct, frozen=True):
         false = {i for i, finding in enumerate(findings) if finding.status is Status.VIOLATED}
         version = self._weaken(version, induction, false)
         for number in range(len(theorems)):
-            if not self.bench.list_failures(version):
+            if not self.bench.has_failure(version):
                 break
             induction = self._find_induction(version)
             text = self._find_proof(version, induction, list(self._list_theorems(version, induction))[number])

@@ -218,7 +218,7 @@ class _ModuleRepairer:
         return self._mended_texts[version.text]
 
     def _is_proved(self, version: Version | None) -> bool:
-        return version is not None and not self._bench.list_failures(version)
+        return version is not None and not self._bench.has_failure(version)
 
     def _is_ours(self, version: Version, error: Diagnostic) -> bool:
         """Whether the error is in this module, and is not one of syntax."""
@@ -275,7 +275,7 @@ class _ModuleRepairer:
         is_refuted = table is not None and any(table.select_cells(CellStatus.COUNTEREXAMPLE))
         if proved := table and take_proof(bench, self._original.text, baseline, protected, table):
             version = baseline = proved
-            if not bench.list_failures(version):
+            if not bench.has_failure(version):
                 return self._add_new_checks(version, protected)
         structural = (add_cases, expand_new_definitions)
         for repair in reversed(structural) if version.generated else structural:
@@ -289,11 +289,11 @@ class _ModuleRepairer:
                 # A theorem states these lemmas, so no edit of its steps can succeed.
                 self._notes.update(dict.fromkeys(false))
                 version = run_guarded(prove_anew)
-                if bench.list_failures(version):
+                if bench.has_failure(version):
                     self._note("correct the false lemmas, and give them to verify inductive --write")
                 return remove_unused(bench, version, assumptions)
         version = run_guarded(add_citations) if bench.list_suspects(version) and not is_refuted else version
-        if bench.list_failures(version):
+        if bench.has_failure(version):
             from tlaverify.search.repair.steps import prove_open_steps, remove_needless_steps
 
             failing = [o.step for o in bench.list_failures(version)]
@@ -303,13 +303,13 @@ class _ModuleRepairer:
             self._refute(version, self._options.max_states, failing)
             version = version if is_refuted else run_guarded(remove_needless_steps)
             weak = version
-            if bench.list_failures(version):
+            if bench.has_failure(version):
                 version = run_guarded(lambda b, v: repair_invariants(b, v, protected, self._search))
             # Without a new lemma, a cell with a counterexample has no proof.
             is_hopeless = is_refuted and version is weak
             for_steps = () if is_hopeless else (prove_open_steps, self._replace_false_steps)
             for search in (*for_steps, prove_anew):
-                version = run_guarded(search) if bench.list_failures(version) else version
+                version = run_guarded(search) if bench.has_failure(version) else version
         if version.generated:
             version = run_guarded(lambda _, v: self._add_new_checks(v, protected))
         return remove_unused(bench, version, assumptions)

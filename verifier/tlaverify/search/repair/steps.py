@@ -106,7 +106,7 @@ def _prove_anew(bench: Workbench, version: Version, name: str, change: str = "ne
             trial = bench.edit(
                 version, [version.editor.prove(version.nodes[name], found)], f"{name}: {change}"
             )
-            if trial.succeeds(version) and not any(covers(name, o.step) for o in bench.list_failures(trial)):
+            if trial.succeeds(version) and not bench.has_failure(trial, name):
                 return trial
     return None
 

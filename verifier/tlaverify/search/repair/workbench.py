@@ -165,6 +165,10 @@ class Workbench:
         """The obligations that the whole portfolio does not prove."""
         return [o for o in self.list_suspects(version) if not self.get_result(o).proved]
 
+    def has_failure(self, version: Version, step: str = "") -> bool:
+        """Whether ``list_failures`` has an obligation of the step.  Each that fails may cost seconds."""
+        return any(not self.get_result(o).proved for o in self.list_suspects(version, step))
+
     def prove_quickly(self, obligations: Sequence[Obligation]) -> list[bool]:
         """Whether each obligation is known to be proved, or is proved by the portfolio's first passes."""
         new = [o for o in obligations if self._checker.recall(o, self._quick) is None and not o.refused]

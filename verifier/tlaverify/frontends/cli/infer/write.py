@@ -184,7 +184,7 @@ def write_proofs(
     if any(piece.code.strip() and not piece.is_generated for piece in earlier.pieces):
         bench = Workbench(file, _list_roots(report, settings), Workspace(), prover, status=console.status)
         version = bench.read(text)
-        is_broken = not version.readable or version.errors or bench.list_failures(version)
+        is_broken = not version.readable or version.errors or bench.has_failure(version)
         console.status()
         if is_broken:
             console.text(
