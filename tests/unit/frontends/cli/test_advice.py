@@ -10,6 +10,9 @@ import pytest
 
 pytestmark = pytest.mark.mostly_slow(4)
 
+BRIEF = ("--budget", "0.2")
+"""Each failing step uses up its budget, and the search for a hint gets a fixed share of that."""
+
 FACTS = """\
 ---- MODULE Advice ----
 EXTENDS Integers, FiniteSetTheorems
@@ -111,7 +114,7 @@ def test_each_of_many_steps_gets_its_hint(loaded: str, tmp_path: Path) -> None:
     steps = "".join(f"D{n} == {n}\nTHEOREM T{n} == D{n} = {n} OBVIOUS\n" for n in range(4))
     (tmp_path / "Many.tla").write_text(f"---- MODULE Many ----\n{steps}====\n", encoding="utf-8")
     done = subprocess.run(
-        [loaded, "check", "Many.tla", "--no-cache", "--jobs", "1"],
+        [loaded, "check", "Many.tla", "--no-cache", "--jobs", "1", *BRIEF],
         cwd=tmp_path, capture_output=True, text=True, timeout=300, check=False,
     )  # fmt: skip
     assert done.returncode == 11
@@ -125,7 +128,7 @@ def test_a_lemma_is_suggested_although_many_steps_come_before(loaded: str, tmp_p
     text = f"B == 1\nA == B\nLEMMA One == A = 1 BY DEF A, B\nTHEOREM T == A = 1\n{steps}<1> QED OBVIOUS"
     (tmp_path / "Long.tla").write_text(f"---- MODULE Long ----\n{text}\n====\n", encoding="utf-8")
     done = subprocess.run(
-        [loaded, "check", "Long.tla", "--no-cache", "--jobs", "1"],
+        [loaded, "check", "Long.tla", "--no-cache", "--jobs", "1", *BRIEF],
         cwd=tmp_path, capture_output=True, text=True, timeout=300, check=False,
     )  # fmt: skip
     assert done.returncode == 11 and "is proved with this cited too, add: One" in done.stdout
@@ -162,13 +165,13 @@ def test_a_step_that_nothing_cites_is_tried_first(loaded: str, tmp_path: Path) -
 @pytest.mark.slow
 def test_a_definition_is_found_behind_a_folded_and_an_expanded_one(loaded: str, tmp_path: Path) -> None:
     text = "One == 1\nFolded == One\nOpen == One\nTHEOREM T == <<Folded, Open>> = <<Folded, 1>> BY DEF Open"
-    assert "cited too, add: DEF One\n" in check_text(loaded, tmp_path, text).stdout
+    assert "cited too, add: DEF One\n" in check_text(loaded, tmp_path, text, "M.tla", *BRIEF).stdout
 
 
 @pytest.mark.slow
 def test_expanding_enabled_is_suggested(loaded: str, tmp_path: Path) -> None:
     text = "VARIABLE x\nTHEOREM T == ENABLED (x' = x + 1) OBVIOUS"
-    assert "cited too, add: ExpandENABLED\n" in check_text(loaded, tmp_path, text).stdout
+    assert "cited too, add: ExpandENABLED\n" in check_text(loaded, tmp_path, text, "M.tla", *BRIEF).stdout
 
 
 @pytest.mark.slow
