@@ -21,7 +21,6 @@ from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.cti.oracle import CTI, Consecution, CtiOracle
-from tlaverify.search.infer.grammar.call_stacks import guess_call_stacks
 from tlaverify.search.infer.grammar.windows import guess_windows
 from tlaverify.search.infer.learn.generalise import widen_labels
 from tlaverify.search.infer.learn.learner import SynthesisState
@@ -93,7 +92,7 @@ class Synthesis:
         self.oracles = self._space.get_first_oracles(self.instances)
         grammar = self._space.get_grammar(self.instances, self.oracles, on_stage)
         samples = grammar.table.samples
-        conjectures = [*guess_call_stacks(problem, samples), *guess_windows(problem)]
+        conjectures = list(guess_windows(problem))
         written = list_written_lemmas(problem, grammar.table, samples, conjectures)
         held = [s for s in samples if all(o.sample is not s for o in self.oracles)]
         self.state = state = SynthesisState(
