@@ -206,12 +206,6 @@ class Pool:
         self._looked = 0.0
         self.restarts = 0
 
-    def __enter__(self) -> Pool:
-        return self
-
-    def __exit__(self, *_: object) -> None:
-        self.close()
-
     def close(self) -> None:
         """Kill all workers."""
         while self._workers:

@@ -9,9 +9,9 @@ from msgspec import Struct
 from tlaverify.induction.problem.type_structure import Template
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import mentions_next, variables_in
-from tlaverify.kernel.rewrite import replace_terms, substitute
+from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Bind, Bound, Symbol, Term, free_name, ref
+from tlaverify.kernel.term import Bind, Bound, Symbol, Term, ref
 
 
 class Atom(Struct, frozen=True, eq=False):
@@ -57,16 +57,9 @@ def read_off(
     if mentions_next(term, definitions):
         return
     bounds = []
-    names: dict[Term, Term] = {}
     for symbol in sorted(term.free, key=lambda s: s.name):
         sort = sorts.get(symbol)
         if sort is None or sort.free or variables_in(sort, definitions):
             return
-        bounds.append(Bound(symbol if symbol.is_fresh else placeholder(_choose_name(symbol, term)), sort))
-        names[ref(symbol)] = ref(bounds[-1].symbol)
-    yield Template(replace_terms(term, names), tuple(bounds))
-
-
-def _choose_name(variable: Symbol, term: Term) -> str:
-    """The variable's name, numbered if another free variable of ``term`` has it."""
-    return free_name(variable.name, {s.name for s in term.free if s != variable}.__contains__, "$")
+        bounds.append(Bound(symbol, sort))
+    yield Template(term, tuple(bounds))
