@@ -161,9 +161,11 @@ def _list_places(pair: Sequence[Sum], statements: Sequence[Term]) -> list[Term]:
     read = {symbol for symbol in symbols_in(parts) if symbol.kind is not Kind.BUILTIN}
     places: list[Term] = []
     # Only the place must be closed: ``[r \in R |-> [held[r] EXCEPT ![t] = 0]]`` changes each row at t.
-    # Few places are kept, so updates come before the elements of sets, and closed terms first among each.
     calls = (term for whole in statements for term in subterms(whole) if isinstance(term, Apply))
-    for term in sorted(calls, key=lambda call: (not is_builtin(call, "EXCEPT"), bool(call.free))):
+    # Few places are kept.  Sums with the same indices differ by updates, so these come first; for other sums,
+    # the elements of sets do.  Among each, closed terms come first.
+    updates_first = pair[0].indices == pair[1].indices
+    for term in sorted(calls, key=lambda t: (is_builtin(t, "EXCEPT") != updates_first, bool(t.free))):
         changed = term.args[1:2] if is_builtin(term, "EXCEPT") else _list_single_elements(term)
         if changed and not read.isdisjoint(symbols_in(term.args[0])):
             places += (place for place in changed if not place.free)

@@ -13,7 +13,7 @@ FairToChosen == \A p \in chosen : WF_at(Turn(p))
 Merged == IF x = 2 THEN 1 ELSE x
 AtFive == IF x = 5 THEN {2} ELSE {}
 Odd == INSTANCE Dial WITH Positions <- {1, 3}, at <- Merged, chosen <- AtFive
-Low == INSTANCE Dial WITH Positions <- {1, 2}, at <- Merged, chosen <- AtFive
+Two == INSTANCE Dial WITH Positions <- {2}, at <- Merged, chosen <- AtFive
 One == 1
 RECURSIVE Twice(_), Loop(_), Size(_), Stays(_)
 Twice(n) == 2 * n
@@ -23,10 +23,10 @@ Size(T) == IF T = {} THEN 0 ELSE LET e == CHOOSE e \in T : TRUE IN 1 + Size({d \
 Stays(T) == IF T = {} THEN 0 ELSE LET e == CHOOSE e \in T : TRUE IN 1 + Stays({d \in T : d = e})
 Positive == x > 0 => x >= 0
 
-\* Merged is never 2, so that part of the premise is true, but the instance's Turn(2) can stay enabled.
-THEOREM NotEach == (\A p \in {1, 2} : WF_Merged(Low!Turn(p))) => Low!Fair BY DEF Low!Fair
+\* Merged is never 2, so the premise is true, but the instance's Turn(2) can stay enabled.
+THEOREM NotEach == (\A p \in {2} : WF_Merged(Two!Turn(p))) => Two!Fair BY DEF Two!Fair
 \* The same. Turn(2) is disabled while 2 is chosen, but only the first state decides what is chosen.
-THEOREM ChosenAtFirst == (\A p \in AtFive : WF_Merged(Low!Turn(p))) => Low!FairToChosen BY DEF Low!FairToChosen
+THEOREM ChosenAtFirst == (\A p \in AtFive : WF_Merged(Two!Turn(p))) => Two!FairToChosen BY DEF Two!FairToChosen
 \* The value is 6.
 THEOREM OtherValue == Twice(3) = 3 BY DEF Twice
 \* The call inside the LAMBDA never ends, and its equation is contradictory.

@@ -13,7 +13,7 @@ FairToChosen == \A p \in chosen : WF_at(Turn(p))
 Merged == IF x = 2 THEN 1 ELSE x
 AtFive == IF x = 5 THEN {2} ELSE {}
 Odd == INSTANCE Dial WITH Positions <- {1, 3}, at <- Merged, chosen <- AtFive
-Low == INSTANCE Dial WITH Positions <- {1, 2}, at <- Merged, chosen <- AtFive
+Two == INSTANCE Dial WITH Positions <- {2}, at <- Merged, chosen <- AtFive
 One == 1
 RECURSIVE Twice(_), Loop(_), Size(_), Stays(_)
 Twice(n) == 2 * n

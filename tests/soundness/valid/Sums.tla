@@ -88,4 +88,10 @@ THEOREM SmsCrowded == ASSUME f \in [S -> Nat], NEW a, NEW b, NEW c, s' = [x \in 
 THEOREM SmsRowsCrowded == ASSUME NEW K, f \in [K -> [S -> Int]], NEW i \in S, f' = [k \in K |-> [f[k] EXCEPT ![i] = 0]], NEW c \in K,
                                  NEW a, NEW b, NEW d, s' = S \ {a, b, d}
                           PROVE Column(S, c)' = Column(S, c) - f[c][i] BY Fin DEF Column
+\* the fields of an update do not hide the element that joins the set
+RECURSIVE Load(_)
+Load(T) == IF T = {} THEN 0 ELSE LET x == CHOOSE x \in T : TRUE IN f[x].size + Load(T \ {x})
+THEOREM SmsJoined == ASSUME f \in [S -> [size : Int, state : Int, owner : Int]], s \subseteq S, NEW i \in S \ s, NEW j \in S,
+                            s' = s \cup {i}, f' = [f EXCEPT ![j].state = 0, ![j].owner = 1]
+                     PROVE Load(s)' = Load(s) + f[i].size BY Fin DEF Load
 ====
