@@ -113,4 +113,14 @@ THEOREM SumsOtherState == ASSUME NEW K, f \in [K -> [S -> Int]], f' \in [K -> [S
 \* each row changes at a place of its own, too
 THEOREM SumsRows == ASSUME f \in [S -> [S -> Int]], NEW i \in S, f' = [k \in S |-> [f[k] EXCEPT ![i] = 0, ![k] = 0]], NEW c \in S
                     PROVE Column(S, c)' = Column(S, c) - f[c][i] BY Fin DEF Column
+\* the entry that is set to 0 need not have been 0
+THEOREM SumsRowsCrowded == ASSUME NEW K, f \in [K -> [S -> Int]], NEW i \in S, f' = [k \in K |-> [f[k] EXCEPT ![i] = 0]], NEW c \in K,
+                                  NEW a, NEW b, NEW d, s' = S \ {a, b, d}
+                           PROVE Column(S, c)' = Column(S, c) BY Fin DEF Column
+RECURSIVE Load(_)
+Load(U) == IF U = {} THEN 0 ELSE LET x == CHOOSE x \in U : TRUE IN f[x].size + Load(U \ {x})
+\* the update also changes the field that is summed
+THEOREM SumsJoined == ASSUME f \in [S -> [size : Int, state : Int]], s \subseteq S, NEW i \in S \ s, NEW j \in S,
+                             s' = s \cup {i}, f' = [f EXCEPT ![j].state = 0, ![j].size = 1]
+                      PROVE Load(s)' = Load(s) + f[i].size BY Fin DEF Load
 ====
