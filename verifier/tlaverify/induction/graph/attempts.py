@@ -30,6 +30,7 @@ _ACTION_FACTOR: Final = 1.5
 LONGER: Final = Effort("first", 4.75, ("typed-def",))
 """Just below what the first pass has in the whole portfolio, so that ``verify check`` succeeds, too."""
 UNTYPED: Final = Effort("", 0.1, ("untyped",))
+BUILT: Final = Effort("", 0.3, ("typed-built",))
 FROM_MODELS: Final = Effort("", 0.3, (INSTANTIATED,))
 MOST_PASSES: Final = Effort("", 0.3)
 """A failure with this effort takes about one turn of a search."""
@@ -181,6 +182,8 @@ def _count_under_quantifiers(cell: OpenCell) -> Iterator[CellPlan]:
 def try_harder(cell: OpenCell) -> Iterator[CellPlan]:
     if cell.is_cut_short and not cell.plan.quorums:
         yield replace(cell.plan, effort=LONGER)
+    if not cell.is_cut_short:  # the solver may lack a set or a witness, or have to compare two functions
+        yield replace(cell.plan, effort=BUILT)
     if not cell.quorum_facts:  # premises that suffice in small instances may not suffice in all
         whole = replace(cell, plan=cell.with_all_premises())
         yield whole.plan

@@ -29,7 +29,7 @@ _COLUMN_TWINS: Final = replace(_TWINS, factor=0.95)
 _UNTYPED_MARKS: Final = Effort("", 0.6, ("untyped-marks",))
 _MARKS: Final = Effort("", 0.95, ("typed-marks",))
 _SORTED: Final = Effort("", 0.95, ("sorted",))
-_BUILT: Final = Effort("", 0.95, ("typed-built",))
+_BUILT: Final = replace(attempts.BUILT, factor=0.95)
 _LONG_SEARCH: Final = replace(FROM_MODELS, factor=0.95)
 """Each effort is below the budget of its pass, so that ``verify check`` succeeds, too."""
 
