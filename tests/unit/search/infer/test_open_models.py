@@ -306,3 +306,9 @@ Inv == isFirst => who \in Admin
 """
     Path("Login.tla").write_text(text, encoding="utf-8")
     assert run(["infer", "Login.tla", "--property", "Inv", "--jobs", "1"]) == 0
+
+
+def test_a_reason_names_the_same_action_as_the_table(capsys: Capture) -> None:
+    r"""Next has the form ``(A \/ B) /\ UNCHANGED v``."""
+    assert run(["infer", "Pager.tla", "-j", "1", "-p", "Fresh", "--budget", "0.001"]) == 11
+    assert "Validate" in capsys.readouterr().out

@@ -7,6 +7,7 @@
     conjectures  lemmas of a few common forms
     clauses      the search for a clause that is true in the walks and false in given states
     backwards    lemmas from the guards and the assignments of an action
+    loops        the actions that fill a function entry by entry
     oracles      counterexamples to induction, from a circuit or by splicing
     support      the one loop that chooses among all these candidates
 

@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cache
-from itertools import islice
+from itertools import islice, permutations
 from typing import Final, NamedTuple
 
 from tlaverify.kernel.binders import exists, forall, fresh, instantiate, open_bind
@@ -26,6 +26,7 @@ from tlaverify.kernel.term import (
     Bound,
     Kind,
     Num,
+    Str,
     Term,
     builtin,
     conjunction,
@@ -39,6 +40,7 @@ from tlaverify.models.evaluate.evaluate import Interpretation, evaluate
 from tlaverify.models.evaluate.values import Boolean
 from tlaverify.models.systems.system import Action, TransitionSystem
 from tlaverify.models.systems.unfold import components, unfold_head
+from tlaverify.search.infer.mining.loops import Loop, list_loops, list_updates
 from tlaverify.search.shortening.simplify import simplify_lemma
 
 _CHOICES: Final = ("IF", "CASE")
@@ -60,6 +62,15 @@ class Cube(NamedTuple):
     def conjoin(self, other: Cube) -> Cube:
         return Cube(self.bounds + other.bounds, tuple(dict.fromkeys(self.literals + other.literals)))
 
+    def drop(self, literal: Term) -> Cube:
+        return Cube(self.bounds, tuple(other for other in self.literals if other != literal))
+
+    def replace(self, values: Mapping[Term, Term]) -> Cube:
+        """Replace terms in the literals and in the domains."""
+        bounds = (Bound(b.symbol, b.domain and replace_terms(b.domain, values)) for b in self.bounds)
+        literals = dict.fromkeys(replace_terms(literal, values) for literal in self.literals)
+        return Cube(tuple(b for b in bounds if ref(b.symbol) not in values), tuple(literals))
+
     def eliminate_variables(self) -> Cube:
         """Replace each variable that equals another one of the same domain."""
         domains: dict[Term, Term | None] = {ref(bound.symbol): bound.domain for bound in self.bounds}
@@ -67,15 +78,25 @@ class Cube(NamedTuple):
             if is_builtin(literal, "=") and all(side in domains for side in literal.args):
                 kept, gone = sorted(literal.args, key=list(domains).index)
                 if domains[kept] == domains[gone] and kept != gone:
-                    same = {gone: kept}
-                    bounds = (
-                        Bound(bound.symbol, bound.domain and replace_terms(bound.domain, same))
-                        for bound in self.bounds
-                        if ref(bound.symbol) != gone
-                    )
-                    others = (replace_terms(other, same) for other in self.literals if other != literal)
-                    return Cube(tuple(bounds), tuple(dict.fromkeys(others))).eliminate_variables()
+                    return self.drop(literal).replace({gone: kept}).eliminate_variables()
         return self
+
+    def weaken_equations(self) -> Iterator[Cube]:
+        r"""Weaker cubes, each with one equation less.
+
+        seen = version /\ seen % 2 = 0   gives   version % 2 = 0
+        seen = version + 1               gives   seen <= version + 1, and version + 1 <= seen
+        """
+        for equation in (literal for literal in self.literals if is_builtin(literal, "=")):
+            others = self.drop(equation)
+            for side, other in permutations(equation.args):
+                is_value = not isinstance(side, Apply) or side.op.is_fresh
+                if not is_value and side in subterms(conjunction(others.literals)):
+                    # The domains stay, because ``other`` may mention their variables.
+                    yield Cube(self.bounds, others.replace({side: other}).literals)
+            if any(is_builtin_of(side, ("+", "-")) for side in equation.args):
+                for sides in permutations(equation.args):
+                    yield self.replace({equation: builtin("<=", *sides)})
 
     @property
     def is_narrow(self) -> bool:
@@ -95,15 +116,43 @@ class Cube(NamedTuple):
 
 def list_predecessors(formula: Term, action: Action, system: TransitionSystem) -> Iterator[Cube]:
     """Cubes for the states from which a step of the action falsifies the formula."""
-    for step in islice(_list_cubes(action.closed, system), _MAX_CUBES):
-        guard, values = _read_assignments(step, system)
-        if any(bound.domain and mentions_next(bound.domain, system.definitions) for bound in guard.bounds):
-            continue
-        violation = negation(_substitute(formula, values, system))
-        for cube in islice(_list_cubes(violation, system), _MAX_CUBES):
-            bounds, literals = guard.conjoin(cube).eliminate_variables()
-            if not any(negation(literal) in literals for literal in literals):
-                yield Cube(bounds, literals)
+    read = [*map(ref, variables_in(formula, system.definitions))]
+    for guard, values in _list_steps(action, system):
+        yield from _read_step(formula, guard, values, system)
+        # Those cubes take for granted that each EXCEPT writes inside the domain.
+        for place, _ in list_updates({variable: values[variable] for variable in read if variable in values}):
+            if is_builtin(place, "APPLY") and variables_in(key := place.args[1], system.definitions):
+                outside = negation(builtin("\\in", key, builtin("DOMAIN", place.args[0])))
+                yield guard.conjoin(Cube((), (outside,)))
+
+
+def list_loop_faults(formula: Term, action: Action, system: TransitionSystem) -> Iterator[Cube]:
+    """If the action is the body of a loop, cubes for the states in which the loop would falsify the formula.
+
+    Either a filled entry has a wrong value, or the formula is false of the right values.
+    """
+    for guard, values in _list_steps(action, system):
+        for loop in list_loops(values):
+            # A symbol for the filled function shows which literals are about it.
+            whole = ref(fresh("whole"))
+            hidden = {variable: replace_terms(new, {loop.result: whole}) for variable, new in values.items()}
+            for cube in _read_step(formula, guard, hidden, system):
+                steady = tuple(literal for literal in cube.literals if not loop.is_about_progress(literal))
+                if whole in subterms(conjunction(steady)):
+                    yield _find_wrong_entry(Cube(cube.bounds, steady), loop, whole)
+                    bounds, literals = Cube(cube.bounds, steady).replace({whole: loop.source})
+                    yield Cube(bounds, tuple(_read_parts(literal, system) for literal in literals))
+
+
+def _find_wrong_entry(violation: Cube, loop: Loop, whole: Term) -> Cube:
+    """Keep the circumstances of the violation, and replace what it says about the whole function."""
+    parts = set(subterms(conjunction(violation.literals)))
+    # If the formula reads only some entries, the loop may fill only these.
+    keys = (ref(bound.symbol) for bound in violation.bounds)
+    key = next((key for key in keys if builtin("APPLY", whole, key) in parts), ref(loop.variable.symbol))
+    circumstances = (literal for literal in violation.literals if whole not in subterms(literal))
+    wrong = Cube((*violation.bounds, loop.variable), (*circumstances, *loop.state_wrong_entry(key)))
+    return wrong.replace({whole: loop.function})
 
 
 def generalise(cube: Cube, is_true: Callable[[Term], bool]) -> Iterator[Term]:
@@ -111,12 +160,32 @@ def generalise(cube: Cube, is_true: Callable[[Term], bool]) -> Iterator[Term]:
     for order in (cube.literals, cube.literals[::-1]):
         kept = cube
         for literal in order:
-            fewer = kept._replace(literals=tuple(other for other in kept.literals if other != literal))
+            fewer = kept.drop(literal)
             if fewer.literals and is_true(fewer.negate()):
                 kept = fewer
+        while weaker := next((c for c in kept.weaken_equations() if is_true(c.negate())), None):
+            kept = weaker
         if kept.is_narrow:
             readable = simplify_lemma(kept.negate())
             yield readable if is_true(readable) else kept.negate()
+
+
+def _list_steps(action: Action, system: TransitionSystem) -> Iterator[tuple[Cube, dict[Term, Term]]]:
+    """The guard and the assignments of each case of the action."""
+    for step in islice(_list_cubes(action.closed, system), _MAX_CUBES):
+        guard, values = _read_assignments(step, system)
+        if not any(b.domain and mentions_next(b.domain, system.definitions) for b in guard.bounds):
+            yield guard, values
+
+
+def _read_step(
+    formula: Term, guard: Cube, values: Mapping[Term, Term], system: TransitionSystem
+) -> Iterator[Cube]:
+    violation = negation(_substitute(formula, values, system))
+    for cube in islice(_list_cubes(violation, system), _MAX_CUBES):
+        bounds, literals = guard.conjoin(cube).eliminate_variables()
+        if not any(negation(literal) in literals for literal in literals):
+            yield Cube(bounds, literals)
 
 
 def _list_cubes(formula: Term, system: TransitionSystem) -> Iterator[Cube]:
@@ -130,6 +199,8 @@ def _list_cubes(formula: Term, system: TransitionSystem) -> Iterator[Cube]:
 
     if is_builtin(head, "=>"):
         head = builtin("\\/", negation(head.args[0]), head.args[1])
+    elif is_builtin(head, "=") and is_builtin(head.args[0], "'"):
+        head = builtin("=", head.args[0], _unfold_value(head.args[1], system))
     if is_builtin(head, "~"):
         yield from _list_cubes(sign(head), system)
     elif is_builtin(head, "\\/" if is_negated else "/\\"):
@@ -147,6 +218,15 @@ def _list_cubes(formula: Term, system: TransitionSystem) -> Iterator[Cube]:
         yield Cube((), (sign(head),))
     elif truth != is_negated:
         yield Cube()
+
+
+def _unfold_value(value: Term, system: TransitionSystem) -> Term:
+    """Show the cases and the updates that a helper hides, as in ``[task EXCEPT ![t] = Step(t)]``."""
+    head = unfold_head(value, system.own)
+    if is_builtin(head, "EXCEPT"):
+        old, key, new = head.args
+        return builtin("EXCEPT", _unfold_value(old, system), key, _unfold_value(new, system))
+    return head if is_builtin_of(head, _CHOICES) else value
 
 
 def _list_witnesses(bound: Bound, body: Term, system: TransitionSystem) -> Iterator[Cube]:
@@ -249,7 +329,11 @@ def _read_over_write(term: Term, system: TransitionSystem) -> Term:
         if is_builtin(function, "EXCEPT"):
             old, changed, value = function.args
             other = _read_over_write(builtin("APPLY", old, key), system)
+            if isinstance(key, Str) and isinstance(changed, Str) and key != changed:
+                return other
             return value if key == changed else builtin("IF", builtin("=", key, changed), value, other)
+        if isinstance(function, Bind) and function.binder is Binder.FUNCTION and len(function.bounds) == 1:
+            return instantiate(function, [key])
         if is_builtin(function, "<<>>") and isinstance(key, Num) and 0 < key.value <= len(function.args):
             return function.args[key.value - 1]
         if is_builtin(function, "REC") and key in function.args[::2]:

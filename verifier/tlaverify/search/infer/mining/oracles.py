@@ -56,6 +56,9 @@ class RowOracle(Protocol):
     def confirm(self, premises: Sequence[Term], target: Term) -> bool:
         """Whether a row that seems to hold also survives a search for further counterexamples."""
 
+    def implies(self, premises: Sequence[Term], target: Term) -> bool:
+        """Whether the target seems to hold in each state of the premises."""
+
 
 class _Circuit(NamedTuple):
     """The steps from any typed state, for the constants of the walks.  ``is_step``: one may be taken."""

@@ -22,12 +22,14 @@ from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Term
-from tlaverify.search.infer.mining.backwards import generalise, list_predecessors
+from tlaverify.search.infer.mining.backwards import Cube, generalise, list_loop_faults, list_predecessors
 from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.oracles import RowOracle
 
 _NEW_PREMISES: Final = 12
 """So many of the candidates that exclude a counterexample become premises."""
+_MAX_TESTED: Final = 40
+"""So many conjectures are tested against a predecessor.  Each takes a query."""
 _MAX_FAILURES: Final = 8
 """There are always further candidates, but those after so many hopeless ones only list special cases."""
 _NUMERIC: Final = ("<", "<=", "+", "Cardinality", "Len")
@@ -112,7 +114,7 @@ class SupportSearch(Generic[Oracle]):
         """The ``known`` formulas cost nothing, so they are preferred."""
         if self._holds(known, target):
             return self._minimise(known, target)
-        may_improve = True
+        may_improve = self._supply is not Supply.PREDECESSORS  # each of those is the reason for its action
         while self._collect_premises(target, known):
             states, satisfying = self._counterexamples.get(target, []), self.mine.splicer.select_satisfying
             new = [p for p in self.premises if self.is_allowed(p) and p not in known]
@@ -154,7 +156,7 @@ class SupportSearch(Generic[Oracle]):
         """
         found: list[Term] = []
         for group in self._list_candidates(states, target):
-            found += self._select_false([c for c in group if c not in found], states)
+            found += self._select_false([c for c in group if c not in found], states, _NEW_PREMISES)
             found.sort(key=lambda c: len(self.mine.splicer.select_satisfying([c], states)))
             if found and not self.mine.splicer.select_satisfying(found[:1], states):
                 break
@@ -174,41 +176,63 @@ class SupportSearch(Generic[Oracle]):
         causes = mine.splicer.find_causes(target, breaking[:1] or actions)
         conjectures = sorted(read, key=lambda formula: len(read[formula] - own))
         near = [formula for formula in conjectures if read[formula] <= causes]
-        yield [formula for formula in near if not _counts(formula)]
+        plain = [formula for formula in near if not _counts(formula)]
+        if self._supply is Supply.PREDECESSORS:
+            cubes = self._read_backwards(state, target, breaking[:1] or actions)
+            yield [lemma for cube in cubes for lemma in self._exclude_cube(cube, state, target, plain)]
+        yield plain
         if self._is_about_numbers:
             yield near
             yield conjectures
         else:  # a count then seldom is the reason, so it waits until the supply has nothing either
             yield [formula for formula in conjectures if not _counts(formula)]
-        if self._supply is Supply.PREDECESSORS:
-            yield self._read_backwards(state, target, breaking[:1] or actions)
-        elif self._supply is Supply.CLAUSES:
+        if self._supply is Supply.CLAUSES:
             useless = self.banned | self._hopeless[self._supply]
             yield mine.clauses.find_excluding(states, causes, useless, self.oracle.is_exact)
         if self._supply is not Supply.NOTHING and not self._is_about_numbers:
             yield conjectures
 
-    def _read_backwards(self, state: Spliced, target: Term, actions: Sequence[int]) -> list[Term]:
-        """Clauses from the guards and the assignments of these actions."""
-        system, found = self.mine.system, list[Term]()
+    def _read_backwards(self, state: Spliced, target: Term, actions: Sequence[int]) -> Iterator[Cube]:
+        """Unreachable cubes that contain the state, from the guards and the assignments of these actions."""
+        system = self.mine.system
 
-        def is_true_in_time(clause: Term) -> bool:
-            self._check_deadline()  # with quorums in its guards, one clause may take a second
-            return self._is_true(clause)
+        def contains_state(cube: Cube) -> bool:
+            self._check_deadline()
+            return not state.walks.test(cube.negate())(state.state)
 
-        for action in actions:
-            for cube in list_predecessors(target, system.actions[action], system):
-                self._check_deadline()
-                clause = cube.negate()
-                if state.walks.test(clause)(state.state):
-                    continue
-                if (reachable := self._find_refuting(clause)) is None:
-                    shorter = [*filter(self.is_allowed, generalise(cube, is_true_in_time))]
-                    found += [clause] if cube.is_narrow and not shorter else shorter
+        for number in actions:
+            faults = filter(contains_state, list_loop_faults(target, system.actions[number], system))
+            if usable := [f for f in faults if self.is_allowed(f.negate()) and self._is_true(f.negate())]:
+                yield from usable
+                continue
+            for cube in filter(contains_state, list_predecessors(target, system.actions[number], system)):
+                if (reachable := self._find_refuting(cube.negate())) is None:
+                    yield cube
                 else:  # the target is false after the next step, and so are many guesses like it
-                    successors = reachable.walks.list_successors(reachable.state, action) or ()
+                    successors = reachable.walks.list_successors(reachable.state, number) or ()
                     self._reached += (Spliced(reachable.walks, successor) for successor in successors)
-        return found
+
+    def _exclude_cube(
+        self, cube: Cube, state: Spliced, target: Term, conjectures: Sequence[Term]
+    ) -> list[Term]:
+        """The conjectures that exclude the whole cube, or else its generalisations.
+
+        Several conjectures that each exclude a part of it mostly suffice only for a few small numbers.
+        """
+        clause, given = cube.negate(), [*filter(self.is_allowed, self.premises), target]
+
+        def is_true_in_time(formula: Term) -> bool:
+            self._check_deadline()  # with quorums in its guards, one clause may take a second
+            return self._is_true(formula)
+
+        if self.oracle.is_exact and self.admit(clause):
+            false = self._select_false(conjectures, [state], _MAX_TESTED)
+            if enough := [
+                f for f in false if self.oracle.implies([*given, f], clause) and is_true_in_time(f)
+            ]:
+                return enough
+        shorter = [*filter(self.is_allowed, generalise(cube, is_true_in_time))]
+        return [clause] if cube.is_narrow and not shorter else shorter
 
     def _find_refuting(self, formula: Term) -> Spliced | None:
         """A reachable state in which the formula is not true."""
@@ -218,7 +242,7 @@ class SupportSearch(Generic[Oracle]):
     def _is_true(self, formula: Term) -> bool:
         return self._find_refuting(formula) is None
 
-    def _select_false(self, candidates: Sequence[Term], states: Sequence[Spliced]) -> list[Term]:
+    def _select_false(self, candidates: Sequence[Term], states: Sequence[Spliced], count: int) -> list[Term]:
         """Each instance compiles a formula anew, so the first state sifts the many candidates."""
         charge(Operation.EVALUATION, len(candidates))
         first, satisfying = states[0], self.mine.splicer.select_satisfying
@@ -226,7 +250,7 @@ class SupportSearch(Generic[Oracle]):
         false: Iterable[Term] = (c for c in new if not first.walks.test(c)(first.state))
         if len(states) > 1:
             false = filter(self._is_true, sorted(false, key=lambda c: len(satisfying([c], states))))
-        return list(islice(filter(self.admit, false), _NEW_PREMISES))
+        return list(islice(filter(self.admit, false), count))
 
     def _check_deadline(self) -> None:
         if get_seconds_spent() - self.preparation > self.deadline or is_overdue():

@@ -85,7 +85,7 @@ def _take_turn(run: InferenceRun, search: CircuitSupport, supplies: Sequence[Sup
         with suppress(OutOfTime):
             if not _has_hard_types(run, search):
                 yield from _revise_until_proved(run, search, supply)
-            if supply is not Supply.PREDECESSORS and _has_hard_types(run, search):
+            if _has_hard_types(run, search):
                 yield from _propose_without_hard_types(run, search, supply)
             limits[supply] = 0
         seconds = get_seconds_spent() - search.preparation - began

@@ -38,7 +38,7 @@ def propose_own_types(run: InferenceRun, lemmas: Sequence[Term] = ()) -> Proposa
     with suspend_checkpoints():  # or another goal would begin its long attempts halfway
         if not lemmas:
             yield Proposal(replace(problem, typing=problem.typing.restrict(())), depth=Depth.GLANCE)
-        reads_all = FEW_VARIABLES < len(own) == len(system.variables)
+        reads_all = not lemmas and FEW_VARIABLES < len(own) == len(system.variables)
         if run.has_costly_goal or reads_all or (mine := run.find_mine()) is None:
             return
         roots, unproved = [mine.paths.roots[variable] for variable in own], run.shared.unproved
