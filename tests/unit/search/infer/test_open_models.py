@@ -32,6 +32,17 @@ Small == x < 50
 Parity == x % 2
 ====
 """
+ARMS = r"""---- MODULE Arms ----
+CONSTANT Proc
+VARIABLE owner
+Enter(p) == owner' = owner \cup {p}
+Leave(p) == owner' = owner \ {p}
+Wait(p) == UNCHANGED owner
+Next == \E p \in Proc : CASE p \in owner -> Leave(p) [] owner # {} -> Wait(p) [] TRUE -> Enter(p)
+Spec == owner = {} /\ [][Next]_owner
+Mutex == \A p, q \in owner : p = q
+====
+"""
 
 
 @pytest.fixture(autouse=True)
@@ -310,5 +321,12 @@ Inv == isFirst => who \in Admin
 
 def test_a_reason_names_the_same_action_as_the_table(capsys: Capture) -> None:
     r"""Next has the form ``(A \/ B) /\ UNCHANGED v``."""
-    assert run(["infer", "Pager.tla", "-j", "1", "-p", "Fresh", "--budget", "0.001"]) == 11
-    assert "Validate" in capsys.readouterr().out
+    assert run(["infer", "Pager.tla", "-j", "1", "-p", "Uniform", "--budget", "0.001"]) == 11
+    assert "Validate is not known to preserve it" in capsys.readouterr().out
+
+
+def test_no_violation_takes_a_later_arm_of_a_case(capsys: Capture) -> None:
+    """The table has a column for each arm, but TLC takes only the first one that applies."""
+    Path("Arms.tla").write_text(ARMS, encoding="utf-8")
+    Path("Arms.cfg").write_text("SPECIFICATION Spec INVARIANT Mutex CONSTANT Proc = {a, b}", encoding="utf-8")
+    assert infer(capsys, "Arms", "--budget", "0.01")[0] == 11

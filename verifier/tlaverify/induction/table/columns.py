@@ -59,7 +59,10 @@ def _show_call(action: Action) -> str:
 def with_finer_actions(
     system: TransitionSystem, definitions: Mapping[Symbol, Definition]
 ) -> TransitionSystem:
-    """Also split through conjunctions, IF and CASE.  Only these definitions are expanded."""
+    """Also split through conjunctions, IF and CASE.  Only these definitions are expanded.
+
+    If the guards of a CASE overlap, the parts allow more steps than Next, so nobody may explore them.
+    """
     actions = system.actions
     used = symbols_in(system.next, system.definitions)
     if any(symbol in system.definitions and symbol not in definitions for symbol in used):

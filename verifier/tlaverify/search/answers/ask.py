@@ -16,7 +16,6 @@ from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.problem.problem import ModelStates, NotSearched, Problem
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.goals import SafetyGoal, make_goal
-from tlaverify.induction.table.columns import with_finer_actions
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, builtin
@@ -64,7 +63,6 @@ class InvariantSearch(Struct, dict=True):
     quick: bool = False
     small_graphs: dict[TransitionSystem, list[StateGraph]] = field(default_factory=dict)
     _shared: dict[TransitionSystem, SharedState] = field(default_factory=dict)
-    _split: dict[TransitionSystem, TransitionSystem] = field(default_factory=dict)
 
     def attempt(
         self,
@@ -173,18 +171,11 @@ class InvariantSearch(Struct, dict=True):
     @cached_property
     def _graph(self) -> ModelGraph:
         system, additions = self.context.open_system(self.context.assumptions)
-        return ModelGraph(self._split_actions(system), (*system.assumed, *additions.extends))
+        return ModelGraph(system, (*system.assumed, *additions.extends))
 
     def make_problem(self, goal: SafetyGoal, from_model: tuple[Term, ...]) -> Problem:
         """The problem for a goal, with these assumptions and the explored states of the TLC model."""
-        problem = self.context.make_problem(goal, from_model)
-        return replace(problem, system=self._split_actions(problem.system), model=self._model_states)
-
-    def _split_actions(self, system: TransitionSystem) -> TransitionSystem:
-        """The same actions as in ``verify inductive``, so that a reason names the column that fails there."""
-        if system not in self._split:  # the searches recognise a system by its identity
-            self._split[system] = with_finer_actions(system, system.definitions)
-        return self._split[system]
+        return replace(self.context.make_problem(goal, from_model), model=self._model_states)
 
     @cached_property
     def _model_states(self) -> ModelStates | None:

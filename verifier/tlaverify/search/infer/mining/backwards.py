@@ -65,8 +65,8 @@ class Cube(NamedTuple):
     def drop(self, literal: Term) -> Cube:
         return Cube(self.bounds, tuple(other for other in self.literals if other != literal))
 
-    def replace(self, values: Mapping[Term, Term]) -> Cube:
-        """Replace terms in the literals and in the domains."""
+    def replace_terms(self, values: Mapping[Term, Term]) -> Cube:
+        """Replace terms in the literals and in the domains.  A replaced variable loses its bound."""
         bounds = (Bound(b.symbol, b.domain and replace_terms(b.domain, values)) for b in self.bounds)
         literals = dict.fromkeys(replace_terms(literal, values) for literal in self.literals)
         return Cube(tuple(b for b in bounds if ref(b.symbol) not in values), tuple(literals))
@@ -78,11 +78,11 @@ class Cube(NamedTuple):
             if is_builtin(literal, "=") and all(side in domains for side in literal.args):
                 kept, gone = sorted(literal.args, key=list(domains).index)
                 if domains[kept] == domains[gone] and kept != gone:
-                    return self.drop(literal).replace({gone: kept}).eliminate_variables()
+                    return self.drop(literal).replace_terms({gone: kept}).eliminate_variables()
         return self
 
     def weaken_equations(self) -> Iterator[Cube]:
-        r"""Weaker cubes, each with one equation less.
+        r"""Larger cubes, which give stronger clauses.  Each has one equation less, so a series of them ends.
 
         seen = version /\ seen % 2 = 0   gives   version % 2 = 0
         seen = version + 1               gives   seen <= version + 1, and version + 1 <= seen
@@ -93,10 +93,10 @@ class Cube(NamedTuple):
                 is_value = not isinstance(side, Apply) or side.op.is_fresh
                 if not is_value and side in subterms(conjunction(others.literals)):
                     # The domains stay, because ``other`` may mention their variables.
-                    yield Cube(self.bounds, others.replace({side: other}).literals)
+                    yield Cube(self.bounds, others.replace_terms({side: other}).literals)
             if any(is_builtin_of(side, ("+", "-")) for side in equation.args):
                 for sides in permutations(equation.args):
-                    yield self.replace({equation: builtin("<=", *sides)})
+                    yield self.replace_terms({equation: builtin("<=", *sides)})
 
     @property
     def is_narrow(self) -> bool:
@@ -138,9 +138,13 @@ def list_loop_faults(formula: Term, action: Action, system: TransitionSystem) ->
             hidden = {variable: replace_terms(new, {loop.result: whole}) for variable, new in values.items()}
             for cube in _read_step(formula, guard, hidden, system):
                 steady = tuple(literal for literal in cube.literals if not loop.is_about_progress(literal))
-                if whole in subterms(conjunction(steady)):
+                # If two parameters of the action have become one, the loop has a free variable.
+                if (
+                    whole in subterms(conjunction(steady))
+                    and cube.bounds[: len(guard.bounds)] == guard.bounds
+                ):
                     yield _find_wrong_entry(Cube(cube.bounds, steady), loop, whole)
-                    bounds, literals = Cube(cube.bounds, steady).replace({whole: loop.source})
+                    bounds, literals = Cube(cube.bounds, steady).replace_terms({whole: loop.source})
                     yield Cube(bounds, tuple(_read_parts(literal, system) for literal in literals))
 
 
@@ -152,7 +156,7 @@ def _find_wrong_entry(violation: Cube, loop: Loop, whole: Term) -> Cube:
     key = next((key for key in keys if builtin("APPLY", whole, key) in parts), ref(loop.variable.symbol))
     circumstances = (literal for literal in violation.literals if whole not in subterms(literal))
     wrong = Cube((*violation.bounds, loop.variable), (*circumstances, *loop.state_wrong_entry(key)))
-    return wrong.replace({whole: loop.function})
+    return wrong.replace_terms({whole: loop.function})
 
 
 def generalise(cube: Cube, is_true: Callable[[Term], bool]) -> Iterator[Term]:
@@ -173,7 +177,7 @@ def generalise(cube: Cube, is_true: Callable[[Term], bool]) -> Iterator[Term]:
 def _list_steps(action: Action, system: TransitionSystem) -> Iterator[tuple[Cube, dict[Term, Term]]]:
     """The guard and the assignments of each case of the action."""
     for step in islice(_list_cubes(action.closed, system), _MAX_CUBES):
-        guard, values = _read_assignments(step, system)
+        guard, values = _read_assignments(step.eliminate_variables(), system)
         if not any(b.domain and mentions_next(b.domain, system.definitions) for b in guard.bounds):
             yield guard, values
 

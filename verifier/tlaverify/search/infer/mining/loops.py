@@ -12,19 +12,20 @@ Source: Furia and Meyer, "Inferring loop invariants using postconditions" (2010)
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from tlaverify.kernel.binders import bind, fresh
-from tlaverify.kernel.rewrite import replace_terms, subterms
+from tlaverify.kernel.rewrite import replace_terms, substitute, subterms
 from tlaverify.kernel.term import Binder, Bound, Term, builtin, is_builtin, is_builtin_of, negation, ref
+
+_ANY_KEY: Final = fresh("k")
 
 
 class Loop(NamedTuple):
     """An action sets the entry ``key`` of ``function`` to ``value``, which gives the function ``result``.
 
     position   the term that tells how far the loop has come.
-    is_filled  the formula which says that an earlier step has filled the entry ``key``, with ``variable`` in
-               place of the key.
+    is_filled  says that an earlier step has filled the entry ``variable``.
     """
 
     function: Term
@@ -32,48 +33,43 @@ class Loop(NamedTuple):
     value: Term
     result: Term
     position: Term
-    variable: Bound
     is_filled: Term
+
+    @property
+    def variable(self) -> Bound:
+        """Ranges over the keys of the function."""
+        return Bound(_ANY_KEY, builtin("DOMAIN", self.function))
 
     @property
     def source(self) -> Term:
         """The function after the last step."""
         if is_builtin(self.value, "APPLY") and self.value.args[1] == self.key:
             return self.value.args[0]
-        return bind(Binder.FUNCTION, [self.variable], self._find_value(ref(self.variable.symbol)))
+        return bind(Binder.FUNCTION, [self.variable], replace_terms(self.value, {self.key: ref(_ANY_KEY)}))
 
     def state_wrong_entry(self, key: Term) -> tuple[Term, Term]:
         """The literals which say that this entry is filled, but with another value."""
-        entry = builtin("APPLY", self.function, key)
-        is_filled = replace_terms(self.is_filled, {ref(self.variable.symbol): key})
-        return is_filled, negation(builtin("=", entry, self._find_value(key)))
+        entry, value = builtin("APPLY", self.function, key), replace_terms(self.value, {self.key: key})
+        return substitute(self.is_filled, {_ANY_KEY: key}), negation(builtin("=", entry, value))
 
     def is_about_progress(self, formula: Term) -> bool:
         """Whether the formula mentions what changes from one step of the loop to the next."""
         return not {self.function, self.key, self.position}.isdisjoint(subterms(formula))
 
-    def _find_value(self, key: Term) -> Term:
-        return replace_terms(self.value, {self.key: key})
-
 
 def list_loops(values: Mapping[Term, Term]) -> Iterator[Loop]:
     """``values`` has the next value of each variable that the action changes."""
     updates = list(list_updates(values))
-    for place, value in updates:
-        if is_builtin(value, "Append") and value.args[0] == place and is_builtin(value.args[1], "APPLY"):
-            entry, index = value.args[1], Bound(fresh("k"), builtin("DOMAIN", place))
-            yield Loop(place, entry.args[1], entry, value, entry.args[1], index, builtin("TRUE"))
-        elif is_builtin(place, "APPLY") and place not in subterms(value):
+    for place, new in updates:
+        if is_builtin(new, "Append") and new.args[0] == place and is_builtin(value := new.args[1], "APPLY"):
+            key = value.args[1]
+            yield Loop(place, key, value, result=new, position=key, is_filled=builtin("TRUE"))
+        elif is_builtin(place, "APPLY") and place not in subterms(new):
             function, key = place.args
-            result, index = (
-                builtin("EXCEPT", function, key, value),
-                Bound(fresh("k"), builtin("DOMAIN", function)),
-            )
+            result = builtin("EXCEPT", function, key, new)
             for position, moved in updates:
-                if position != place and (
-                    is_filled := _state_filled(position, moved, key, ref(index.symbol))
-                ):
-                    yield Loop(function, key, value, result, position, index, is_filled)
+                if position != place and (is_filled := _state_filled(position, moved, key)):
+                    yield Loop(function, key, new, result=result, position=position, is_filled=is_filled)
 
 
 def list_updates(values: Mapping[Term, Term]) -> Iterator[tuple[Term, Term]]:
@@ -86,8 +82,9 @@ def list_updates(values: Mapping[Term, Term]) -> Iterator[tuple[Term, Term]]:
             yield place, value
 
 
-def _state_filled(position: Term, moved: Term, key: Term, index: Term) -> Term | None:
+def _state_filled(position: Term, moved: Term, key: Term) -> Term | None:
     """None unless the update of ``position`` to ``moved`` records that the entry ``key`` is filled."""
+    index = ref(_ANY_KEY)
     if is_builtin_of(moved, ("+", "-")) and moved.args[0] == position and position in subterms(key):
         return builtin("<", index, key) if is_builtin(moved, "+") else builtin("<", key, index)
     if is_builtin_of(moved, ("\\cup", "\\")) and moved.args == (position, builtin("{}", key)):

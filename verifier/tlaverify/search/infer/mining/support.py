@@ -114,7 +114,8 @@ class SupportSearch(Generic[Oracle]):
         """The ``known`` formulas cost nothing, so they are preferred."""
         if self._holds(known, target):
             return self._minimise(known, target)
-        may_improve = self._supply is not Supply.PREDECESSORS  # each of those is the reason for its action
+        # A candidate that excludes a whole predecessor does not fit by chance.
+        may_improve = self._supply is not Supply.PREDECESSORS
         while self._collect_premises(target, known):
             states, satisfying = self._counterexamples.get(target, []), self.mine.splicer.select_satisfying
             new = [p for p in self.premises if self.is_allowed(p) and p not in known]
@@ -203,7 +204,7 @@ class SupportSearch(Generic[Oracle]):
         for number in actions:
             faults = filter(contains_state, list_loop_faults(target, system.actions[number], system))
             if usable := [f for f in faults if self.is_allowed(f.negate()) and self._is_true(f.negate())]:
-                yield from usable
+                yield from usable  # the plain predecessors would unroll the loop
                 continue
             for cube in filter(contains_state, list_predecessors(target, system.actions[number], system)):
                 if (reachable := self._find_refuting(cube.negate())) is None:

@@ -15,9 +15,11 @@ from tlaverify.induction.finite.decider import CellDecider, CellDecision
 from tlaverify.induction.graph.cells import INIT, NEXT, CellKey
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.problem import Problem
+from tlaverify.induction.table.columns import with_finer_actions
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
+from tlaverify.models.evaluate.action_taken import ActionTaken
 from tlaverify.models.traces.trace import breaking_step
 from tlaverify.models.traces.walks import FAILURES, Walks
 from tlaverify.search.infer.mining.mine import Mine
@@ -45,11 +47,24 @@ def explain_open_goal(run: InferenceRun, found: Inconclusive) -> Inconclusive:
             known = _select_excluding(mine, problem, known)
         return replace(
             found,
-            open=step,
+            open=step and _name_column(step),
             proved=tuple(filter(None, map(model.find, known))),
             obstacle="" if step else describe_obstacle(run) + _judge_failed_cell(run, lemmas),
             proof=found.proof or model.propose_predicates(problem, [*known, *problem.additions.hints]),
         )
+
+
+def _name_column(step: OpenStep) -> OpenStep:
+    r"""Name the step as the table does, which also splits a disjunct such as ``(A \/ B) /\ UNCHANGED v``."""
+    instance, system = step.way.instance, step.way.instance.system
+    states = [tuple(state[variable] for variable in system.variables) for state in step.way.states]
+    parts = [a for a in with_finer_actions(system, system.definitions).actions if a not in system.actions]
+    for part in parts if step.way.actions else ():
+        with suppress(*FAILURES):
+            if instance.arguments(part, *states) is not None:
+                way = replace(step.way, actions=(ActionTaken(part.name, ()),))
+                return replace(step, way=way, action=part.name)
+    return step
 
 
 def _choose_open_step(
@@ -137,17 +152,18 @@ def _judge_failed_cell(run: InferenceRun, lemmas: list[Term]) -> str:
 def describe_obstacle(run: InferenceRun) -> str:
     """Name the action at which the prover has failed, or else those that change the goal."""
     model, problem = run.shared.proved, run.problem
+    system = with_finer_actions(problem.system, problem.system.definitions)
     if (cell := _find_failed_cell(run)) is not None:
         subject = "it" if cell[0] == problem.searched else "a premise about steps"
-        action = "the initial states" if cell[1] == INIT else problem.system.actions[cell[1] - 1].name
-        return f"{subject} is unproved for {action}"
+        if cell[1] == INIT:
+            return f"{subject} is unproved for the initial states"
+        if (action := problem.system.actions[cell[1] - 1]) in system.actions:  # or the table has its parts
+            return f"{subject} is unproved for {action.name}"
     if run.shared.open_types and not model.rows:
         return "its types are not known to be inductive"
-    own = set(variables_in(problem.stated, problem.system.definitions))
-    assigned = get_dependencies(problem.system).assigned
-    names = list(
-        dict.fromkeys(action.name for action in problem.system.actions if own & assigned[action.closed])
-    )
+    own = set(variables_in(problem.stated, system.definitions))
+    assigned = get_dependencies(system).assigned
+    names = list(dict.fromkeys(action.name for action in system.actions if own & assigned[action.closed]))
     if not names:
         return "it is not known to hold in the initial states"
     more = " and others" if len(names) > _MAX_SUSPECTS else ""
