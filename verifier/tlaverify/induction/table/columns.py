@@ -71,6 +71,11 @@ def with_finer_actions(
     return system if finer == system.actions else replace(system, actions=finer)
 
 
+def list_parts(action: Action, system: TransitionSystem) -> list[Action]:
+    """The columns for one of the system's actions."""
+    return _split(action, system.definitions, len(system.actions) == 1)
+
+
 def _split(action: Action, definitions: Mapping[Symbol, Definition], is_only: bool) -> list[Action]:
     """An action with a name stays whole, unless it is the only one.  Any other is split into named parts."""
     if not is_only and _show_call(action):

@@ -16,7 +16,18 @@ from typing import Final, NamedTuple
 
 from tlaverify.kernel.binders import bind, fresh
 from tlaverify.kernel.rewrite import replace_terms, substitute, subterms
-from tlaverify.kernel.term import Binder, Bound, Term, builtin, is_builtin, is_builtin_of, negation, ref
+from tlaverify.kernel.term import (
+    Binder,
+    Bound,
+    Num,
+    Str,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+    negation,
+    ref,
+)
 
 _ANY_KEY: Final = fresh("k")
 
@@ -59,6 +70,11 @@ class Loop(NamedTuple):
 
 def list_loops(values: Mapping[Term, Term]) -> Iterator[Loop]:
     """``values`` has the next value of each variable that the action changes."""
+    # A literal is the same key in each step, and a string may also be the name of a field.
+    return (loop for loop in _list_fillings(values) if not isinstance(loop.key, Num | Str))
+
+
+def _list_fillings(values: Mapping[Term, Term]) -> Iterator[Loop]:
     updates = list(list_updates(values))
     for place, new in updates:
         if is_builtin(new, "Append") and new.args[0] == place and is_builtin(value := new.args[1], "APPLY"):

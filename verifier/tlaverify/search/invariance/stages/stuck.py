@@ -15,11 +15,12 @@ from tlaverify.induction.finite.decider import CellDecider, CellDecision
 from tlaverify.induction.graph.cells import INIT, NEXT, CellKey
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.problem import Problem
-from tlaverify.induction.table.columns import with_finer_actions
+from tlaverify.induction.table.columns import list_parts, with_finer_actions
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.models.evaluate.action_taken import ActionTaken
+from tlaverify.models.systems.system import Action
 from tlaverify.models.traces.trace import breaking_step
 from tlaverify.models.traces.walks import FAILURES, Walks
 from tlaverify.search.infer.mining.mine import Mine
@@ -29,6 +30,8 @@ from tlaverify.search.invariance.stages.state import InferenceRun
 
 _MAX_SUSPECTS: Final = 4
 """More names would not fit on the line of an open check."""
+_ITERATIONS: Final = 20_000
+"""For naming a step.  In an unreachable state, a quantifier may have a huge domain."""
 _JUDGEMENTS: Final = {
     FiniteResult.HOLDS: ": the solvers fail, although this step holds for fixed constants",
     FiniteResult.COUNTEREXAMPLE: ": this step has a counterexample, so a proof needs another lemma",
@@ -58,11 +61,12 @@ def _name_column(step: OpenStep) -> OpenStep:
     r"""Name the step as the table does, which also splits a disjunct such as ``(A \/ B) /\ UNCHANGED v``."""
     instance, system = step.way.instance, step.way.instance.system
     states = [tuple(state[variable] for variable in system.variables) for state in step.way.states]
-    parts = [a for a in with_finer_actions(system, system.definitions).actions if a not in system.actions]
-    for part in parts if step.way.actions else ():
-        with suppress(*FAILURES):
-            if instance.arguments(part, *states) is not None:
-                way = replace(step.way, actions=(ActionTaken(part.name, ()),))
+    named = (a for a in system.actions if step.way.actions and a.name == step.action)
+    with suppress(*FAILURES), instance.allowing(_ITERATIONS):
+        action = next((a for a in named if instance.arguments(a, *states) is not None), None)
+        for part in list_parts(action, system) if action else ():
+            if part != action and instance.arguments(part, *states) is not None:
+                way = replace(step.way, actions=(ActionTaken(part.name),))
                 return replace(step, way=way, action=part.name)
     return step
 
@@ -152,20 +156,22 @@ def _judge_failed_cell(run: InferenceRun, lemmas: list[Term]) -> str:
 def describe_obstacle(run: InferenceRun) -> str:
     """Name the action at which the prover has failed, or else those that change the goal."""
     model, problem = run.shared.proved, run.problem
-    system = with_finer_actions(problem.system, problem.system.definitions)
+    system = problem.system
     if (cell := _find_failed_cell(run)) is not None:
         subject = "it" if cell[0] == problem.searched else "a premise about steps"
         if cell[1] == INIT:
             return f"{subject} is unproved for the initial states"
-        if (action := problem.system.actions[cell[1] - 1]) in system.actions:  # or the table has its parts
-            return f"{subject} is unproved for {action.name}"
+        return f"{subject} is unproved for {_join_names(list_parts(system.actions[cell[1] - 1], system))}"
     if run.shared.open_types and not model.rows:
         return "its types are not known to be inductive"
     own = set(variables_in(problem.stated, system.definitions))
+    system = with_finer_actions(system, system.definitions)
     assigned = get_dependencies(system).assigned
-    names = list(dict.fromkeys(action.name for action in system.actions if own & assigned[action.closed]))
-    if not names:
+    if not (changing := [action for action in system.actions if own & assigned[action.closed]]):
         return "it is not known to hold in the initial states"
-    more = " and others" if len(names) > _MAX_SUSPECTS else ""
-    suspects = ", ".join(names[:_MAX_SUSPECTS]) + more
-    return f"it is unproved for the actions that change it: {suspects}"
+    return f"it is unproved for the actions that change it: {_join_names(changing)}"
+
+
+def _join_names(actions: Sequence[Action]) -> str:
+    names = list(dict.fromkeys(action.name for action in actions))
+    return ", ".join(names[:_MAX_SUSPECTS]) + (" and others" if len(names) > _MAX_SUSPECTS else "")
