@@ -40,7 +40,7 @@ from tlaverify.models.evaluate.evaluate import Interpretation, evaluate
 from tlaverify.models.evaluate.values import Boolean
 from tlaverify.models.systems.system import Action, TransitionSystem
 from tlaverify.models.systems.unfold import components, unfold_head
-from tlaverify.search.infer.mining.loops import Loop, list_loops, list_updates
+from tlaverify.search.infer.mining.loops import FillingLoop, list_loops, list_updates
 from tlaverify.search.shortening.simplify import simplify_lemma
 
 _CHOICES: Final = ("IF", "CASE")
@@ -148,7 +148,7 @@ def list_loop_faults(formula: Term, action: Action, system: TransitionSystem) ->
                     yield Cube(bounds, tuple(_read_parts(literal, system) for literal in literals))
 
 
-def _find_wrong_entry(violation: Cube, loop: Loop, whole: Term) -> Cube:
+def _find_wrong_entry(violation: Cube, loop: FillingLoop, whole: Term) -> Cube:
     """Keep the circumstances of the violation, and replace what it says about the whole function."""
     parts = set(subterms(conjunction(violation.literals)))
     # If the formula reads only some entries, the loop may fill only these.

@@ -32,7 +32,7 @@ from tlaverify.kernel.term import (
 _ANY_KEY: Final = fresh("k")
 
 
-class Loop(NamedTuple):
+class FillingLoop(NamedTuple):
     """An action sets the entry ``key`` of ``function`` to ``value``, which gives the function ``result``.
 
     position   the term that tells how far the loop has come.
@@ -68,24 +68,26 @@ class Loop(NamedTuple):
         return not {self.function, self.key, self.position}.isdisjoint(subterms(formula))
 
 
-def list_loops(values: Mapping[Term, Term]) -> Iterator[Loop]:
+def list_loops(values: Mapping[Term, Term]) -> Iterator[FillingLoop]:
     """``values`` has the next value of each variable that the action changes."""
     # A literal is the same key in each step, and a string may also be the name of a field.
     return (loop for loop in _list_fillings(values) if not isinstance(loop.key, Num | Str))
 
 
-def _list_fillings(values: Mapping[Term, Term]) -> Iterator[Loop]:
+def _list_fillings(values: Mapping[Term, Term]) -> Iterator[FillingLoop]:
     updates = list(list_updates(values))
     for place, new in updates:
         if is_builtin(new, "Append") and new.args[0] == place and is_builtin(value := new.args[1], "APPLY"):
             key = value.args[1]
-            yield Loop(place, key, value, result=new, position=key, is_filled=builtin("TRUE"))
+            yield FillingLoop(place, key, value, result=new, position=key, is_filled=builtin("TRUE"))
         elif is_builtin(place, "APPLY") and place not in subterms(new):
             function, key = place.args
             result = builtin("EXCEPT", function, key, new)
             for position, moved in updates:
                 if position != place and (is_filled := _state_filled(position, moved, key)):
-                    yield Loop(function, key, new, result=result, position=position, is_filled=is_filled)
+                    yield FillingLoop(
+                        function, key, new, result=result, position=position, is_filled=is_filled
+                    )
 
 
 def list_updates(values: Mapping[Term, Term]) -> Iterator[tuple[Term, Term]]:
