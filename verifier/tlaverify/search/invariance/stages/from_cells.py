@@ -109,7 +109,7 @@ def _propose_without_hard_types(run: InferenceRun, search: CircuitSupport, suppl
                 continue
         except TOO_LARGE:  # the test is optional, and the other goals still need the first circuits
             del search.oracle.circuits[usable:]
-        yield from propose_own_types(run, lemmas)
+        yield from propose_own_types(run, lemmas, may_read_all=supply is not Supply.NOTHING)
         return
 
 

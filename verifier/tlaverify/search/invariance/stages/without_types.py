@@ -29,8 +29,13 @@ FEW_VARIABLES: Final = 3
 """A goal about more variables is mostly a type invariant, which their domains cannot prove."""
 
 
-def propose_own_types(run: InferenceRun, lemmas: Sequence[Term] = ()) -> Proposals[None]:
-    """The goal without types, and then with the lemmas and the types of the variables in both."""
+def propose_own_types(
+    run: InferenceRun, lemmas: Sequence[Term] = (), may_read_all: bool = False
+) -> Proposals[None]:
+    """The goal without types, and then with the lemmas and the types of the variables in both.
+
+    may_read_all  whether to go on if these are all variables.  Their widest types may still be provable.
+    """
     problem, system = run.problem, run.problem.system
     if run.shared.typing or problem.searched == problem.typing.formula:
         return
@@ -38,7 +43,7 @@ def propose_own_types(run: InferenceRun, lemmas: Sequence[Term] = ()) -> Proposa
     with suspend_checkpoints():  # or another goal would begin its long attempts halfway
         if not lemmas:
             yield Proposal(replace(problem, typing=problem.typing.restrict(())), depth=Depth.GLANCE)
-        reads_all = not lemmas and FEW_VARIABLES < len(own) == len(system.variables)
+        reads_all = not may_read_all and FEW_VARIABLES < len(own) == len(system.variables)
         if run.has_costly_goal or reads_all or (mine := run.find_mine()) is None:
             return
         roots, unproved = [mine.paths.roots[variable] for variable in own], run.shared.unproved
