@@ -61,11 +61,16 @@ def _name_column(step: OpenStep) -> OpenStep:
     r"""Name the step as the table does, which also splits a disjunct such as ``(A \/ B) /\ UNCHANGED v``."""
     instance, system = step.way.instance, step.way.instance.system
     states = [tuple(state[variable] for variable in system.variables) for state in step.way.states]
+
+    def takes_step(action: Action) -> bool:
+        count = 2 if instance.reads(action.closed).after else 1
+        return bool(instance.call(instance.predicate(action.closed), *states[:count]))
+
     named = (a for a in system.actions if step.way.actions and a.name == step.action)
     with suppress(*FAILURES), instance.allowing(_ITERATIONS):
-        action = next((a for a in named if instance.arguments(a, *states) is not None), None)
+        action = next(filter(takes_step, named), None)
         for part in list_parts(action, system) if action else ():
-            if part != action and instance.arguments(part, *states) is not None:
+            if part != action and takes_step(part):
                 way = replace(step.way, actions=(ActionTaken(part.name),))
                 return replace(step, way=way, action=part.name)
     return step
