@@ -20,6 +20,7 @@ from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.models.evaluate.action_taken import ActionTaken
+from tlaverify.models.evaluate.values import Boolean
 from tlaverify.models.systems.system import Action
 from tlaverify.models.traces.trace import breaking_step
 from tlaverify.models.traces.walks import FAILURES, Walks
@@ -30,8 +31,6 @@ from tlaverify.search.invariance.stages.state import InferenceRun
 
 _MAX_SUSPECTS: Final = 4
 """More names would not fit on the line of an open check."""
-_ITERATIONS: Final = 20_000
-"""For naming a step.  In an unreachable state, a quantifier may have a huge domain."""
 _JUDGEMENTS: Final = {
     FiniteResult.HOLDS: ": the solvers fail, although this step holds for fixed constants",
     FiniteResult.COUNTEREXAMPLE: ": this step has a counterexample, so a proof needs another lemma",
@@ -63,11 +62,13 @@ def _name_column(step: OpenStep) -> OpenStep:
     states = [tuple(state[variable] for variable in system.variables) for state in step.way.states]
 
     def takes_step(action: Action) -> bool:
+        # Walks limit the work: in an unreachable state, a quantifier may have a huge domain.
         count = 2 if instance.reads(action.closed).after else 1
-        return bool(instance.call(instance.predicate(action.closed), *states[:count]))
+        value = Walks(instance).compile_term(action.closed, ())(*states[:count])
+        return isinstance(value, Boolean) and value.value
 
     named = (a for a in system.actions if step.way.actions and a.name == step.action)
-    with suppress(*FAILURES), instance.allowing(_ITERATIONS):
+    with suppress(*FAILURES):
         action = next(filter(takes_step, named), None)
         for part in list_parts(action, system) if action else ():
             if part != action and takes_step(part):
