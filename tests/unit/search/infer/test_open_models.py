@@ -330,3 +330,40 @@ def test_no_violation_takes_a_later_arm_of_a_case(capsys: Capture) -> None:
     Path("Arms.tla").write_text(ARMS, encoding="utf-8")
     Path("Arms.cfg").write_text("SPECIFICATION Spec INVARIANT Mutex CONSTANT Proc = {a, b}", encoding="utf-8")
     assert infer(capsys, "Arms", "--budget", "0.01")[0] == 11
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("start", "step", "end"),
+    [
+        ("1", r"at <= N /\ Fill(at) /\ at' = at + 1", "at > N"),
+        ("N", r"at > 0 /\ Fill(at) /\ at' = at - 1", "at = 0"),
+        (
+            r"[k \in 1..N |-> FALSE]",
+            r"\E k \in 1..N : Fill(k) /\ at' = [at EXCEPT ![k] = TRUE]",
+            r"\A k \in 1..N : at[k]",
+        ),
+    ],
+)
+def test_a_loop_may_count_up_or_down_or_set_flags(capsys: Capture, start: str, step: str, end: str) -> None:
+    text = rf"""---- MODULE Copy ----
+EXTENDS Naturals
+CONSTANTS N, Value
+ASSUME N \in Nat
+VARIABLES version, data, seen, copy, at, ok
+Init == version = 0 /\ data \in [1..N -> Value] /\ seen = 0 /\ copy = data /\ at = {start} /\ ok = FALSE
+Bump == version < 4 /\ version' = version + 1 /\ UNCHANGED <<data, seen, copy, at, ok>>
+Write == version % 2 = 1 /\ data' \in [1..N -> Value] /\ UNCHANGED <<version, seen, copy, at, ok>>
+Begin == seen' = version /\ at' = {start} /\ ok' = FALSE /\ UNCHANGED <<version, data, copy>>
+Fill(k) == copy' = [copy EXCEPT ![k] = data[k]]
+Read == ~ok /\ ({step}) /\ UNCHANGED <<version, data, seen, ok>>
+Valid == seen = version /\ seen % 2 = 0
+Check == ({end}) /\ Valid /\ ok' = TRUE /\ UNCHANGED <<version, data, seen, copy, at>>
+Next == Bump \/ Write \/ Begin \/ Read \/ Check
+Inv == ok /\ seen = version => \A k \in 1..N : copy[k] = data[k]
+====
+"""
+    Path("Copy.tla").write_text(text, encoding="utf-8")
+    model = "INIT Init NEXT Next INVARIANT Inv CONSTANTS N = 2 Value = {a, b}"
+    Path("Copy.cfg").write_text(model, encoding="utf-8")
+    assert infer(capsys, "Copy")[0] == 0
