@@ -12,7 +12,7 @@ from pygments.lexer import RegexLexer, words
 from pygments.token import Comment, Keyword, Name, Number, Operator, String, Text
 
 from tlaverify import api
-from tlaverify.frontends.cli.main import app as verify_app
+from tlaverify.frontends.cli.main import build_app
 from tlaverify.frontends.cli.modes import current_spelling
 
 COMMANDS_PLACEHOLDER = "<!-- make docs inserts the commands here -->"
@@ -76,7 +76,7 @@ def api_sections() -> Iterator[str]:
 def insert_reference(app: Any, page: str, source: list[str]) -> None:
     """Replace the placeholders in a page with the generated reference."""
     if COMMANDS_PLACEHOLDER in source[0]:
-        sections = command_sections(typer.main.get_command(verify_app), "verify")
+        sections = command_sections(typer.main.get_command(build_app()), "verify")
         source[0] = source[0].replace(COMMANDS_PLACEHOLDER, "\n".join(sections))
     if API_PLACEHOLDER in source[0]:
         source[0] = source[0].replace(API_PLACEHOLDER, "\n".join(api_sections()))

@@ -148,7 +148,6 @@ def _load() -> None:
             name = ".".join(("tlaverify", *file.relative_to(place).with_suffix("").parts))
             if not name.endswith(("__init__", "__main__")) and "cluster" not in name:
                 importlib.import_module(name)
-    importlib.import_module("tlaverify.frontends.cli.main")._build_parser()
     # The program's files do not change during a run of the suite, so their digests are computed once.
     identity: Any = importlib.import_module("tlaverify.solvers.schedule.identity")
     identity._content = functools.cache(identity._content)

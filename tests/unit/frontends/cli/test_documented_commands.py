@@ -7,7 +7,7 @@ from pathlib import Path
 
 import typer
 
-from tlaverify.frontends.cli.main import app
+from tlaverify.frontends.cli.main import build_app
 from tlaverify.frontends.cli.modes import resolve_mode
 
 ROOT = Path(__file__).parents[4]
@@ -16,7 +16,7 @@ FLAG = re.compile(r"(?<=\s)--?[a-z][a-z0-9-]*")
 
 
 def test_what_the_pages_tell_to_type_exists() -> None:
-    commands = typer.main.get_command(app).commands  # type: ignore[attr-defined]
+    commands = typer.main.get_command(build_app()).commands  # type: ignore[attr-defined]
     unknown, seen = [], 0
     for page in [ROOT / "README.md", *sorted((ROOT / "docs").glob("*.md"))]:
         for name, rest in COMMAND.findall(page.read_text(encoding="utf-8")):

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 from tlaverify.api.settings import Settings
-from tlaverify.frontends.cli.check.run import run_checks
+from tlaverify.frontends.cli.check.command import run_checks
 from tlaverify.frontends.cli.flags import Flags
 from tlaverify.solvers.pool import WorkerJob
 from tlaverify.solvers.schedule.worker_pool import WorkerPool

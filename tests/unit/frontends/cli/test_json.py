@@ -17,7 +17,7 @@ import jsonschema
 import pytest
 import typer
 
-from tlaverify.frontends.cli.main import app
+from tlaverify.frontends.cli.main import build_app
 from tlaverify.frontends.cli.start import run
 from tlaverify.report.schemas import FOLDER, read_schema, schema_name, schema_names
 
@@ -55,7 +55,7 @@ PROVING = [
 
 
 def commands() -> list[str]:
-    top = typer.main.get_command(app).commands  # type: ignore[attr-defined]
+    top = typer.main.get_command(build_app()).commands  # type: ignore[attr-defined]
     return [f"{name} {sub}".strip() for name, one in top.items() for sub in getattr(one, "commands", [""])]
 
 

@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.flags import RunFlags
-from tlaverify.frontends.cli.main import app
+from tlaverify.frontends.cli.main import build_app
 from tlaverify.frontends.cli.quick import read_flags
 
 pytestmark = pytest.mark.mostly_slow(6)
@@ -46,7 +46,7 @@ def meaning(parsed: tuple[tuple[str, ...], RunFlags] | None) -> Any:
 
 def by_typer(words: list[str]) -> tuple[tuple[str, ...], RunFlags] | None:
     """What typer makes of them; None for an error."""
-    command: Any = typer.main.get_command(app)
+    command: Any = typer.main.get_command(build_app("all"))
     usage_error: Any = typer.BadParameter.__bases__[0]
     try:
         parsed = command.commands["all"].make_context("all", list(words)).params

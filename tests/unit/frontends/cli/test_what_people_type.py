@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 import typer
 
-from tlaverify.frontends.cli.help import COMMANDS
-from tlaverify.frontends.cli.main import app
+from tlaverify.frontends.cli.help import GROUPS
+from tlaverify.frontends.cli.main import build_app
 from tlaverify.frontends.cli.modes import MODES
 from tlaverify.frontends.cli.start import run
 
@@ -68,9 +68,9 @@ def test_short_help_everywhere(capsys: pytest.CaptureFixture[str]) -> None:
 
 
 def test_the_help_lists_every_command_once_and_in_full(capsys: pytest.CaptureFixture[str]) -> None:
-    commands = typer.main.get_command(app).commands  # type: ignore[attr-defined]
-    assert sorted([*(name for group in COMMANDS.values() for name in group), *MODES]) == sorted(commands)
-    assert len(COMMANDS["Everyday commands"]) <= 8
+    commands = typer.main.get_command(build_app()).commands  # type: ignore[attr-defined]
+    assert sorted([*(name for group in GROUPS.values() for name in group), *MODES]) == sorted(commands)
+    assert len(GROUPS["Everyday commands"]) <= 8
     assert run(["--help"]) == 0
     assert "..." not in capsys.readouterr().out.partition("\n")[2]
 

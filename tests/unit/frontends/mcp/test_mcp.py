@@ -231,7 +231,7 @@ def test_without_the_extra_there_is_a_hint(monkeypatch, capsys) -> None:
 
 
 def test_other_commands_do_not_load_the_sdk() -> None:
-    program = "import sys, tlaverify.frontends.cli.main, tlaverify.frontends.mcp.calls; "
+    program = "import sys, tlaverify.frontends.cli.mcp, tlaverify.frontends.mcp.calls; "
     program += "sys.exit('mcp' in sys.modules)"
     assert subprocess.run([sys.executable, "-c", program], check=False).returncode == 0
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Iterator, Sequence
 from typing import Final
 
@@ -13,6 +12,7 @@ from tlaverify.api.inferring import InferResult
 from tlaverify.check.session.exits import Exit, first_of, refusal_exit
 from tlaverify.induction.question.subject import Question
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.structs import replace
 from tlaverify.models.modelcheck.results import ASSERTIONS, CheckKind, Status
 from tlaverify.report.answers.table import summary
 from tlaverify.report.document import INTERRUPTED, Document, Suggestion, unanswered_document
@@ -96,17 +96,9 @@ def models_document(models: Sequence[Document]) -> Document:
 
 def infer_command(question: Question, name: str = "") -> str:
     """The command line that repeats the question, for the property ``name`` if it was one of several."""
-    names = (name,) if name and len(question.properties) != 1 else question.properties
-    given = (
-        *(("property", n) for n in names),
-        ("spec", question.specification),
-        ("types", question.typing),
-        ("config", question.configuration),
-        *(("assume", f) for f in question.assumed),
-        *(("hint", f) for f in question.hints),
-    )
-    words = (word for flag, value in given if value for word in (f"--{flag}", str(value)))
-    return shlex.join(["verify", "infer", str(question.file), *words, *question.overrides.flags()])
+    if name and len(question.properties) != 1:
+        question = replace(question, properties=(name,))
+    return question.spell_command("infer")
 
 
 def _not_checked(report: InferReport) -> Iterator[tuple[str, str]]:

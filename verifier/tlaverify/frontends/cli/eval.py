@@ -6,10 +6,16 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from tlaverify.api.documents.short import ValueJson
+from tlaverify.api.evaluating import evaluate_text
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.usage import UsageProblem
+from tlaverify.frontends.cli.config import read_settings
 from tlaverify.frontends.cli.flags import Flags, ModelFlags
+from tlaverify.frontends.cli.output.console import make_console
 from tlaverify.frontends.cli.output.reply import reply
+from tlaverify.models.evaluate.values import to_text
+from tlaverify.report.document import Document
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,13 +29,6 @@ def verify_eval(words: Sequence[str], flags: EvalFlags) -> int:
     With a module, the expression may use its definitions and the constants of its TLC model. Without one, it
     may use the standard modules. Put -- before an expression that begins with a minus.
     """
-    from tlaverify.api.documents.short import ValueJson
-    from tlaverify.api.evaluating import evaluate_text
-    from tlaverify.frontends.cli.config import read_settings
-    from tlaverify.frontends.cli.output.console import make_console
-    from tlaverify.models.evaluate.values import to_text
-    from tlaverify.report.document import Document
-
     if not 1 <= len(words) <= 2 or not all(word.endswith(".tla") for word in words[1:]):
         raise UsageProblem(
             "give one expression, and perhaps a module", "quote it: verify eval '1 + 2' Spec.tla"

@@ -24,11 +24,9 @@ _SYMBOLIC_DEPTH: Final = 10
 """As in Apalache."""
 
 
-def option(metavar: str, help: str, names: str = "", *, default: object = None, **more: object) -> Any:
-    """Declare a flag that takes a value, without importing typer.  ``more`` is for ``typer.Option``."""
-    return field(
-        default=default, metadata={"names": names, "typer": {"metavar": metavar, "help": help, **more}}
-    )
+def option(metavar: str, help: str, names: str = "", *, default: object = None) -> Any:
+    """Declare a flag that takes a value, without importing typer."""
+    return field(default=default, metadata={"names": names, "typer": {"metavar": metavar, "help": help}})
 
 
 def switch(help: str, names: str = "", *, default: bool | None = False) -> Any:

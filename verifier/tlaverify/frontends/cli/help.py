@@ -10,7 +10,7 @@ from typer.core import TyperCommand, TyperGroup
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.modes import current_spelling, modes_of
 
-COMMANDS: Final = {
+GROUPS: Final = {
     "Everyday commands": {
         "check": "Check the TLC models and proofs of files, or single lemmas",
         "all": "Check all TLC models and proofs of the project",
@@ -49,8 +49,8 @@ _SHARED: Final = ("keywords", "budget", "time_limit", "fail_fast", "roots", "hel
 
 class GroupedCommands(TyperGroup):
     def format_options(self, ctx: Any, formatter: Any) -> None:
-        column = max(len(name) for group in COMMANDS.values() for name in group)
-        for heading, group in COMMANDS.items():
+        column = max(len(name) for group in GROUPS.values() for name in group)
+        for heading, group in GROUPS.items():
             with formatter.section(heading):
                 formatter.write_dl([(name.ljust(column), text) for name, text in group.items()])
         with formatter.section("Options"):

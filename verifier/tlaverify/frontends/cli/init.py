@@ -5,16 +5,28 @@
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Iterator
+from importlib import resources
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Final
+from typing import Annotated, Final
 
 import typer
 
+from tlaverify.api.configurations import configurations
+from tlaverify.api.documents.short import FileJson, FilesJson
+from tlaverify.api.propose_models import propose_models
+from tlaverify.check.session.exits import Exit
+from tlaverify.check.session.files import shown_path, write_new
 from tlaverify.check.session.usage import UsageProblem, writing
-
-if TYPE_CHECKING:
-    from tlaverify.api.documents.short import FileJson
+from tlaverify.frontends.cli.config import find_configuration, read_settings
+from tlaverify.frontends.cli.output.console import make_console
+from tlaverify.frontends.cli.output.reply import reply
+from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.language.semantics.load import library_modules
+from tlaverify.language.syntax.parse import parse_module
+from tlaverify.language.syntax.source import Source
+from tlaverify.report.document import Document, Suggestion
 
 _SKILLS: Final = ".agents/skills"
 _WORKFLOW: Final = ".github/workflows/proofs.yml"
@@ -36,15 +48,6 @@ def command(
 
     No file is replaced.
     """
-    from tlaverify.api.configurations import configurations
-    from tlaverify.api.documents.short import FileJson, FilesJson
-    from tlaverify.check.session.exits import Exit
-    from tlaverify.check.session.files import write_new
-    from tlaverify.frontends.cli.config import read_settings
-    from tlaverify.frontends.cli.output.console import make_console
-    from tlaverify.frontends.cli.output.reply import reply
-    from tlaverify.report.document import Document, Suggestion
-
     console = make_console(json)
     here = Path.cwd()
     top = next((folder for folder in (here, *here.parents) if (folder / ".git").exists()), here)
@@ -90,15 +93,11 @@ def command(
 
 def _read_starter(name: str) -> str:
     """The text of a template in the folder ``starters``."""
-    from importlib import resources
-
     return (resources.files("tlaverify.frontends.cli") / "starters" / name).read_text(encoding="utf-8")
 
 
 def _propose_models(top: Path, configurations: list[Path], settings: FileJson) -> list[str]:
     """Add the proposed models to the file of settings, if it is new.  Returns the lines to print."""
-    from tlaverify.api.propose_models import propose_models
-
     name, tables = settings.path, propose_models(top, configurations)
     if not tables:
         return []
@@ -118,8 +117,6 @@ def _files(top: Path, skills: Path | None) -> Iterator[tuple[str, Path, str]]:
 
     The settings come first: they say where the ledgers are.  Raises UsageProblem if they cannot be read.
     """
-    from tlaverify.frontends.cli.config import find_configuration, read_settings
-
     found = find_configuration(top)
     own = found[0] if found is not None and found[0].parent == top else top / "tlaverify.toml"
     yield "tlaverify.toml", own, "where the modules and the ledgers are"
@@ -136,15 +133,6 @@ def write_example(
     json: Annotated[bool, typer.Option("--json", help="Print a JSON document.")] = False,
 ) -> int:
     """Write a small example module, with a bug to find and fix."""
-    import shlex
-
-    from tlaverify.api.documents.short import FileJson, FilesJson
-    from tlaverify.check.session.exits import Exit
-    from tlaverify.check.session.files import shown_path, write_new
-    from tlaverify.frontends.cli.output.console import make_console
-    from tlaverify.frontends.cli.output.reply import reply
-    from tlaverify.report.document import Document, Suggestion
-
     file = Path(f"{name.removesuffix('.tla')}.tla")
     _demand_module_name(file.stem)
     with writing(file, "name another folder"):
@@ -164,11 +152,6 @@ def write_example(
 
 def _demand_module_name(name: str) -> None:
     """Raise UsageProblem if a user's module cannot have this name."""
-    from tlaverify.kernel.diagnostic import DiagnosticError
-    from tlaverify.language.semantics.load import library_modules
-    from tlaverify.language.syntax.parse import parse_module
-    from tlaverify.language.syntax.source import Source
-
     try:
         fits = parse_module(Source(name, f"---- MODULE {name} ----\n====\n")).name == name
     except DiagnosticError:

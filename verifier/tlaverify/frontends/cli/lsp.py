@@ -8,6 +8,11 @@ from typing import Annotated
 
 import typer
 
+from tlaverify.check.session.caching import user_cache_folder
+from tlaverify.frontends.cli.config import read_settings
+from tlaverify.frontends.lsp.checker import Setup
+from tlaverify.frontends.lsp.serve import serve
+
 
 def command(
     stdio: Annotated[
@@ -17,11 +22,6 @@ def command(
     log_io: Annotated[bool, typer.Option("--log-io", help="Write all messages to the log, too.")] = False,
 ) -> int:
     """Run the language server: verdicts, diagnostics and quick fixes in your editor (docs/editors.md)."""
-    from tlaverify.check.session.caching import user_cache_folder
-    from tlaverify.frontends.cli.config import read_settings
-    from tlaverify.frontends.lsp.checker import Setup
-    from tlaverify.frontends.lsp.serve import serve
-
     log = logging.getLogger()
     log.addHandler(logging.NullHandler() if log_to is None else logging.FileHandler(log_to, encoding="utf-8"))
     log.setLevel(logging.DEBUG if log_io else logging.WARNING)

@@ -1,4 +1,4 @@
-"""Parse the command lines of the everyday commands without typer.
+"""Parse the command lines of the commands that read modules without typer.
 
 On a small module, these commands take less time than typer needs to parse their flags.
 Typer still handles everything else: other commands, help and errors.
@@ -9,36 +9,26 @@ from __future__ import annotations
 import typing
 from collections.abc import Callable, Sequence
 from dataclasses import fields
-from importlib import import_module
 from types import NoneType
-from typing import Any, Final, TypeVar
+from typing import Any, TypeVar
 
+from tlaverify.frontends.cli.commands import COMMANDS
 from tlaverify.frontends.cli.flags import Flags, list_names, run_command
-
-_COMMANDS: Final = {
-    ("all",): ("check.command", "verify_all"),
-    ("check",): ("check.command", "verify_check"),
-    ("inductive",): ("inductive.command", "verify_inductive"),
-    ("infer",): ("infer.command", "verify_infer"),
-    ("prove",): ("prove.command", "verify_find"),
-    ("repair",): ("repair.command", "verify_repair"),
-    ("ledger", "check"): ("ledger.check", "ledger_check"),
-}
-"""The module and the function of each command.  These modules must not import typer."""
+from tlaverify.kernel.garbage import uncollected
 
 F = TypeVar("F", bound=Flags)
 
 
 def run_quickly(arguments: Sequence[str]) -> int | None:
     """Run the command and return its exit code; None if typer must parse the arguments."""
-    for words, (module, name) in _COMMANDS.items():
-        if tuple(arguments[: len(words)]) == words:
-            command: Callable[..., int] = getattr(import_module(f"tlaverify.frontends.cli.{module}"), name)
-            parsed = read_flags(arguments[len(words) :], typing.get_type_hints(command)["flags"])
-            if parsed is None:
-                return None
-            return run_command(command, *parsed)
-    return None
+    length = 2 if "ledger" in arguments[:1] else 1
+    command = COMMANDS.get(" ".join(arguments[:length]))
+    if command is None or not command.metavar:
+        return None
+    with uncollected():  # imports leave no garbage, and take half of a short run
+        function = command.load()
+    parsed = read_flags(arguments[length:], typing.get_type_hints(function)["flags"])
+    return None if parsed is None else run_command(function, *parsed)
 
 
 def read_flags(words: Sequence[str], kind: type[F]) -> tuple[tuple[str, ...], F] | None:

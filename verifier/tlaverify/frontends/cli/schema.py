@@ -6,6 +6,11 @@ from typing import Annotated
 
 import typer
 
+from tlaverify.check.session.usage import UsageProblem
+from tlaverify.frontends.cli.output.console import make_console
+from tlaverify.report.document import to_json
+from tlaverify.report.schemas import FOLDER, read_schema, schema_name, schema_names
+
 
 def command(
     words: Annotated[
@@ -14,11 +19,6 @@ def command(
     ] = None,
 ) -> int:
     """Print the JSON Schema of what COMMAND --json prints; without a command, list the schemas' files."""
-    from tlaverify.check.session.usage import UsageProblem
-    from tlaverify.frontends.cli.output.console import make_console
-    from tlaverify.report.document import to_json
-    from tlaverify.report.schemas import FOLDER, read_schema, schema_name, schema_names
-
     console = make_console()
     if not words:
         console.lines(f"{name:<14} {FOLDER / f'{name}.json'}" for name in schema_names())

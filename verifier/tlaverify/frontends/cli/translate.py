@@ -7,6 +7,13 @@ from typing import Annotated
 
 import typer
 
+from tlaverify.api.documents.short import FileJson, FilesJson
+from tlaverify.api.translating import translate_path
+from tlaverify.check.session.exits import first_of
+from tlaverify.frontends.cli.output.console import make_console
+from tlaverify.frontends.cli.output.reply import reply
+from tlaverify.report.document import Document
+
 
 def command(
     paths: Annotated[list[Path], typer.Argument(metavar="PATH", help="Modules, or folders with modules.")],
@@ -17,13 +24,6 @@ def command(
     A translation that is up to date stays as it is. If the old one may have been edited by hand, the file is
     first copied to MODULE.old.
     """
-    from tlaverify.api.documents.short import FileJson, FilesJson
-    from tlaverify.api.translating import translate_path
-    from tlaverify.check.session.exits import first_of
-    from tlaverify.frontends.cli.output.console import make_console
-    from tlaverify.frontends.cli.output.reply import reply
-    from tlaverify.report.document import Document
-
     console, files = make_console(json), []
     results = [result for path in paths for result in translate_path(path)]
     for result in results:

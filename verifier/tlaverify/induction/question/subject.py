@@ -5,9 +5,11 @@ This is decided once, as terms of the user's own modules.  Added assumptions can
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
+from typing import Literal
 
 from msgspec import Struct, field
 
@@ -83,6 +85,20 @@ class Question(Struct, frozen=True):
         configuration = self.choose_configuration()
         own = find_record(self.file, configuration, self.overrides).include if configuration else ()
         return (*own, *given)
+
+    def spell_command(self, command: Literal["infer", "inductive"], *more: str) -> str:
+        """The command line that asks this question, with ``more`` words at its end."""
+        given = (
+            *(("property" if command == "infer" else "invariant", name) for name in self.properties),
+            *(("lemma", formula) for formula in self.lemmas),
+            ("spec", self.specification),
+            ("types", self.typing),
+            ("config", self.configuration),
+            *(("assume", formula) for formula in self.assumed),
+            *(("hint", formula) for formula in self.hints),
+        )
+        words = (word for flag, value in given if value for word in (f"--{flag}", str(value)))
+        return shlex.join(["verify", command, str(self.file), *words, *self.overrides.flags(), *more])
 
 
 class Subject(Struct, frozen=True):

@@ -5,14 +5,12 @@ from __future__ import annotations
 import textwrap
 from collections.abc import Iterator, MutableSet
 
-from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.trace_text import path_lines
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Term, conjunction, is_builtin, negation
-from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.printing import ONE_LINE, show
-from tlaverify.report.answers.text import lemma_lines, outcome_lines, proved_sentence
+from tlaverify.report.answers.text import lemma_lines, outcome_lines, proved_sentence, unproved_lines
 from tlaverify.report.sizes import describe_sizes
 from tlaverify.search.answers.answer import OpenAttempt, ProofAttempt, ProvedAttempt
 from tlaverify.search.invariance.checked import Checked
@@ -184,14 +182,7 @@ def _verdict(name: str, attempt: ProofAttempt, checked: Checked, width: int) -> 
         yield from textwrap.wrap(proved_line(name, attempt), width)
         return
     yield f"{name} is not proved: {len(checked.unproved)} of {len(checked.results)} obligations are open"
-    for result in checked.unproved:
-        yield from ("", f"  {checked.find_statement(result) or result.step}")
-        if isinstance(result.verdict, Unknown):
-            yield from _wrap_after_head("     ", f"unknown: {result.verdict.reason}", width)
-        elif isinstance(result.verdict, Refuted):
-            yield "     this step is false"
-            if isinstance(result.verdict.counterexample, Refutation):
-                yield from (f"     {line}" for line in result.verdict.counterexample.lines(width - 5))
+    yield from unproved_lines(checked, width)
 
 
 def _wrap_after_head(head: str, text: str, width: int) -> list[str]:

@@ -190,18 +190,8 @@ def suggest_handover(report: InferReport, infer_command: str) -> str:
     constraints = subject.model.configuration.named("constraints") if subject.model else ()
     stated = {answer.check.formula for answer in answers}
     lemmas = dict.fromkeys(x.name for x in found if x.formula not in stated and x.name not in constraints)
-    given = (
-        *(("invariant", name) for name in _list_named(report, [answer.check.name for answer in answers])),
-        ("spec", question.specification),
-        ("config", question.configuration),
-        *(("assume", formula) for formula in question.assumed),
-        *(("lemma", name) for name in lemmas),
-    )
-    words = (word for flag, value in given if value for word in (f"--{flag}", str(value)))
-    return shlex.join(["verify", "inductive", str(question.file), *words, *question.overrides.flags()])
-
-
-def _list_named(report: InferReport, kept: list[str]) -> list[str]:
-    """The names that the user has asked for, without the false and the temporal ones."""
-    others = {answer.check.name for answer in report.answers}.difference(kept)
-    return [name for name in report.question.properties if name not in others]
+    # The names that the user has asked for stay, apart from the false and the temporal ones.
+    others = {a.check.name for a in report.answers} - {a.check.name for a in answers}
+    named = tuple(name for name in question.properties if name not in others)
+    by_hand = replace(question, properties=named, typing="", hints=(), lemmas=tuple(lemmas))
+    return by_hand.spell_command("inductive")

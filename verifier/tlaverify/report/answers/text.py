@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, MutableSet
 from typing import Final
 
 from tlaverify.check.session.vacuity.consistency import fact_label
+from tlaverify.explain.layout import wrap_text
 from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.trace_text import path_lines
 from tlaverify.induction.assumptions.model_assumptions import list_instantiated_assumptions
@@ -18,6 +19,7 @@ from tlaverify.language.semantics.printing import show
 from tlaverify.models.states.constants.sizes import list_fixed_sizes
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.report.sizes import describe_sizes
+from tlaverify.search.invariance.checked import Checked
 from tlaverify.search.invariance.outcome import (
     Falsified,
     Inconclusive,
@@ -151,15 +153,19 @@ def _proof_lines(
             said = f"the SAT solver could not decide whether {name} is inductive{lemmas}"
         yield from textwrap.wrap(f"{said}; what blocks a proof for every size:", width)
     yield f"not proved: {len(left)} of {steps} obligations"
-    for result in left:
-        yield from ("", f"  {found.checked.find_statement(result) or result.step}")
+    yield from (*unproved_lines(found.checked, width), "")
+
+
+def unproved_lines(checked: Checked, width: int) -> Iterator[str]:
+    """Each open obligation of a proof, with its reason or its counterexample."""
+    for result in checked.unproved:
+        yield from ("", f"  {checked.find_statement(result) or result.step}")
         if isinstance(result.verdict, Unknown):
-            yield from textwrap.wrap(
-                f"unknown: {result.verdict.reason}", width, initial_indent="     ", subsequent_indent="     "
-            )
+            yield from wrap_text(f"unknown: {result.verdict.reason}", width, 5)
         elif isinstance(result.verdict, Refuted) and isinstance(result.verdict.counterexample, Refutation):
             yield from (f"     {line}" for line in result.verdict.counterexample.lines(width - 5))
-    yield ""
+        elif isinstance(result.verdict, Refuted):
+            yield "     this step is false"
 
 
 def proved_sentence(name: str, found: Synthesised, scope: str) -> str:

@@ -293,21 +293,15 @@ def command(table: InductionTable, *more: str, infer: bool = False) -> str:
         names = (subject.theorem,) if subject.theorem else table.candidate.invariants
         if subject.model is not None and subject.differs_from_spec:
             configuration = configuration or Path(subject.model.place.path)
-    assumed, overrides = [*question.assumed], question.overrides
-    if infer:
-        given = [("property", name) for name in names]
-        given += [("hint", textwrap.dedent(split_lemma(text)[1])) for text in question.lemmas]
-        assumed += subject.initialiser  # infer has no --cinit, so it assumes what that says
-        overrides = replace(overrides, cinit="")
-    else:
-        given = [("invariant", name) for name in names] + [("lemma", text) for text in question.lemmas]
-    given += [("spec", question.specification), ("config", str(configuration or ""))]
-    given += [("assume", formula) for formula in assumed]
-    flags = [word for flag, value in given if value for word in (f"--{flag}", value)]
-    flags += overrides.flags()
-    if table.scope.only_model and not infer:
-        flags.append("--fixed-constants")
-    return shlex.join(["verify", "infer" if infer else "inductive", str(question.file), *flags, *more])
+    question = replace(question, properties=tuple(names), configuration=configuration)
+    if not infer:
+        scope = ["--fixed-constants"] if table.scope.only_model else []
+        return question.spell_command("inductive", *scope, *more)
+    hints = tuple(textwrap.dedent(split_lemma(text)[1]) for text in question.lemmas)
+    assumed = (*question.assumed, *subject.initialiser)  # infer has no --cinit, so it assumes what that says
+    overrides = replace(question.overrides, cinit="")
+    question = replace(question, lemmas=(), hints=hints, assumed=assumed, overrides=overrides)
+    return question.spell_command("infer", *more)
 
 
 def _command_for_all_constants(table: InductionTable) -> str:

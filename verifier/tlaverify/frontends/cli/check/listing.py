@@ -3,22 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING
 
+from tlaverify.api.documents.listing import count_obligations, list_document
 from tlaverify.check.session.exits import exit_for
+from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.outcome.transcribe import step_title
+from tlaverify.check.session.selection.project import Project
 from tlaverify.frontends.cli.flags import Flags
 from tlaverify.frontends.cli.output.reply import reply
-
-if TYPE_CHECKING:
-    from tlaverify.check.session.selection.project import Project
-    from tlaverify.obligations.step_outline import StepOutline
+from tlaverify.frontends.cli.selected import open_selected
+from tlaverify.kernel.words import plural
+from tlaverify.obligations.step_outline import StepOutline
 
 
 def verify_list(selectors: Sequence[str], flags: Flags) -> int:
     """List theorems, steps and obligations without proving them."""
-    from tlaverify.api.documents.listing import list_document
-    from tlaverify.frontends.cli.selected import open_selected
-
     _, console, project = open_selected(selectors, flags)
     if console.machine:
         return reply(list_document(project))
@@ -27,11 +26,6 @@ def verify_list(selectors: Sequence[str], flags: Flags) -> int:
 
 
 def _lines(project: Project) -> Iterator[str]:
-    from tlaverify.api.documents.listing import count_obligations
-    from tlaverify.check.session.files import shown_path
-    from tlaverify.check.session.outcome.transcribe import step_title
-    from tlaverify.kernel.words import plural
-
     for module in project.modules:
         if not module.theorems:
             continue

@@ -5,16 +5,20 @@ from __future__ import annotations
 import time
 from collections.abc import Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
+from tlaverify.api.settings import Settings
 from tlaverify.check.session.exits import Exit
+from tlaverify.check.session.selection.find_modules import find_modules
+from tlaverify.check.session.selection.selectors import parse_selector
 from tlaverify.check.session.usage import UsageProblem
+from tlaverify.frontends.cli.check.command import run_checks
+from tlaverify.frontends.cli.config import read_settings
 from tlaverify.frontends.cli.flags import ProofFlags
+from tlaverify.frontends.cli.guard import print_reply
+from tlaverify.frontends.cli.output.console import make_console
 from tlaverify.frontends.cli.signals import forget_stop, stop_requested
 from tlaverify.kernel.structs import replace
-
-if TYPE_CHECKING:
-    from tlaverify.api.settings import Settings
 
 _POLL_SECONDS: Final = 0.2
 """The interval in seconds at which the files are checked."""
@@ -22,11 +26,6 @@ _POLL_SECONDS: Final = 0.2
 
 def verify_watch(selectors: Sequence[str], flags: ProofFlags) -> int:
     """Check the module that was saved last, and then each one that is saved, until Ctrl-C."""
-    from tlaverify.frontends.cli.check.run import run_checks
-    from tlaverify.frontends.cli.config import read_settings
-    from tlaverify.frontends.cli.guard import print_reply
-    from tlaverify.frontends.cli.output.console import make_console
-
     settings = replace(read_settings(flags.settings()), quiet=True)
     saved = _read_modification_times(selectors, settings)
     if not saved:
@@ -57,9 +56,6 @@ def verify_watch(selectors: Sequence[str], flags: ProofFlags) -> int:
 
 def _read_modification_times(selectors: Sequence[str], settings: Settings) -> dict[Path, int]:
     """The watched module files, with their modification times."""
-    from tlaverify.check.session.selection.find_modules import find_modules
-    from tlaverify.check.session.selection.selectors import parse_selector
-
     out = {}
     found = find_modules([parse_selector(text) for text in selectors], settings.folders)
     for file in found.files:

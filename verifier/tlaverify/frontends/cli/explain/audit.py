@@ -6,15 +6,18 @@ from __future__ import annotations
 import time
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
+from tlaverify.api.checking import cached_workers, check_project
+from tlaverify.api.documents.audit import AuditedTheorem, audit_document, denials
+from tlaverify.check.audit.dependencies import KINDS
 from tlaverify.check.session.usage import UsageProblem
+from tlaverify.frontends.cli.check.printer import ConsoleObserver
 from tlaverify.frontends.cli.flags import ProofFlags, option
 from tlaverify.frontends.cli.output.reply import reply
+from tlaverify.frontends.cli.selected import open_selected
 from tlaverify.kernel.structs import replace
-
-if TYPE_CHECKING:
-    from tlaverify.api.documents.audit import AuditedTheorem
+from tlaverify.report.tree import should_fold
 
 _FORMATS: Final = ("text", "json", "github")
 
@@ -34,12 +37,6 @@ class AuditFlags(ProofFlags):
 
 def verify_audit(selectors: Sequence[str], flags: AuditFlags) -> int:
     """Show what theorems depend on: assumptions, open proofs, trusted facts, solvers."""
-    from tlaverify.api.checking import cached_workers, check_project
-    from tlaverify.api.documents.audit import audit_document, denials
-    from tlaverify.frontends.cli.check.printer import ConsoleObserver
-    from tlaverify.frontends.cli.selected import open_selected
-    from tlaverify.report.tree import should_fold
-
     started = time.perf_counter()
     denied = _kinds(flags.deny)
     quiet = replace(flags, quiet=True, fail_fast=False)
@@ -66,8 +63,6 @@ def verify_audit(selectors: Sequence[str], flags: AuditFlags) -> int:
 
 
 def _kinds(text: str | None) -> tuple[str, ...]:
-    from tlaverify.check.audit.dependencies import KINDS
-
     kinds = tuple(k.strip() for k in (text or "").split(",") if k.strip())
     if text is not None and not kinds:
         raise UsageProblem("--deny: at least one kind is needed", f"there are {', '.join(KINDS)}")

@@ -7,20 +7,25 @@ import json
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
+from tlaverify.api.diagnosis import list_related
+from tlaverify.api.documents.explain import explain_document, explain_exit
+from tlaverify.api.explaining import ExplainResult, explain_project
+from tlaverify.api.settings import Settings
+from tlaverify.check.session.advice.explanation import Explanation
 from tlaverify.check.session.exits import Exit
+from tlaverify.explain.render.itf import itf_object
+from tlaverify.frontends.cli.diagnoses import diagnose_module
+from tlaverify.frontends.cli.explain.findings import ShownFindings
 from tlaverify.frontends.cli.flags import ProofFlags, option, switch
+from tlaverify.frontends.cli.output.console import Console
 from tlaverify.frontends.cli.output.reply import reply
 from tlaverify.frontends.cli.output.traces import check_module_file, write_file, write_trace
+from tlaverify.frontends.cli.selected import open_selected
 from tlaverify.frontends.cli.signals import final_exit
 from tlaverify.kernel.structs import replace
-
-if TYPE_CHECKING:
-    from tlaverify.api.explaining import ExplainResult
-    from tlaverify.api.settings import Settings
-    from tlaverify.check.session.advice.explanation import Explanation
-    from tlaverify.frontends.cli.output.console import Console
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,12 +46,6 @@ _MAX_WIDTH: Final = 100
 
 def verify_explain(selectors: Sequence[str], flags: ExplainFlags) -> int:
     """Explain why the selected steps are not proved."""
-    from tlaverify.api.documents.explain import explain_document, explain_exit
-    from tlaverify.api.explaining import explain_project
-    from tlaverify.frontends.cli.explain.findings import ShownFindings
-    from tlaverify.frontends.cli.selected import open_selected
-    from tlaverify.solvers.schedule.worker_pool import WorkerPool
-
     check_module_file(flags.tla, "--tla")
     example = "a theorem, a step, an obligation or FILE:LINE"
     settings, console, project = open_selected(selectors, flags, example, with_cited=True)
@@ -78,9 +77,6 @@ def verify_explain(selectors: Sequence[str], flags: ExplainFlags) -> int:
 
 def _diagnose(found: ExplainResult, settings: Settings, console: Console) -> None:
     """Say what the gate would say, if a change has broken the proof."""
-    from tlaverify.api.diagnosis import list_related
-    from tlaverify.frontends.cli.diagnoses import diagnose_module
-
     steps = [explanation.obligation.step.split("!") for explanation in found.explanations]
     for module in found.project.modules:
         failing = {theorem for name, theorem, *_ in steps if name == module.name}
@@ -98,8 +94,6 @@ def _write_files(flags: ExplainFlags, explained: Sequence[Explanation], console:
     If a theorem is violated in a reachable state, write the behaviour that leads there.  It says more than a
     single step.
     """
-
-    from tlaverify.explain.render.itf import itf_object
 
     if flags.itf is None and flags.tla is None:
         return

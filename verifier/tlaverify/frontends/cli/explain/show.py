@@ -5,10 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from tlaverify.api.documents.show import script_lines, show_document
 from tlaverify.check.session.exits import exit_for
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.flags import Flags, option, switch
 from tlaverify.frontends.cli.output.reply import reply
+from tlaverify.frontends.cli.selected import open_selected
+from tlaverify.report.sequent import sequent_lines
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,10 +24,6 @@ class ShowFlags(Flags):
 
 def verify_show(selectors: Sequence[str], flags: ShowFlags) -> int:
     """Print an obligation: the context above the line, the goal below."""
-    from tlaverify.api.documents.show import script_lines, show_document
-    from tlaverify.frontends.cli.selected import open_selected
-    from tlaverify.report.sequent import sequent_lines
-
     example = "a theorem, a step, an obligation or FILE:LINE"
     settings, console, project = open_selected(selectors, flags, example)
     if flags.encoding or flags.smt2:

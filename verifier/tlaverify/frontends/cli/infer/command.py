@@ -6,19 +6,18 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from tlaverify.check.session.usage import UsageProblem
+from tlaverify.frontends.cli.config import read_settings
 from tlaverify.frontends.cli.infer.flags import InferFlags
+from tlaverify.frontends.cli.infer.model import answer_model, print_document
+from tlaverify.frontends.cli.infer.write import is_generated_file
+from tlaverify.frontends.cli.output.console import make_console
+from tlaverify.frontends.cli.output.reports import ENDINGS, PICTURE, formats_of
 from tlaverify.frontends.cli.output.traces import check_module_file
 from tlaverify.frontends.cli.signals import reporting
 
 
 def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
     """Check a TLC model, and prove its properties for constants of every size."""
-    from tlaverify.frontends.cli.config import read_settings
-    from tlaverify.frontends.cli.infer.model import answer_model, print_document
-    from tlaverify.frontends.cli.infer.write import is_generated_file
-    from tlaverify.frontends.cli.output.console import make_console
-    from tlaverify.frontends.cli.output.reports import ENDINGS, PICTURE, formats_of
-
     if not selectors:
         raise UsageProblem("name a module, a .cfg file or a folder", "verify infer specs/Lock.tla")
     if flags.max_states is not None and flags.max_states < 1:

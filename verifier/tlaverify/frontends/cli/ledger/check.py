@@ -3,18 +3,27 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
+from tlaverify.api.checking import CheckResult
+from tlaverify.api.gate.compare import Comparison, GateOutcome, compare_with_ledgers
+from tlaverify.api.gate.run import run_gate
+from tlaverify.check.ledger.compare import ACCEPT
+from tlaverify.check.ledger.outcomes import NEEDS_REPAIR, RESTATED, STALE
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.files import shown_place
+from tlaverify.frontends.cli.ledger.console import BriefGateObserver
 from tlaverify.frontends.cli.ledger.flags import CheckFlags, LedgerFlags, gate_settings
+from tlaverify.frontends.cli.output.console import MAX_REMARKS, open_console
 from tlaverify.frontends.cli.output.reply import reply
+from tlaverify.frontends.cli.output.reports import formats_of, sequents_of, transcript_of, write_text
 from tlaverify.frontends.cli.signals import final_exit, reporting
+from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.structs import replace
-
-if TYPE_CHECKING:
-    from tlaverify.api.gate.compare import Comparison
-    from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.words import plural
+from tlaverify.report.confirmed import tested_lines
+from tlaverify.report.formats import document
+from tlaverify.report.tree import summary_line
 
 _MAX_NAMED: Final = 5
 _MAX_FAILURE_LINES: Final = 7
@@ -46,17 +55,6 @@ def _print_comparison(selectors: Sequence[str], flags: LedgerFlags) -> int:
     ``diff`` also prints the changes that are no regressions.  ``check`` writes the requested reports, and
     without --verbose it shortens its output after an edit that has violated nothing.
     """
-    from tlaverify.api.checking import CheckResult
-    from tlaverify.api.gate.compare import compare_with_ledgers
-    from tlaverify.api.gate.run import run_gate
-    from tlaverify.frontends.cli.ledger.console import BriefGateObserver
-    from tlaverify.frontends.cli.output.console import MAX_REMARKS, open_console
-    from tlaverify.frontends.cli.output.reports import formats_of, sequents_of, transcript_of, write_text
-    from tlaverify.kernel.words import plural
-    from tlaverify.report.confirmed import tested_lines
-    from tlaverify.report.formats import document
-    from tlaverify.report.tree import summary_line
-
     brief = isinstance(flags, CheckFlags) and not flags.verbose
     reports = flags.reports if isinstance(flags, CheckFlags) else None
     settings, wanted = gate_settings(flags), formats_of(reports or ())
@@ -103,9 +101,6 @@ def _print_comparison(selectors: Sequence[str], flags: LedgerFlags) -> int:
 
 def _is_harmless(comparison: Comparison) -> bool:
     """Whether ``verify repair`` and ``verify ledger update`` may be all that is needed."""
-    from tlaverify.api.gate.compare import GateOutcome
-    from tlaverify.check.ledger.outcomes import NEEDS_REPAIR, STALE
-
     if comparison.outcome in (GateOutcome.NEEDS_REPAIR, GateOutcome.STALE):
         texts = (" ".join([d.message, *d.hints]) for d in comparison.failures)
         return all(NEEDS_REPAIR in text or STALE in text for text in texts)
@@ -131,11 +126,6 @@ def _brief_lines(unknown_names: Sequence[Diagnostic], failures: Sequence[Diagnos
 
 def _verdict_lines(comparison: Comparison) -> Iterator[str]:
     """The state of the models, and the result of the comparison."""
-    from tlaverify.api.gate.compare import GateOutcome
-    from tlaverify.check.ledger.compare import ACCEPT
-    from tlaverify.check.ledger.outcomes import NEEDS_REPAIR, RESTATED
-    from tlaverify.kernel.words import plural
-
     work, found, outcome = comparison.work, comparison.changes, comparison.outcome
     if outcome is GateOutcome.INTERRUPTED:
         yield from work.models.summary()

@@ -5,13 +5,12 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from tlaverify.api.settings import Settings
 from tlaverify.check.session.usage import UsageProblem
+from tlaverify.frontends.cli.config import find_configuration, read_settings
 from tlaverify.frontends.cli.flags import ConfirmFlags, ReportFlags, option, switch
-
-if TYPE_CHECKING:
-    from tlaverify.api.settings import Settings
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,8 +50,6 @@ def gate_settings(flags: LedgerFlags) -> Settings:
     Raises UsageProblem if the repository's own settings name a solver's program or another machine.  Such a
     prover could call anything proved.
     """
-    from tlaverify.frontends.cli.config import find_configuration, read_settings
-
     settings, found = read_settings(flags.settings()), find_configuration(Path.cwd().resolve())
     for key in ("portfolio", "solver", "cluster"):
         if found is not None and re.search(r"[./\\]", str(found[1].get(key, ""))):

@@ -3,18 +3,25 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
+from tlaverify.api.advice import without_theorems
+from tlaverify.api.checking import CheckResult
+from tlaverify.api.gate.run import GateRun, run_gate
+from tlaverify.api.gate.update import LedgerFile, UpdatePlan, find_hints, plan_update, run_exit, write_ledgers
 from tlaverify.check.session.exits import Exit
+from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.outcome.transcript import Transcript
+from tlaverify.frontends.cli.ledger.console import FullGateObserver
 from tlaverify.frontends.cli.ledger.flags import UpdateFlags, gate_settings
+from tlaverify.frontends.cli.output.console import open_console
 from tlaverify.frontends.cli.output.reply import reply
+from tlaverify.frontends.cli.output.reports import transcript_of
+from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.structs import replace
-
-if TYPE_CHECKING:
-    from tlaverify.api.gate.run import GateRun
-    from tlaverify.api.gate.update import LedgerFile, UpdatePlan
-    from tlaverify.check.session.outcome.transcript import Transcript
-    from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.words import plural
+from tlaverify.report.confirmed import tested_lines
+from tlaverify.report.tree import summary_line
 
 _FILE_LINES: Final = {
     "written": "wrote {path}: {note}",
@@ -33,14 +40,6 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     --accept-regressions is given.  Otherwise the exit code is that of verify all: a ledger can list unproved
     theorems.
     """
-    from tlaverify.api.checking import CheckResult
-    from tlaverify.api.gate.run import run_gate
-    from tlaverify.api.gate.update import find_hints, plan_update, run_exit, write_ledgers
-    from tlaverify.check.session.files import shown_path
-    from tlaverify.frontends.cli.ledger.console import FullGateObserver
-    from tlaverify.frontends.cli.output.console import open_console
-    from tlaverify.frontends.cli.output.reports import transcript_of
-
     settings = gate_settings(flags)
     console = open_console(settings, "text", "json")
     console.limit_remarks()
@@ -84,10 +83,6 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
 
 
 def _summary_lines(work: GateRun, transcript: Transcript, quiet: bool) -> Iterator[str]:
-    from tlaverify.api.advice import without_theorems
-    from tlaverify.report.confirmed import tested_lines
-    from tlaverify.report.tree import summary_line
-
     proofs = [summary_line(work.run.summary(), work.run.modules)] if work.run.results else []
     tested = () if quiet else tested_lines(transcript)
     yield from [*proofs, *tested, *work.models.summary()] or ["nothing was checked"]
@@ -96,8 +91,6 @@ def _summary_lines(work: GateRun, transcript: Transcript, quiet: bool) -> Iterat
 
 
 def _refusal_lines(plan: UpdatePlan) -> Iterator[str]:
-    from tlaverify.kernel.words import plural
-
     if plan.violations:
         reason, remedy = "a property is false", "fix the specification"
     else:

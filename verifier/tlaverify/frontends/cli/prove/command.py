@@ -4,15 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
+from tlaverify.api.documents.prove import prove_document, prove_exit
+from tlaverify.api.proving import FoundProof, collect_proofs, prove_project
+from tlaverify.check.proofs.draft import level_below, lines
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.flags import ProofFlags, option, switch
 from tlaverify.frontends.cli.output.reply import reply
+from tlaverify.frontends.cli.selected import open_selected
 from tlaverify.kernel.structs import replace
-
-if TYPE_CHECKING:
-    from tlaverify.api.proving import FoundProof
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 _WIDTH: Final = 100
 
@@ -29,11 +31,6 @@ class FindFlags(ProofFlags):
 
 def verify_find(selectors: Sequence[str], flags: FindFlags) -> int:
     """Find proofs of theorems, check them, and print them as TLA+ text."""
-    from tlaverify.api.documents.prove import prove_document, prove_exit
-    from tlaverify.api.proving import collect_proofs, prove_project
-    from tlaverify.frontends.cli.selected import open_selected
-    from tlaverify.solvers.schedule.worker_pool import WorkerPool
-
     if flags.depth < 0:
         raise UsageProblem("--depth must not be negative")
     settings, console, project = open_selected(selectors, flags, "a theorem, or FILE:LINE")
@@ -61,8 +58,6 @@ def verify_find(selectors: Sequence[str], flags: FindFlags) -> int:
 
 
 def _lines(one: FoundProof, write: bool) -> Iterator[str]:
-    from tlaverify.check.proofs.draft import level_below, lines
-
     attempt = one.attempt
     left = attempt.open(one.step)
     if one.confirmed:

@@ -7,19 +7,25 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING
 
+from tlaverify.api.documents.minimise import MinimisedProof, MinimiseJson, MinimiseSummary, describe_citations
+from tlaverify.check.proofs.edit import ModuleEditor
 from tlaverify.check.session.exits import exit_for
+from tlaverify.check.session.module_files import edited, replace_file
+from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.selection.project import SelectedModule
+from tlaverify.check.session.suggestions import explain_failure
 from tlaverify.check.session.usage import UsageProblem
+from tlaverify.explain.citations.needed import NeededCitations, with_citations
 from tlaverify.frontends.cli.flags import ProofFlags, switch
 from tlaverify.frontends.cli.output.reply import reply
+from tlaverify.frontends.cli.selected import open_selected
+from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.structs import replace
-
-if TYPE_CHECKING:
-    from tlaverify.api.documents.minimise import MinimisedProof
-    from tlaverify.check.session.selection.project import SelectedModule
-    from tlaverify.explain.citations.needed import NeededCitations
-    from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.language.syntax.parse import parse_module
+from tlaverify.language.syntax.source import Source, source_of
+from tlaverify.report.document import INTERRUPTED, Document, next_steps
+from tlaverify.search.proof_search.shorten import minimise_steps, shorten_proofs
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,14 +42,6 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
 
     A step stays as it is if it is not proved, or proved from contradictory facts.
     """
-    from tlaverify.api.documents.minimise import MinimiseJson, MinimiseSummary, describe_citations
-    from tlaverify.check.proofs.edit import ModuleEditor
-    from tlaverify.check.session.prove import Prover
-    from tlaverify.check.session.suggestions import explain_failure
-    from tlaverify.frontends.cli.selected import open_selected
-    from tlaverify.report.document import INTERRUPTED, Document, next_steps
-    from tlaverify.search.proof_search.shorten import minimise_steps
-
     example = "a module, a theorem, a step or FILE:LINE"
     settings, console, project = open_selected(selectors, flags, example)
     options = replace(settings.make_options(), refuter="", fail_fast=False)
@@ -122,12 +120,6 @@ def _write(module: SelectedModule, found: Sequence[NeededCitations]) -> None:
 
     Raises UsageProblem if the file has changed in the meantime, or cannot be written.
     """
-    from tlaverify.check.session.module_files import edited, replace_file
-    from tlaverify.explain.citations.needed import with_citations
-    from tlaverify.language.syntax.parse import parse_module
-    from tlaverify.language.syntax.source import Source, source_of
-    from tlaverify.search.proof_search.shorten import shorten_proofs
-
     assert module.info is not None
     path, source = Path(module.path), module.info.source
     text = shorten_proofs(source, found)

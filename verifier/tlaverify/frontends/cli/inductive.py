@@ -1,10 +1,11 @@
-"""Run ``verify inductive``: print the table, write the requested files, and give the exit code."""
+"""``verify inductive MODULE``: check a candidate invariant for each of its conjuncts and each action."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.api.induction import InductiveResult, inductive
 from tlaverify.api.job import Job
@@ -14,6 +15,7 @@ from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.module_files import check_module_name
 from tlaverify.check.session.usage import UsageProblem, usage_problems
 from tlaverify.frontends.cli.config import find_configuration, read_settings
+from tlaverify.frontends.cli.flags import ModelFlags, ProofFlags, option, switch
 from tlaverify.frontends.cli.output.console import Console, open_console
 from tlaverify.frontends.cli.output.reply import reply
 from tlaverify.frontends.cli.signals import final_exit, reporting
@@ -30,15 +32,43 @@ from tlaverify.report.inductive.text import (
     written_lines,
 )
 
-if TYPE_CHECKING:
-    from tlaverify.frontends.cli.inductive.flags import InductiveFlags
-
 _WIDTH: Final = 96
 _REPORTS: Final = (".html", ".json")
 
 
-def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
-    """Answer the question of the command line. Raises UsageProblem."""
+@dataclass(frozen=True, slots=True)
+class InductiveFlags(ModelFlags, ProofFlags):
+    """The flags of ``verify inductive``."""
+
+    UNLISTED = ("keywords", "expect_violation")
+
+    invariant: list[str] | None = option(
+        "NAME",
+        "A state predicate; may be repeated (default: the configuration's invariants).",
+        "--invariant --property -p --inv",
+    )
+    lemma: list[str] | None = option(
+        "FORMULA", "A further conjunct, optionally as 'Name == formula'; may be repeated."
+    )
+    spec: str | None = option("NAME", "The specification (default: detected).")
+    assume: list[str] | None = option("FORMULA", "An additional assumption; may be repeated.")
+    fixed_constants: bool = switch("Decide the cells only for the model's constants.")
+    only: list[str] | None = option("ROW/ACTION", "Check only this row, action or cell; may be repeated.")
+    write: Path | None = option(
+        "[FILE]", "Write the proof, with a LEMMA for each open cell (default: MODULEInductive.tla)."
+    )
+    records: bool = switch("Add the invariant to the settings, for the gate to check.", "--record")
+    reports: list[Path] | None = option(
+        "FILE", "Write the table as .html or .json too; may be repeated.", "--report"
+    )
+    verbose: bool = switch("Explain every open cell, not only the first three.", "--verbose -v")
+    max_states: int | None = option(
+        "N", "Explore this many states (default: 5,000, or a million once all cells are proved)."
+    )
+
+
+def verify_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
+    """Check a candidate invariant: a proof or a counterexample for each conjunct and each action."""
     settings = read_settings(flags.settings())
     console = open_console(settings, "text", "json")
     file, target = _checked_files(selectors, flags)

@@ -1,9 +1,10 @@
-"""Run ``verify repair``: select the modules, print or write their repairs, and give the exit code."""
+"""``verify repair [PATH...]``: mend the proofs that fail after a change of a specification."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 from typing import Final
@@ -25,7 +26,9 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.selection.find_modules import ModuleFile, find_modules
 from tlaverify.check.session.selection.selectors import PathSelector
 from tlaverify.check.session.usage import UsageProblem
+from tlaverify.frontends.cli.config import read_settings
 from tlaverify.frontends.cli.diagnoses import list_diagnoses
+from tlaverify.frontends.cli.flags import ProofFlags, option, switch
 from tlaverify.frontends.cli.output.console import Console, open_console
 from tlaverify.frontends.cli.output.reply import asked_for, reply
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
@@ -43,10 +46,25 @@ _MAX_SHOWN: Final = 3
 _THEOREM: Final = re.compile(r"\b(?:THEOREM|LEMMA|PROPOSITION|COROLLARY)\b")
 
 
-def repair_paths(
-    selectors: Sequence[str], settings: Settings, rename: Sequence[str], assume: Sequence[str], write: bool
-) -> int:
-    """Repair the selected modules and those that extend them.  Raises UsageProblem."""
+@dataclass(frozen=True, slots=True)
+class RepairFlags(ProofFlags):
+    """The flags of ``verify repair``."""
+
+    UNLISTED = ("keywords", "fail_fast")
+
+    write: bool = switch("Change the files (default: print a diff).")
+    rename: list[str] | None = option("OLD=NEW", "A renaming to follow; may be repeated.")
+    assume: list[str] | None = option("FORMULA", "An assumption that a repair may add; may be repeated.")
+    max_states: int | None = option("N", "Explore this many states of a model.")
+
+
+def verify_repair(selectors: Sequence[str], flags: RepairFlags) -> int:
+    """Repair failing proofs with small edits in place; show a trace if a property is false.
+
+    The exit code is 0 after a full repair, 10 if a property is false, 11 if a step stays open.
+    """
+    settings = read_settings(flags.settings())
+    rename, assume, write = flags.rename or (), flags.assume or (), flags.write
     if bad := [pair for pair in rename if not re.fullmatch(r"\w+=\w+", pair)]:
         raise UsageProblem(f"--rename {bad[0]}: expected two names", "--rename OLD=NEW")
     console = open_console(settings, "text", "json")
