@@ -6,10 +6,10 @@ from functools import cache
 
 from tlaverify.kernel.verdict import Outcome
 from tlaverify.solvers.driver import load_driver
-from tlaverify.solvers.engine import Engine, make_engine
-from tlaverify.solvers.request import Request, request_key
+from tlaverify.solvers.request import Engine, Request, request_key
 from tlaverify.solvers.schedule.cache import is_cacheable
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
+from tlaverify.solvers.schedule.tools import make_engine
 
 
 @cache

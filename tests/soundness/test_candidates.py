@@ -21,8 +21,8 @@ from tlaverify.language.semantics.load import KnownModules, load_module
 from tlaverify.models.evaluate.evaluate import truth
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.solvers.driver import load_driver
-from tlaverify.solvers.engine import make_engine
 from tlaverify.solvers.request import Request
+from tlaverify.solvers.schedule.tools import make_engine
 
 pytestmark = pytest.mark.slow
 

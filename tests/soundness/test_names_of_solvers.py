@@ -20,8 +20,8 @@ from tlaverify.kernel.verdict import Answer, Outcome
 from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.solvers.driver import load_driver
-from tlaverify.solvers.engine import Engine, make_engine
-from tlaverify.solvers.request import Request
+from tlaverify.solvers.request import Engine, Request
+from tlaverify.solvers.schedule.tools import make_engine
 
 SOLVERS = ("z3", "cvc5")
 

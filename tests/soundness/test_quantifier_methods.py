@@ -30,9 +30,9 @@ from tlaverify.kernel.verdict import Answer, Query
 from tlaverify.models.evaluate.evaluate import Interpretation, truth
 from tlaverify.models.evaluate.values import Model, Value, function
 from tlaverify.solvers.driver import load_driver
-from tlaverify.solvers.engine import make_engine
 from tlaverify.solvers.request import Request
 from tlaverify.solvers.schedule.instantiate import InstantiatingPass
+from tlaverify.solvers.schedule.tools import make_engine
 
 BUDGET = 30_000
 METHODS = ("sorted", "typed-built", INSTANTIATED)

@@ -16,8 +16,8 @@ from tlaverify.kernel.verdict import Answer
 from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.solvers.driver import load_driver
-from tlaverify.solvers.engine import make_engine
 from tlaverify.solvers.request import Request
+from tlaverify.solvers.schedule.tools import make_engine
 
 NAMES = st.text(st.sampled_from('ab\\%|¦p.@ "'), min_size=1, max_size=5)
 

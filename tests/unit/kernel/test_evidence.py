@@ -18,9 +18,9 @@ from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.obligations.temporal.leaf import decide_temporal
 from tlaverify.solvers.driver import load_driver
-from tlaverify.solvers.engine import make_engine
 from tlaverify.solvers.request import Request
 from tlaverify.solvers.schedule.result import result_for
+from tlaverify.solvers.schedule.tools import make_engine
 
 TEXT = """---- MODULE Level ----
 EXTENDS Integers, TLAPS

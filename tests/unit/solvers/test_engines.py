@@ -19,8 +19,8 @@ from tlaverify.solvers.driver import (
     load_driver,
     read_driver,
 )
-from tlaverify.solvers.engine import Engine, make_engine
-from tlaverify.solvers.request import Request, request_key, why_invalid
+from tlaverify.solvers.request import Engine, Request, request_key, why_invalid
+from tlaverify.solvers.schedule.tools import make_engine
 
 pytestmark = pytest.mark.mostly_slow(5)
 

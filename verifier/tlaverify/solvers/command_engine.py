@@ -6,14 +6,12 @@ import subprocess
 import sys
 import tempfile
 import time
-from functools import cached_property
 from typing import IO
 
 from tlaverify.kernel.memory import limit_address_space, resident
-from tlaverify.kernel.structs import replace
-from tlaverify.kernel.verdict import Answer, Cause, Outcome, text_digest
+from tlaverify.kernel.verdict import Answer, Cause, Outcome
 from tlaverify.solvers.driver import Driver
-from tlaverify.solvers.request import Request, error, option_text, refused, unknown, why_invalid
+from tlaverify.solvers.request import Engine, Request
 
 _MAX_OUTPUT_BYTES = 1 << 20
 """The number of bytes of a solver's output that are kept."""
@@ -21,7 +19,7 @@ _MAX_OUTPUT_BYTES = 1 << 20
 _POLL = 0.05
 
 
-class CommandEngine:
+class CommandEngine(Engine):
     """Runs queries with a program that reads SMT-LIB from standard input.
 
     The program must print exactly one of the driver's three answers and exit with code 0.  Other output is
@@ -30,32 +28,10 @@ class CommandEngine:
     """
 
     def __init__(self, driver: Driver) -> None:
-        self._driver = driver
+        super().__init__(driver)
+        self.version = read_version(driver)
 
-    @cached_property
-    def version(self) -> str:
-        """The first line that ``version_command`` prints; without one, the driver's version."""
-        if self._driver.version or not self._driver.version_command:
-            return self._driver.version or "unknown"
-        try:
-            done = subprocess.run(
-                self._driver.version_command,
-                stdin=subprocess.DEVNULL,
-                capture_output=True,
-                timeout=20,
-                check=True,
-            )
-        except (OSError, subprocess.SubprocessError):
-            return "unknown"
-        lines = done.stdout.decode("utf-8", "replace").splitlines()
-        return lines[0].strip() if lines else "unknown"
-
-    def ask(self, request: Request) -> Outcome:
-        """The outcome of one query.  It never raises because of what the program does."""
-        problem = why_invalid(request.text)
-        if problem:
-            return refused(self._driver, self.version, problem)
-        version = self.version
+    def _solve(self, request: Request) -> Outcome:
         started = time.perf_counter()
         with tempfile.TemporaryFile() as script, tempfile.TemporaryFile() as output:
             script.write(self._script(request).encode())
@@ -64,8 +40,8 @@ class CommandEngine:
                 process = subprocess.Popen(
                     self._command(request), stdin=script, stdout=output, stderr=subprocess.DEVNULL
                 )
-            except OSError as problem_:
-                return error(self._driver, version, f"cannot be started: {problem_}")
+            except OSError as problem:
+                return self._error(f"cannot be started: {problem}")
             try:
                 stopped = self._wait(process, request, output, started)
             finally:
@@ -74,17 +50,13 @@ class CommandEngine:
                 process.wait()
             seconds = time.perf_counter() - started
             if stopped is not None:
-                return unknown(self._driver, version, stopped, "printed without end", seconds)
+                return self.unknown(stopped, "printed without end", seconds)
             output.seek(0)
             answer = output.read(_MAX_OUTPUT_BYTES).decode("utf-8", "replace").strip()
-        outcome = self._outcome(answer, process.returncode, version, seconds)
-        return replace(outcome, asked=text_digest(request.text))
+        return self._read(answer, process.returncode, seconds)
 
     def _script(self, request: Request) -> str:
-        options = "".join(
-            f"(set-option :{name} {option_text(value)})\n"
-            for name, value in (*self._driver.list_options(request.seed), *request.options)
-        )
+        options = "".join(f"(set-option :{name} {value})\n" for name, value in self._list_options(request))
         return f"{options}{request.text}\n(check-sat)\n(exit)\n"
 
     def _command(self, request: Request) -> list[str]:
@@ -115,16 +87,30 @@ class CommandEngine:
             if output.seek(0, 2) > _MAX_OUTPUT_BYTES:
                 return Cause.NONE
 
-    def _outcome(self, output: str, code: int, version: str, seconds: float) -> Outcome:
+    def _read(self, output: str, code: int, seconds: float) -> Outcome:
         if code < 0:
-            return error(self._driver, version, f"crashed (signal {-code})", seconds)
+            return self._error(f"crashed (signal {-code})", seconds)
         answer = self._driver.answer(output)
         if answer is None:
             cause = self._driver.cause(output)
             if cause is not Cause.NONE and "error" not in output and "sat" not in output.split():
-                return unknown(self._driver, version, cause, output, seconds)
-            return error(self._driver, version, output or f"ended with code {code} and no answer", seconds)
+                return self.unknown(cause, output, seconds)
+            return self._error(output or f"ended with code {code} and no answer", seconds)
         if code != 0:
-            return error(self._driver, version, f"answered {output} but ended with code {code}", seconds)
+            return self._error(f"answered {output} but ended with code {code}", seconds)
         reason = "no reason given" if answer is Answer.UNKNOWN else ""
-        return Outcome(answer, self._driver.name, version, reason, seconds=seconds)
+        return self._outcome(answer, reason=reason, seconds=seconds)
+
+
+def read_version(driver: Driver) -> str:
+    """The first line that ``version_command`` prints; without one, the driver's version."""
+    if driver.version or not driver.version_command:
+        return driver.version or "unknown"
+    try:
+        done = subprocess.run(
+            driver.version_command, stdin=subprocess.DEVNULL, capture_output=True, timeout=20, check=True
+        )
+    except (OSError, subprocess.SubprocessError):
+        return "unknown"
+    lines = done.stdout.decode("utf-8", "replace").splitlines()
+    return lines[0].strip() if lines else "unknown"

@@ -5,17 +5,9 @@ from __future__ import annotations
 import time
 from typing import Any
 
-from tlaverify.kernel.verdict import Answer, Cause, Outcome, text_digest
+from tlaverify.kernel.verdict import Answer, Cause, Outcome
 from tlaverify.solvers.driver import Driver
-from tlaverify.solvers.request import (
-    Request,
-    names_of,
-    option_text,
-    reason_text,
-    refused,
-    unknown,
-    why_invalid,
-)
+from tlaverify.solvers.request import Engine, Request, names_of, reason_text
 
 _ALLOWED = frozenset(
     {
@@ -37,7 +29,7 @@ _ALLOWED = frozenset(
 )
 
 
-class Cvc5Engine:
+class Cvc5Engine(Engine):
     """Runs queries with the cvc5 wheel.
 
     The wheel's parser raises an exception at the first error.  The outcome is an ERROR if the script contains
@@ -48,26 +40,17 @@ class Cvc5Engine:
     def __init__(self, driver: Driver) -> None:
         import cvc5
 
-        self._cvc5 = cvc5
-        self._driver = driver
+        super().__init__(driver)
+        self._cvc5, self.version = cvc5, str(cvc5.__version__)
 
-    @property
-    def version(self) -> str:
-        return str(self._cvc5.__version__)
-
-    def ask(self, request: Request) -> Outcome:
-        """The outcome of one query.  It never raises because of what cvc5 does."""
-        problem = why_invalid(request.text)
-        if problem:
-            return refused(self._driver, self.version, problem)
+    def _solve(self, request: Request) -> Outcome:
         started = time.perf_counter()
         try:
             return self._ask(request, started)
+        except MemoryError:
+            return self.unknown(Cause.MEMORY, seconds=time.perf_counter() - started)
         except Exception as problem:  # the wheel's exceptions have no common base class
-            seconds = time.perf_counter() - started
-            if isinstance(problem, MemoryError) or self._driver.cause(str(problem)) is Cause.MEMORY:
-                return unknown(self._driver, self.version, Cause.MEMORY, seconds=seconds)
-            return refused(self._driver, self.version, str(problem), seconds)
+            return self._refused(str(problem), time.perf_counter() - started)
 
     def _ask(self, request: Request, started: float) -> Outcome:
         solver = self._cvc5.Solver(self._cvc5.TermManager())
@@ -76,10 +59,7 @@ class Cvc5Engine:
         parser = self._cvc5.InputParser(solver)
         parser.setStringInput(self._cvc5.InputLanguage.SMT_LIB_2_6, text, "query")
         names = parser.getSymbolManager()
-        while True:
-            command = parser.nextCommand()
-            if command.isNull():
-                break
+        while not (command := parser.nextCommand()).isNull():
             name = str(command.getCommandName())
             if name not in _ALLOWED:
                 raise RuntimeError(f"the query contains the command {name}")
@@ -94,21 +74,13 @@ class Cvc5Engine:
         if answer is Answer.UNSAT and request.core:
             parser.setStringInput(self._cvc5.InputLanguage.SMT_LIB_2_6, "(get-unsat-core)", "command")
             core = names_of(str(parser.nextCommand().invoke(solver, parser.getSymbolManager())))
-        return Outcome(
-            answer,
-            solver=self._driver.name,
-            version=self.version,
-            reason=reason,
-            resources=resources,
-            seconds=seconds,
-            core=core,
-            asked=text_digest(request.text),
-            cause=cause,
+        return self._outcome(
+            answer, reason=reason, resources=resources, seconds=seconds, core=core, cause=cause
         )
 
     def _configure(self, solver: Any, request: Request) -> None:
-        for name, value in (*self._driver.list_options(request.seed), *request.options):
-            solver.setOption(name, option_text(value))
+        for name, value in self._list_options(request):
+            solver.setOption(name, value)
         if request.budget:
             solver.setOption("rlimit", str(request.budget))
         if request.timeout is not None:

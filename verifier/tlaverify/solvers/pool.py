@@ -19,7 +19,6 @@ import time
 import types
 from collections import deque
 from collections.abc import Iterable, Iterator
-from enum import Enum, auto
 from multiprocessing import resource_tracker
 from multiprocessing.connection import Connection, wait
 from typing import Any, Final, Protocol
@@ -46,24 +45,6 @@ Starting a worker costs as much as ten small queries.
 """
 
 
-class Death(Enum):
-    """Why a worker died."""
-
-    CRASH = auto()
-    HANG = auto()
-    MEMORY = auto()
-    CANCELLED = auto()
-
-
-def describe_death(how: Death, detail: str) -> tuple[Cause, str]:
-    """The cause and the message for the query that the worker was solving."""
-    if how is Death.HANG:
-        return Cause.TIMEOUT, "safety timeout: killed"
-    if how is Death.MEMORY:
-        return Cause.MEMORY, f"memory limit: {detail}"
-    return Cause.NONE, detail
-
-
 class WorkerJob(Protocol):
     """One piece of work for a worker."""
 
@@ -86,8 +67,11 @@ class WorkerJob(Protocol):
     def failed(self, summary: str) -> None:
         """The worker's handler raised an exception: its summary in one line."""
 
-    def died(self, how: Death, detail: str) -> bool:
-        """The worker died.  Return True to retry on another worker."""
+    def died(self, cause: Cause, reason: str) -> bool:
+        """The worker died, or the job is cancelled.  Return True to retry on another worker.
+
+        cause  TIMEOUT or MEMORY if the pool has killed the worker for that; else NONE.
+        """
 
 
 class _Worker:
@@ -119,8 +103,8 @@ class _Worker:
 
     def give(self, job: WorkerJob) -> None:
         """Send ``job``.  Raises OSError if the worker is already dead."""
-        packed = job.message(self.number)
         self.job = job
+        packed = job.message(self.number)
         self.given = time.monotonic()
         self.deadline = self.given + START_TIMEOUT_S
         self.connection.send_bytes(packed)
@@ -190,7 +174,7 @@ def _interrupts_blocked(tracked: bool) -> Iterator[None]:
 class Pool:
     """Up to ``jobs`` worker processes, whose message handler is ``factory(settings)``.
 
-    memory: MiB that a worker may use; a worker that exceeds it is killed (Death.MEMORY).
+    memory: MiB that a worker may use; a worker that exceeds it is killed.
     Use it as a context manager: leaving it kills the workers.
     """
 
@@ -236,27 +220,26 @@ class Pool:
                 if job is None:
                     exhausted = True
                     break
-                if not self._give(job, worker, again):
-                    yield job
+                yield from self._give(job, worker, again)
             if exhausted and not again and all(w.job is None for w in self._workers):
                 return
             yield from self._wait(again, patience)
 
-    def _give(self, job: WorkerJob, worker: _Worker | None, again: deque[WorkerJob]) -> bool:
-        """Give the job to the worker, or to a new one.  Returns False if the job has ended already."""
+    def _give(self, job: WorkerJob, worker: _Worker | None, again: deque[WorkerJob]) -> Iterator[WorkerJob]:
+        """Give the job to the worker, or to a new one.  Yields the job if it has ended already."""
         if job.cancelled:
-            job.died(Death.CANCELLED, "cancelled before it started")
-            return False
+            job.died(Cause.NONE, "cancelled before it started")
+            yield job
+            return
         worker = worker or self._start()
         try:
             worker.give(job)
         except OSError:
-            return self._remove(worker, Death.CRASH, worker.exit_reason(), again)
+            yield from self._remove(worker, Cause.NONE, worker.exit_reason(), again)
         except Exception as problem:  # the job cannot be pickled
             worker.job = None
             job.failed(f"{type(problem).__name__}: {problem}")
-            return False
-        return True
+            yield job
 
     def _idle(self) -> _Worker | None:
         """An idle worker, if possible one that has already run a job."""
@@ -279,60 +262,53 @@ class Pool:
         self._workers.append(worker)
         return worker
 
-    def _remove(self, worker: _Worker, how: Death, detail: str, again: deque[WorkerJob]) -> bool:
-        """Remove a worker that is dead or must be killed.  Returns whether its job will be repeated."""
-        job = worker.job
+    def _remove(
+        self, worker: _Worker, cause: Cause, why: str, again: deque[WorkerJob]
+    ) -> Iterator[WorkerJob]:
+        """Remove a busy worker that is dead or must be killed.  Yields its job unless that is repeated."""
+        job, worker.job = worker.job, None
+        assert job is not None
         self._workers.remove(worker)
         worker.kill()
         self.restarts += 1
-        if job is not None and job.died(how, detail):
+        if job.died(cause, why):
             again.append(job)
-            return True
-        return False
+        else:
+            yield job
 
     def _wait(self, again: deque[WorkerJob], patience: float) -> Iterator[WorkerJob]:
         busy = {w.connection: w for w in self._workers if w.job is not None}
         for ready in wait(list(busy), patience):
-            worker = busy[ready]  # type: ignore[index]
-            over = self._receive(worker, again)
-            if over is not None:
-                yield over
-        for worker in busy.values():
-            job = worker.job
-            if job is not None and job.cancelled and worker in self._workers:
-                self._remove(worker, Death.CANCELLED, "was stopped", again)
-                yield job
+            yield from self._receive(busy[ready], again)  # type: ignore[index]
         now = time.monotonic()
-        if now < self._looked + _POLL_INTERVAL_S:
-            return
-        self._looked = now
+        if is_due := now >= self._looked + _POLL_INTERVAL_S:
+            self._looked = now
         for worker in busy.values():
-            job = worker.job
-            if job is None or worker not in self._workers:
+            if worker.job is None or worker not in self._workers:
                 continue
+            if worker.job.cancelled:
+                yield from self._remove(worker, Cause.NONE, "was stopped", again)
             # If a message is waiting, the worker has answered, and only this process is late.
-            if now > worker.deadline and not worker.connection.poll():
-                how, detail = Death.HANG, "not responding"
-            elif self._memory and worker.memory() > self._memory:
-                how, detail = Death.MEMORY, f"more than {self._memory} MiB"
-            else:
-                continue
-            if not self._remove(worker, how, detail, again):
-                yield job
+            elif is_due and now > worker.deadline and not worker.connection.poll():
+                yield from self._remove(worker, Cause.TIMEOUT, "safety timeout: killed", again)
+            elif is_due and self._memory and worker.memory() > self._memory:
+                why = f"memory limit: more than {self._memory} MiB"
+                yield from self._remove(worker, Cause.MEMORY, why, again)
 
-    def _receive(self, worker: _Worker, again: deque[WorkerJob]) -> WorkerJob | None:
-        """Read one message from ``worker``.  Returns its job if that has ended."""
+    def _receive(self, worker: _Worker, again: deque[WorkerJob]) -> Iterator[WorkerJob]:
+        """Read one message from ``worker``.  Yields its job if that has ended."""
         job = worker.job
         if job is None:
-            return None
+            return
         try:
             received = worker.connection.recv()
         except Exception:  # the pipe broke, or its data is not a message
-            return None if self._remove(worker, Death.CRASH, worker.exit_reason(), again) else job
+            yield from self._remove(worker, Cause.NONE, worker.exit_reason(), again)
+            return
         if isinstance(received, Event):
             worker.deadline = time.monotonic() + received.guard
             job.progressed(received.event)
-            return None
+            return
         worker.job = None
         if isinstance(received, Failed):
             job.failed(received.summary)
@@ -344,4 +320,4 @@ class Pool:
                 worker.kill()
         else:
             job.failed(f"a worker sent {type(received).__name__}")
-        return job
+        yield job

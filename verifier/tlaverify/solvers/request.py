@@ -1,13 +1,15 @@
-"""The input of a solver, and the conversion of its output to an Outcome."""
+"""The input of a solver, and the base of the engines, which convert its output to an Outcome."""
 
 from __future__ import annotations
 
-import hashlib
 import json
 import re
+from abc import ABC, abstractmethod
+from typing import Any, Final
 
 from msgspec import Struct
 
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Answer, Cause, Outcome, text_digest
 from tlaverify.solvers.driver import Driver, OptionValue
 
@@ -60,7 +62,7 @@ def request_key(request: Request, driver: Driver, version: str) -> str:
         request.memory,
         request.core,
     ]
-    return hashlib.sha256(json.dumps(parts, ensure_ascii=True).encode()).hexdigest()
+    return text_digest(json.dumps(parts))
 
 
 FORBIDDEN = re.compile(
@@ -115,21 +117,46 @@ def reason_text(cause: Cause, detail: str = "") -> str:
     return _WORDS.get(cause) or detail.strip() or "no reason given"
 
 
-def unknown(driver: Driver, version: str, cause: Cause, detail: str = "", seconds: float = 0.0) -> Outcome:
-    """The Outcome of a query that was interrupted."""
-    reason = reason_text(cause, detail)
-    return Outcome(Answer.UNKNOWN, driver.name, version, reason, seconds=seconds, cause=cause)
+class Engine(ABC):
+    """Runs queries with the solver that a driver describes."""
 
+    version: str
 
-def error(
-    driver: Driver, version: str, reason: str, seconds: float = 0.0, cause: Cause = Cause.NONE
-) -> Outcome:
-    """The Outcome after an error.  It keeps the first line of ``reason``, up to 300 characters."""
-    first = reason.strip().splitlines()[0] if reason.strip() else "no output"
-    return Outcome(Answer.ERROR, driver.name, version, first[:300], seconds=seconds, cause=cause)
+    def __init__(self, driver: Driver) -> None:
+        self._driver: Final = driver
 
+    def ask(self, request: Request) -> Outcome:
+        """The outcome of one query, whatever the solver does, unless the solver kills the process.
 
-def refused(driver: Driver, version: str, output: str, seconds: float = 0.0) -> Outcome:
-    """The ``error`` for a script that the solver, or ``why_invalid``, rejected."""
-    reason = f"refused the query: {output.strip() or 'no output'}"
-    return error(driver, version, reason, seconds, Cause.REFUSED)
+        The answer is UNSAT only if the solver accepted the whole script without output and then printed
+        exactly that answer.
+        """
+        if problem := why_invalid(request.text):
+            return self._refused(problem)
+        return replace(self._solve(request), asked=text_digest(request.text))
+
+    @abstractmethod
+    def _solve(self, request: Request) -> Outcome:
+        """Like ``ask``, for a valid text."""
+
+    def _list_options(self, request: Request) -> list[tuple[str, str]]:
+        options = (*self._driver.list_options(request.seed), *request.options)
+        return [(name, option_text(value)) for name, value in options]
+
+    def _outcome(self, answer: Answer, **details: Any) -> Outcome:
+        return Outcome(answer, self._driver.name, self.version, **details)
+
+    def unknown(self, cause: Cause, detail: str = "", seconds: float = 0.0) -> Outcome:
+        """The Outcome of a query that was interrupted."""
+        return self._outcome(Answer.UNKNOWN, reason=reason_text(cause, detail), seconds=seconds, cause=cause)
+
+    def _error(self, reason: str, seconds: float = 0.0, cause: Cause = Cause.NONE) -> Outcome:
+        """The Outcome after an error.  It keeps the first line of ``reason``, up to 300 characters."""
+        first = reason.strip().splitlines()[0] if reason.strip() else "no output"
+        return self._outcome(Answer.ERROR, reason=first[:300], seconds=seconds, cause=cause)
+
+    def _refused(self, output: str, seconds: float = 0.0) -> Outcome:
+        """The Outcome for a rejected script.  A solver's library reports a full memory in the same way."""
+        if self._driver.cause(output) is Cause.MEMORY:
+            return self.unknown(Cause.MEMORY, seconds=seconds)
+        return self._error(f"refused the query: {output.strip() or 'no output'}", seconds, Cause.REFUSED)

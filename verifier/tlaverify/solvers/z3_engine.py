@@ -4,22 +4,15 @@ from __future__ import annotations
 
 import re
 import time
+from contextlib import closing
 from typing import Final
 
 from msgspec import Struct
 
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.verdict import Answer, Cause, Outcome, text_digest
+from tlaverify.kernel.verdict import Answer, Cause, Outcome
 from tlaverify.solvers.driver import Driver
-from tlaverify.solvers.request import (
-    Request,
-    names_of,
-    option_text,
-    reason_text,
-    refused,
-    unknown,
-    why_invalid,
-)
+from tlaverify.solvers.request import Engine, Request, names_of, reason_text
 from tlaverify.solvers.z3_library import Refused, Z3Context, load_library
 
 _RLIMIT = re.compile(r"\(:rlimit\s+(\d+)\)")
@@ -45,7 +38,7 @@ class _SharedContext(Struct):
     used: int = 0
 
 
-class Z3Engine:
+class Z3Engine(Engine):
     """Runs queries with the z3-solver wheel.
 
     After a syntax error, Z3 prints a message, drops the assertion and still answers the following check.  So
@@ -55,26 +48,20 @@ class Z3Engine:
 
     def __init__(self, driver: Driver) -> None:
         """Raises ImportError if Z3 is not installed."""
+        super().__init__(driver)
         self._library = load_library()
-        self._driver = driver
+        self.version = self._library.version
         self._shared: _SharedContext | None = None
 
-    @property
-    def version(self) -> str:
-        return self._library.version
-
-    def ask(self, request: Request) -> Outcome:
-        """The outcome of one query.  It never raises because of what Z3 does."""
-        problem = why_invalid(request.text)
-        if problem:
-            return refused(self._driver, self.version, problem)
-        return self._library.run(lambda: self._outcome(request))
-
-    def _outcome(self, request: Request) -> Outcome:
+    def _solve(self, request: Request) -> Outcome:
         started = time.perf_counter()
-        if request.shared:
-            return self._outcome_shared(request, started)
-        return self._outcome_alone(request, started, self._limit_instances(request))
+        try:
+            if request.shared:
+                return self._library.run(lambda: self._outcome_shared(request, started))
+            limit = self._limit_instances(request)
+            return self._library.run(lambda: self._outcome_alone(request, started, limit))
+        except Refused as problem:
+            return self._refused(str(problem), time.perf_counter() - started)
 
     def _limit_instances(self, request: Request) -> int:
         """One quantifier instance for each character and nominal second; 0 for no limit."""
@@ -87,9 +74,7 @@ class Z3Engine:
         In a matching loop, Z3 takes up to six times as long as it counts.
         """
         self._library.forget_options(request.memory)
-        context: Z3Context | None = None
-        try:
-            context = self._library.open()
+        with closing(self._library.open()) as context:
             option = f"(set-option :smt.qi.max_instances {limit})\n" if limit else ""
             context.execute_silently(option + self._prefix(request))
             outcome = self._ask(context, request, started, request.text)
@@ -99,11 +84,6 @@ class Z3Engine:
             if not limit or outcome.answer is not Answer.UNKNOWN or is_over:
                 return outcome
             statistics = dict(_STATISTIC.findall(context.execute("(get-info :all-statistics)")))
-        except Refused as problem_:
-            return self._refusal(str(problem_), time.perf_counter() - started)
-        finally:
-            if context is not None:
-                context.close()
         if int(statistics.get("quant-instantiations", 0)) < limit:
             return outcome
         if int(statistics.get("max-generation", 0)) < _LOOP_GENERATION:
@@ -136,9 +116,9 @@ class Z3Engine:
                 self._end_sharing()
             used, shared.used = shared.used, outcome.resources
             return replace(outcome, resources=outcome.resources - used)
-        except Refused as problem:
+        except Refused:
             self._end_sharing()
-            return self._refusal(str(problem), time.perf_counter() - started)
+            raise
 
     def _end_sharing(self) -> None:
         if self._shared is not None:
@@ -160,16 +140,8 @@ class Z3Engine:
             cause, reason = self._reason(context, request, resources)
         elif answer is Answer.UNSAT and request.core:
             core = names_of(context.execute("(get-unsat-core)"))
-        return Outcome(
-            answer,
-            solver=self._driver.name,
-            version=self.version,
-            reason=reason,
-            resources=resources,
-            seconds=seconds,
-            core=core,
-            asked=text_digest(request.text),
-            cause=cause,
+        return self._outcome(
+            answer, reason=reason, resources=resources, seconds=seconds, core=core, cause=cause
         )
 
     def _prefix(self, request: Request) -> str:
@@ -178,8 +150,8 @@ class Z3Engine:
             lines.append("(set-option :produce-unsat-cores true)")
         # By default, Z3 builds a model even after "unknown".  That takes 5 % of the time of failing queries.
         lines.append("(set-option :produce-models false)")
-        for name, value in (*self._driver.list_options(request.seed), *request.options):
-            lines.append(f"(set-option :{name} {option_text(value)})")
+        for name, value in self._list_options(request):
+            lines.append(f"(set-option :{name} {value})")
         if request.budget:
             lines.append(f"(set-option :rlimit {request.budget})")
         if request.timeout is not None:
@@ -195,8 +167,3 @@ class Z3Engine:
         elif cause is Cause.NONE and request.timeout is not None and "canceled" in reason:
             cause = Cause.TIMEOUT
         return cause, reason_text(cause, reason)
-
-    def _refusal(self, output: str, seconds: float) -> Outcome:
-        if self._driver.cause(output) is Cause.MEMORY:
-            return unknown(self._driver, self.version, Cause.MEMORY, seconds=seconds)
-        return refused(self._driver, self.version, output, seconds)

@@ -5,7 +5,6 @@
     matching   the tuples for which that part does not satisfy a quantifier
     terms      the classes of terms
     costs      which instances come first
-    record     the instances as a hint
     z3_ground  Z3 without text, because the loop reads many small parts of many models
 
 Nothing here is trusted: ``encodings/instantiation.py`` states the instances, and Z3 refutes them again.

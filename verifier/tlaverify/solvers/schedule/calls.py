@@ -7,7 +7,7 @@ from typing import Any, Final, cast
 
 from msgspec import Struct
 
-from tlaverify.solvers.pool import Death, describe_death
+from tlaverify.kernel.verdict import Cause
 from tlaverify.solvers.schedule.wire import pickle_message
 from tlaverify.solvers.worker import Progress
 
@@ -69,6 +69,6 @@ class CallJob:
     def failed(self, summary: str) -> None:
         self._on_result(CallFailure(summary, is_defect=not summary.startswith("MemoryError")))
 
-    def died(self, how: Death, detail: str) -> bool:
-        self._on_result(CallFailure(describe_death(how, detail)[1]))
+    def died(self, cause: Cause, reason: str) -> bool:
+        self._on_result(CallFailure(reason))
         return False

@@ -23,9 +23,10 @@ from typing import Any, Final
 
 from msgspec import Struct
 
-from tlaverify.solvers.pool import Death, WorkerJob
+from tlaverify.kernel.verdict import Cause
+from tlaverify.solvers.pool import WorkerJob
 from tlaverify.solvers.schedule.identity import versions
-from tlaverify.solvers.schedule.node import VersionMismatch, call_here, prove_here, versions_here
+from tlaverify.solvers.schedule.node import VersionMismatch, call_here, prove_here
 from tlaverify.solvers.schedule.tools import Plan
 
 _CONNECT_SECONDS: Final = 15.0
@@ -162,13 +163,7 @@ class ClusterPool:
             job.failed(f"{type(problem).__name__}: {problem}")
             return False
         future = self._client.submit(
-            prove_here,
-            self._settings,
-            message,
-            versions(),
-            pure=False,
-            workers=only,
-            allow_other_workers=False,
+            prove_here, self._settings, message, versions(), pure=False, workers=only
         )
         self._flights[future.key] = _Flight(job, future, refusals)
         future.add_done_callback(self._done.put)
@@ -179,7 +174,7 @@ class ClusterPool:
         for lost in unwanted:  # a machine may still work on it, but its reply is ignored
             del self._flights[lost.future.key]
             lost.future.cancel()
-            lost.job.died(Death.CANCELLED, "was stopped")
+            lost.job.died(Cause.NONE, "was stopped")
             yield lost.job
         if unwanted:
             return
@@ -204,17 +199,14 @@ class ClusterPool:
                 job.failed(f"on the cluster: {type(problem).__name__}: {problem}")
                 return True
             self.restarts += 1
-            return not (job.died(Death.CRASH, "was lost with its machine") and self._send(job))
+            return not (job.died(Cause.NONE, "was lost with its machine") and self._send(job))
         reply = future.result()
         if not isinstance(reply, VersionMismatch):
             job.finished(pickle.loads(reply))
             return True
-        if flight.refusals >= _MAX_REFUSALS:
-            job.failed(f"the cluster's workers have different versions: {_difference(reply.versions)}")
-            return True
-        fit = self._matching_workers(strict=False)
+        fit = self._matching_workers(strict=False) if flight.refusals < _MAX_REFUSALS else []
         if not fit:
-            job.failed(f"no cluster worker has matching versions: {_difference(reply.versions)}")
+            job.failed(f"the cluster's workers have different versions: {_difference(reply.versions)}")
             return True
         return not self._send(job, flight.refusals + 1, fit)
 
@@ -237,14 +229,14 @@ class ClusterPool:
             return
         for flight in list(self._flights.values()):
             del self._flights[flight.future.key]
-            while flight.job.died(Death.CRASH, "was lost: the cluster has no worker left"):
+            while flight.job.died(Cause.NONE, "was lost: the cluster has no worker left"):
                 pass
             yield flight.job
 
     def _matching_workers(self, strict: bool) -> list[str]:
         """The workers with the versions of this machine.  strict: raise ClusterProblem if any has others."""
         try:
-            replies: dict[str, Any] = self._client.run(versions_here, on_error="return")
+            replies: dict[str, Any] = self._client.run(versions, on_error="return")
         except Exception as problem:
             raise ClusterProblem(f"the cluster is not responding: {problem}") from None
         if strict and not replies:

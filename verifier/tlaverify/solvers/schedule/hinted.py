@@ -27,12 +27,10 @@ from tlaverify.kernel.verdict import (
     prove,
     text_digest,
 )
-from tlaverify.solvers.request import Request, request_key
-from tlaverify.solvers.schedule.cache import is_reusable
-from tlaverify.solvers.schedule.hints import hint_line, pass_line, statement_key
+from tlaverify.solvers.schedule.hints import Hints, hint_line, pass_line
 from tlaverify.solvers.schedule.portfolio import Pass
 from tlaverify.solvers.schedule.result import Attempt
-from tlaverify.solvers.schedule.tools import Tools
+from tlaverify.solvers.schedule.tools import Plan, make_attempt
 
 HINT: Final = "hint"
 """The name of the attempts."""
@@ -56,17 +54,18 @@ class Hinting:
     """The use of hints in one obligation's run through the portfolio."""
 
     def __init__(
-        self, tools: Tools, obligation: Obligation, on_query: Callable[[float], None], disabled: bool = False
+        self, plan: Plan, obligation: Obligation, on_query: Callable[[float], None], disabled: bool
     ) -> None:
         """Prepare to use hints for one obligation.
 
         on_query  called before queries, with the budget of each in nominal seconds.
         disabled  neither use nor learn a hint, because an earlier worker died doing so.
         """
-        self._tools: Final = tools
+        self._plan: Final = plan
+        self._hints: Final = Hints(obligation, plan.options.hint_files, plan.cache)
         self._obligation: Final = obligation
         self._on_query: Final = on_query
-        self._disabled: Final = disabled or not tools.plan.options.hints
+        self._disabled: Final = disabled or not plan.options.hints
         self._step: Pass | None = None
         self._hint: Hint | None = None
         self._new = False
@@ -81,14 +80,13 @@ class Hinting:
         """
         if self._disabled or self._step is not None or step.kind != "smt" or step.encoding != _ENCODING:
             return None
-        if self._tools.plan.drivers[step.solver].engine != "z3":
+        if self._plan.drivers[step.solver].engine != "z3":
             return None
         self._step = step
-        if self._tools.plan.options.learn:
+        if self._plan.options.learn:
             return self._prove_and_learn(step)
-        hints = self._tools.hints
-        hint, worth_learning = hints.find(self._obligation), hints.worth_learning(self._obligation)
-        if (hint is None and not worth_learning) or hints.whole(self._obligation):
+        hint, worth_learning = self._hints.find(), self._hints.worth_learning()
+        if (hint is None and not worth_learning) or self._hints.whole():
             return None
         found = None if hint is None else self._prove_from_hint(step, hint)
         if found is not None:
@@ -98,7 +96,7 @@ class Hinting:
 
     def may_share_context(self, step: Pass) -> bool:
         """Whether ``prove_in_shared_context`` is worth a try before this pass."""
-        return step is self._step and not self._tools.plan.options.trial
+        return step is self._step and not self._plan.options.trial
 
     def prove_in_shared_context(self, step: Pass, queries: Sequence[Query]) -> HintedProof | None:
         """Try the pass's own queries with a tiny budget.  Most take less time than a new context does."""
@@ -107,32 +105,32 @@ class Hinting:
 
     def late_pass(self, step: Pass) -> tuple[Pass, str] | None:
         """The pass that the hints name, with its instances, if ``step`` is the first that takes hints."""
-        if step is not self._step or self._tools.plan.options.learn:
+        if step is not self._step or self._plan.options.learn:
             return None
-        name, bracket, instances = self._tools.hints.late_pass(self._obligation).partition("[")
-        passes = self._tools.plan.portfolio.passes
+        name, bracket, instances = self._hints.late_pass().partition("[")
+        passes = self._plan.portfolio.passes
         return next(((p, bracket + instances) for p in passes if p.name == name and p.kind == "smt"), None)
 
     def is_late(self, step: Pass) -> bool:
         """Whether hints are being learned, and ``step`` comes after the first pass that takes them."""
-        return self._tools.plan.options.learn and self._step not in (None, step)
+        return self._plan.options.learn and self._step not in (None, step)
 
     def line(self, verdict: Verdict) -> str:
         """Return the line for a hint file; empty if the hypotheses that the proof needs are unknown."""
         if self.late:
-            return pass_line(statement_key(self._obligation), self.late)
+            return pass_line(self._hints.key, self.late)
         hint = self._hint
         if hint is not None:  # the next hint should record any new hypotheses
             old = not self._hypotheses() <= (hint.known or frozenset())
-            return "" if old else hint_line(statement_key(self._obligation), hint)
+            return "" if old else hint_line(self._hints.key, hint)
         whole = isinstance(verdict, Proved) and verdict.encoding.startswith(_ENCODING)
         if whole and self._step is not None and not self._new:
-            self._tools.hints.keep_whole(self._obligation)
+            self._hints.keep_whole()
         return ""
 
     def _whole_budget(self, step: Pass) -> float:
         """The budget of the longest pass that repeats this one."""
-        passes = self._tools.plan.portfolio.passes
+        passes = self._plan.portfolio.passes
         return max(p.budget for p in passes if (p.encoding, p.options) == (step.encoding, step.options))
 
     def _hypotheses(self) -> Digests:
@@ -142,7 +140,7 @@ class Hinting:
         """Prove the obligation from the hinted hypotheses; None if they are missing or insufficient."""
         started = time.process_time()
         try:
-            queries = self._tools.encode(self._obligation, _ENCODING, hint)
+            queries = self._plan.encode(self._obligation, _ENCODING, hint)
         except NotApplicable:
             return None
         seconds = time.process_time() - started
@@ -166,8 +164,8 @@ class Hinting:
         cores = iter([a.outcome.core for a in found.attempts if a.outcome is not None])
         needed = tuple(frozenset().union(*(used(next(cores)) for _ in sequent)) for sequent in sequents)
         hint = Hint(needed, self._hypotheses())
-        if not self._tools.plan.options.learn:
-            self._tools.hints.keep(self._obligation, hint)
+        if not self._plan.options.learn:
+            self._hints.keep(hint)
             self._new = True
         elif self._prove_from_hint(step, hint) is not None:
             self._hint = hint
@@ -185,7 +183,7 @@ class Hinting:
         hinted: bool = True,
     ) -> HintedProof | None:
         """The proof if all queries are unsatisfiable.  With ``core``, the outcomes have unsat cores."""
-        plan = self._tools.plan
+        plan = self._plan
         units = plan.drivers[step.solver].units(seconds)
         attempts: list[Attempt] = []
         answered: list[tuple[Query, Outcome]] = []
@@ -196,38 +194,14 @@ class Hinting:
                 self._on_query(seconds)
                 self._announced = time.monotonic()
             request = replace(plan.make_request(step, query, units), core=core, shared=not core)
-            outcome, cached = self._outcome(step, request)
+            outcome, kept = plan.ask(step.solver, request, for_hint=True)
             if outcome.answer is not Answer.UNSAT and request.shared and hinted:
-                outcome, cached = self._outcome(step, replace(request, shared=False))
+                outcome, kept = plan.ask(step.solver, replace(request, shared=False), for_hint=True)
             if outcome.answer is not Answer.UNSAT:
                 return None
-            attempts.append(
-                Attempt(
-                    name=HINT if hinted else step.name,
-                    encoding=query.encoding,
-                    solver=step.solver,
-                    part=query.part,
-                    parts=query.parts,
-                    budget=units,
-                    digest=text_digest(query.text),
-                    outcome=outcome,
-                    cached=cached,
-                )
-            )
+            attempt = make_attempt(step, query, units, text_digest(query.text))
+            name = HINT if hinted else step.name
+            attempts.append(replace(attempt, name=name, outcome=outcome, cached=kept is outcome))
             answered.append((query, outcome))
         proved = prove(answered, f"{units} {step.solver} units a query")
         return HintedProof(proved, tuple(attempts), encode_seconds) if isinstance(proved, Proved) else None
-
-    def _outcome(self, step: Pass, request: Request) -> tuple[Outcome, bool]:
-        """Return the outcome and whether it was cached. Only ``unsat`` is cached for hinted queries."""
-        plan, engine = self._tools.plan, self._tools.engine(step.solver)
-        if plan.cache is None:
-            return engine.ask(request), False
-        key = f"{HINT} {request_key(request, plan.drivers[step.solver], engine.version)}"
-        kept = plan.cache.get(key)
-        if kept is not None and is_reusable(kept, step.solver, engine.version, plan.options.timeout):
-            return kept, True
-        outcome = engine.ask(request)
-        if outcome.answer is Answer.UNSAT:
-            plan.cache.put(key, outcome)
-        return outcome, False

@@ -11,7 +11,7 @@ all hypotheses of the module's obligations, used or not: every other hypothesis 
 that files of two branches can be merged line by line.
 
 If only a late pass of the portfolio proves an obligation, its line names that pass instead: ``KEY @split``.
-The pass that chooses instances from models is followed by those (``instantiation/record.py``).
+The pass that chooses instances from models is followed by those (``schedule/instantiate.py``).
 
 The cache stores the hints that are not in a file.  Learning what a proof needs takes a little more time than
 the proof alone.  It pays only if the obligation is proved again later, under other definitions.  So this is
@@ -24,7 +24,8 @@ import base64
 import hashlib
 import re
 from collections.abc import Iterable, Iterator
-from functools import cached_property
+from contextlib import suppress
+from functools import cached_property, lru_cache
 from itertools import chain
 from pathlib import Path
 from typing import Final, NamedTuple
@@ -53,109 +54,84 @@ class _File(NamedTuple):
     passes: dict[str, str]
 
 
-class _Keys:
-    """The digests of one obligation, and its row in the cache.  Its proof asks for each several times."""
-
-    def __init__(self, obligation: Obligation, cache: SqliteCache | None) -> None:
-        self.obligation: Final = obligation
-        self._cache: Final = cache
-
-    @cached_property
-    def statement(self) -> str:
-        return statement_key(self.obligation)
-
-    @cached_property
-    def form(self) -> str:
-        return form_digest(self.obligation)
-
-    @cached_property
-    def noted(self) -> str:
-        """The cached hint, as it was before this proof."""
-        return "" if self._cache is None else self._cache.get_hint(self.statement)
-
-    @property
-    def step(self) -> str:
-        """Other steps may have the same statement and other definitions.  That is no edit of this one."""
-        return f"{self.statement} {self.obligation.id}"
-
-    @cached_property
-    def changes(self) -> str:
-        """The marks of the step since it last got a hint."""
-        return "" if self._cache is None else self._cache.get_hint(self.step)
-
-
 class Hints:
-    """The hints in a cache and in the hint files of some folders. Unreadable hints count as missing.
+    """What a cache and the hint files of some folders say about one obligation, for one proof of it.
 
-    Files are read when they are first needed, and again when they have changed.
+    Unreadable hints count as missing.
     """
 
-    def __init__(self, folders: Iterable[str], cache: SqliteCache | None = None) -> None:
-        self._folders: Final = tuple(map(Path, folders))
-        self._read: dict[Path, tuple[tuple[int, int], _File]] = {}
-        self.cache: Final = cache
-        self._latest: _Keys | None = None
+    def __init__(self, obligation: Obligation, folders: Iterable[str], cache: SqliteCache | None) -> None:
+        self._obligation, self._folders, self._cache = obligation, folders, cache
 
-    def find(self, obligation: Obligation) -> Hint | None:
-        """The hint for ``obligation``: the one in the cache, or else in the first folder that has one."""
-        key = self._keys(obligation).statement
-        cached = self._keys(obligation).noted
-        own = parse_hints(f"{key} {cached}") if cached else {}
-        files = (file.hints for file in self._files(obligation))
-        found = (hints.get(key) for hints in chain((own,), files))
-        return next((hint for hint in found if hint is not None), None)
+    @cached_property
+    def key(self) -> str:
+        return statement_key(self._obligation)
 
-    def late_pass(self, obligation: Obligation) -> str:
+    @cached_property
+    def _form(self) -> str:
+        return form_digest(self._obligation)
+
+    @cached_property
+    def _noted(self) -> str:
+        """The cached hint, as it was before this proof."""
+        return "" if self._cache is None else self._cache.get_hint(self.key)
+
+    @property
+    def _step(self) -> str:
+        """Other steps may have the same statement and other definitions.  That is no edit of this one."""
+        return f"{self.key} {self._obligation.id}"
+
+    @cached_property
+    def _changes(self) -> str:
+        """The marks of the step since it last got a hint."""
+        return "" if self._cache is None else self._cache.get_hint(self._step)
+
+    def find(self) -> Hint | None:
+        """The hint in the cache, or else in the first folder that has one."""
+        own = parse_hints(f"{self.key} {self._noted}") if self._noted else {}
+        files = (file.hints for file in self._read_files())
+        return next((hints[self.key] for hints in chain((own,), files) if self.key in hints), None)
+
+    def late_pass(self) -> str:
         """The name of the pass that proved the obligation after others had failed; empty if none is known."""
-        names = (f.passes.get(self._keys(obligation).statement) for f in self._files(obligation) if f.passes)
-        return next(filter(None, names), "")
+        return next((file.passes[self.key] for file in self._read_files() if self.key in file.passes), "")
 
-    def keep(self, obligation: Obligation, hint: Hint) -> None:
+    def keep(self, hint: Hint) -> None:
         """Store the hint in the cache."""
-        if self.cache is not None:
-            self.cache.put_hint(self._keys(obligation).statement, _format_hint(hint))
-            self.cache.put_hint(self._keys(obligation).step, "")
+        if self._cache is not None:
+            self._cache.put_hint(self.key, _format_hint(hint))
+            self._cache.put_hint(self._step, "")
 
-    def keep_whole(self, obligation: Obligation) -> None:
+    def keep_whole(self) -> None:
         """Record in the cache that unhinted queries proved the obligation under these definitions."""
-        if self.cache is None:
+        if self._cache is None or ((self._changes or self._noted) and self.whole()):
             return
-        keys = self._keys(obligation)
-        if (keys.changes or keys.noted) and self.whole(obligation):
-            return
-        self.cache.put_hint(keys.form, _WHOLE)
-        if not self.worth_learning(obligation):
-            self.cache.put_hint(keys.step, keys.changes + _CHANGED)
+        self._cache.put_hint(self._form, _WHOLE)
+        if not self.worth_learning():
+            self._cache.put_hint(self._step, self._changes + _CHANGED)
 
-    def whole(self, obligation: Obligation) -> bool:
+    def whole(self) -> bool:
         """Whether the cache has the answers to the unhinted queries, so that no hint is needed."""
-        return self.cache is not None and self.cache.get_hint(self._keys(obligation).form) == _WHOLE
+        return self._cache is not None and self._cache.get_hint(self._form) == _WHOLE
 
-    def worth_learning(self, obligation: Obligation) -> bool:
+    def worth_learning(self) -> bool:
         """Whether unhinted queries proved the obligation under two earlier versions of its definitions."""
-        return self._keys(obligation).changes == 2 * _CHANGED
+        return self._changes == 2 * _CHANGED
 
-    def _keys(self, obligation: Obligation) -> _Keys:
-        if self._latest is None or self._latest.obligation is not obligation:
-            self._latest = _Keys(obligation, self.cache)
-        return self._latest
+    def _read_files(self) -> Iterator[_File]:
+        module = self._obligation.id.partition("!")[0]
+        for folder in self._folders:
+            with suppress(OSError, ValueError):
+                file = Path(folder, f"{module}.hints")
+                status = file.stat()
+                yield _read_file(file, status.st_size, status.st_mtime_ns)
 
-    def _files(self, obligation: Obligation) -> Iterator[_File]:
-        module = obligation.id.partition("!")[0]
-        return (self._file(folder / f"{module}.hints") for folder in self._folders)
 
-    def _file(self, file: Path) -> _File:
-        try:
-            status = file.stat()
-            state = status.st_mtime_ns, status.st_size
-            known = self._read.get(file)
-            if known is None or known[0] != state:
-                small = status.st_size <= _MAX_FILE_BYTES
-                text = file.read_text(encoding="utf-8", errors="replace") if small else ""
-                known = self._read[file] = state, _File(parse_hints(text), _passes(text))
-        except (OSError, ValueError):
-            return _File({}, {})
-        return known[1]
+@lru_cache(1024)
+def _read_file(file: Path, size: int, changed: int) -> _File:
+    """The time of the last change is an argument, so that a changed file is read again."""
+    text = file.read_text(encoding="utf-8", errors="replace") if size <= _MAX_FILE_BYTES else ""
+    return _File(parse_hints(text), _passes(text))
 
 
 def statement_key(obligation: Obligation) -> str:

@@ -13,15 +13,16 @@ import json
 import os
 import shutil
 import sys
-from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
 from typing import Final
 
+import tlaverify
 from tlaverify.kernel.structs import list_fields
+from tlaverify.kernel.verdict import text_digest
 from tlaverify.solvers.driver import Driver
 from tlaverify.solvers.schedule.options import Options
-from tlaverify.solvers.schedule.portfolio import Portfolio, drivers_of, load_portfolio, select
+from tlaverify.solvers.schedule.portfolio import drivers_of, load_portfolio, select
 
 PACKAGES: Final = {
     "z3": "z3_solver",
@@ -46,43 +47,40 @@ def program_identity() -> str:
 
     Empty if it cannot be determined, for instance in a zipped installation.
     """
-    import tlaverify
-
-    mark = hashlib.sha256()
     try:
-        for path in sorted(_files({str(Path(folder).resolve()) for folder in tlaverify.__path__})):
-            mark.update(f"{path}\0".encode("utf-8", "surrogatepass"))
-            mark.update(_content(path))
+        parts = [*_list_roots(), _digest_files(), sys.version, sys.platform]
     except OSError:
         return ""
-    parts = [sys.version, sys.platform, *(f"{name}={os.environ.get(name, '')}" for name in _ENVIRONMENT)]
+    parts += (f"{name}={os.environ.get(name, '')}" for name in _ENVIRONMENT)
     for module, distribution in PACKAGES.items():
         identity = package_identity(module, distribution)
         if not identity:
             return ""
         parts.append(identity)
-    mark.update(json.dumps(parts).encode())
+    return text_digest(json.dumps(parts))
+
+
+def _list_roots() -> list[str]:
+    return sorted({str(Path(folder).resolve()) for folder in tlaverify.__path__})
+
+
+def _digest_files() -> str:
+    """Of this program's files, wherever it is installed.  Paths are strings: Path objects are much slower."""
+    mark = hashlib.sha256()
+    for root in _list_roots():
+        for place, below, names in os.walk(root):
+            below[:] = sorted(name for name in below if name != "__pycache__")
+            inside = place.removeprefix(root).replace(os.sep, "/")
+            for name in sorted(names):
+                mark.update(f"{inside}/{name}\0".encode("utf-8", "surrogatepass"))
+                mark.update(_content(f"{place}/{name}"))
     return mark.hexdigest()
-
-
-def _files(folders: set[str]) -> Iterator[str]:
-    """The paths of all files below ``folders``.  They are strings, because Path objects are much slower."""
-    for folder in folders:
-        for place, below, names in os.walk(folder):
-            below[:] = [name for name in below if name != "__pycache__"]
-            yield from (os.path.join(place, name) for name in names)  # noqa: PTH118
 
 
 def _content(path: str) -> bytes:
     """A digest of the file's content."""
-    descriptor = os.open(path, os.O_RDONLY | getattr(os, "O_BINARY", 0))
-    try:
-        mark = hashlib.sha256()
-        while part := os.read(descriptor, 1 << 20):
-            mark.update(part)
-        return mark.digest()
-    finally:
-        os.close(descriptor)
+    with open(path, "rb", buffering=0) as file:  # noqa: PTH123
+        return hashlib.sha256(file.readall()).digest()
 
 
 @cache
@@ -94,14 +92,7 @@ def versions() -> tuple[tuple[str, str], ...]:
     """
     from importlib import metadata
 
-    import tlaverify
-
-    mark = hashlib.sha256()
-    for folder in sorted({str(Path(folder).resolve()) for folder in tlaverify.__path__}):
-        for path in sorted(_files({folder})):
-            mark.update(f"{Path(path).relative_to(folder).as_posix()}\0".encode("utf-8", "surrogatepass"))
-            mark.update(_content(path))
-    versions = [("tlaverify", mark.hexdigest()[:16]), ("python", ".".join(map(str, sys.version_info[:2])))]
+    versions = [("tlaverify", _digest_files()[:16]), ("python", ".".join(map(str, sys.version_info[:2])))]
     for distribution in PACKAGES.values():
         try:
             versions.append((distribution, metadata.version(distribution)))
@@ -150,19 +141,15 @@ def options_identity(options: Options) -> str:
     chosen = [
         (name, repr(getattr(options, name))) for name in list_fields(options) if name not in VERDICT_NEUTRAL
     ]
-    parts = [chosen, _portfolio(portfolio), [repr(d) for d in drivers.values()], versions]
-    return hashlib.sha256(json.dumps(parts).encode()).hexdigest()
-
-
-def _portfolio(portfolio: Portfolio) -> list[str]:
-    return [repr(portfolio.total), *(repr(step) for step in portfolio.passes)]
+    parts = [chosen, repr(portfolio), [repr(d) for d in drivers.values()], versions]
+    return text_digest(json.dumps(parts))
 
 
 def _command_identity(driver: Driver) -> str:
     """The identity of the program that a driver starts: its file and the version that it prints."""
-    from tlaverify.solvers.command_engine import CommandEngine
+    from tlaverify.solvers.command_engine import read_version
 
-    version = CommandEngine(driver).version
+    version = read_version(driver)
     program = shutil.which(driver.command[0])
     if version == "unknown" or program is None:
         return ""

@@ -6,15 +6,15 @@ from collections.abc import Callable
 from typing import Final, cast
 
 from msgspec import Struct
+from msgspec.structs import asdict
 
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.kernel.verdict import Error, Unknown, Verdict
+from tlaverify.kernel.verdict import Cause, Error, Unknown, Verdict
 from tlaverify.solvers.driver import load_driver
-from tlaverify.solvers.pool import Death, describe_death
 from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.hinted import HINT
 from tlaverify.solvers.schedule.result import Attempt, Result, result_for
-from tlaverify.solvers.schedule.task import Finished, Report, Started, Task, cost
+from tlaverify.solvers.schedule.task import Report, Task, cost
 from tlaverify.solvers.schedule.tools import Plan
 from tlaverify.solvers.schedule.wire import Sender, pickle_message
 from tlaverify.solvers.schedule.words import record_death, summary
@@ -47,7 +47,6 @@ class ObligationJob:
         self.index: Final = index
         self._plan: Final = plan
         self._goal: Final = goal
-        self._obligation: Final = goal.obligation
         self._sender: Final = sender
         self._prior: list[Attempt] = [*goal.prior]
         self._current: Attempt | None = None
@@ -59,16 +58,7 @@ class ObligationJob:
     def result(self) -> Result:
         report = self.report()
         solver = sum(a.outcome.seconds for a in report.attempts if a.outcome is not None and not a.cached)
-        return result_for(
-            self._obligation,
-            report.verdict,
-            report.attempts,
-            report.encode_seconds,
-            solver_seconds=solver,
-            parts=report.parts,
-            work=report.work,
-            hint=report.hint,
-        )
+        return result_for(self._goal.obligation, **asdict(report), solver_seconds=solver)
 
     def report(self) -> Report:
         return self._report or Report(Error("internal error: no verdict"), tuple(self._prior), 0.0)
@@ -82,18 +72,17 @@ class ObligationJob:
             self._goal.began()
         self._worker = worker
         try:
-            message = self._sender.pack(self._obligation, worker)
+            message = self._sender.pack(self._goal.obligation, worker)
             return pickle_message(Task(message, tuple(self._prior), self._plan))
         except Exception:
             self._sender.forget(worker)
             raise
 
     def progressed(self, event: object) -> None:
-        if isinstance(event, Started):
-            self._current = event.attempt
-        elif isinstance(event, Finished):
-            self._prior.append(event.attempt)
-            self._current = None
+        attempt = cast(Attempt, event)
+        self._current = None if attempt.has_ended else attempt
+        if attempt.has_ended:
+            self._prior.append(attempt)
 
     def finished(self, reply: object) -> None:
         self._report = cast(Report, reply)
@@ -102,12 +91,12 @@ class ObligationJob:
         self._sender.forget(self._worker)
         self._give_up(Error(f"internal error: {summary}"))
 
-    def died(self, how: Death, detail: str) -> bool:
+    def died(self, cause: Cause, reason: str) -> bool:
         self._sender.forget(self._worker)
-        if how is Death.CANCELLED:
+        if self.cancelled:
             self._give_up(Unknown(CANCELLED))
             return False
-        if how is Death.CRASH and self._current is not None and self._current != self._again:
+        if cause is Cause.NONE and self._current is not None and self._current != self._again:
             # Another process may have killed the worker for reasons of its own: repeat the attempt once.
             self._again, self._current = self._current, None
             return True
@@ -116,11 +105,11 @@ class ObligationJob:
             # The worker died while it used hints, which it does not announce, or between two attempts.  The
             # next one uses no hints.  There is nothing else to skip, so the number of repetitions is limited.
             if self._deaths > 2:
-                self._give_up(Unknown(f"the worker crashed: {describe_death(how, detail)[1]}"))
+                self._give_up(Unknown(f"the worker crashed: {reason}"))
                 return False
-            self._prior.append(record_death(Attempt(HINT, HINT), how, detail))
+            self._prior.append(record_death(Attempt(HINT, HINT), cause, reason))
             return True
-        self._prior.append(record_death(self._current, how, detail))
+        self._prior.append(record_death(self._current, cause, reason))
         self._current = None
         if self._deaths >= MAX_DEATHS:
             self._give_up(Unknown(summary(self._prior)))

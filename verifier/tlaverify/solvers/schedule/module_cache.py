@@ -9,12 +9,11 @@ because the key of a record is always computed from the files that were really r
 
 from __future__ import annotations
 
-import hashlib
+import functools
 import json
 import os
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
-from functools import cached_property
 from pathlib import Path
 from typing import Any, Final, NamedTuple, TypeVar
 
@@ -23,7 +22,17 @@ from msgspec import Struct, ValidationError, convert
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.verdict import Omitted, Proved, Refuted, Unknown, Verdict, restore, seal, verdict_on
+from tlaverify.kernel.verdict import (
+    Omitted,
+    Proved,
+    Refuted,
+    Unknown,
+    Verdict,
+    restore,
+    seal,
+    text_digest,
+    verdict_on,
+)
 from tlaverify.language.semantics.files import Files, state_of
 from tlaverify.solvers.schedule.identity import options_identity, program_identity
 from tlaverify.solvers.schedule.options import Options
@@ -67,7 +76,7 @@ class ModuleCache:
     def __init__(self, cache: SqliteCache, options: Options) -> None:
         self._cache: Final = cache
         self._options: Final = options
-        self._states: dict[Path, str] = {}
+        self._state: Final = functools.cache(state_of)
         self._keys: dict[Path, str] = {}
         self._read: dict[str, dict[str, object]] = {}
 
@@ -76,7 +85,7 @@ class ModuleCache:
         state = self._state(path) if self._identity else ""
         if not state:
             return None
-        listed = _load(self._cache, _list_key(self._identity, path, roots, state), list[str])
+        listed = _load(self._cache, self._module_key("files", path, roots, {path: state}), list[str])
         if listed is None:
             return None
         return self.find_exactly(path, roots, {file: self._state(file) for file in map(Path, listed)})
@@ -85,22 +94,14 @@ class ModuleCache:
         self, path: Path, roots: Sequence[Path], states: Mapping[Path, str]
     ) -> ModuleRecord | None:
         """The record of the module for these states of its files."""
-        key = _key(self._identity, path, roots, states)
-        try:
-            text = self._cache.get_document(f"module {key}")
-            if text is not None:
-                self._keys[path] = key
-            return None if text is None else unpack(text, key)
-        except (ValueError, TypeError):
-            return None
+        key = self._module_key("module", path, roots, states)
+        if (record := self._read_record(key)) is not None:
+            self._keys[path] = key
+        return record
 
     def last(self, path: Path, roots: Sequence[Path]) -> ModuleRecord | None:
         """The last record of the whole module.  Only results whose ``keys`` are unchanged may be used."""
-        key = self._cache.get_document(_last_key(self._identity, path, roots))
-        try:
-            return unpack(self._cache.get_document(f"module {key}") or "", key or "")
-        except ValueError:
-            return None
+        return self._read_record(self._cache.get_document(self._module_key("last", path, roots, {})) or "")
 
     def keep(
         self, path: Path, roots: Sequence[Path], states: Mapping[Path, str], record: ModuleRecord
@@ -112,41 +113,39 @@ class ModuleCache:
         state = states.get(path, "")
         if not self._identity or not state:
             return
-        key = _key(self._identity, path, roots, states)
+        key = self._module_key("module", path, roots, states)
         try:
             text = pack(record, key)
         except (ValueError, TypeError):
             return
         self._keys[path] = key
-        self._cache.put_document(f"module {key}", text)
+        self._cache.put_document(key, text)
         if record.whole:
-            self._cache.put_document(_last_key(self._identity, path, roots), key)
-        self._cache.put_document(
-            _list_key(self._identity, path, roots, state), json.dumps([str(p) for p in states])
-        )
+            self._cache.put_document(self._module_key("last", path, roots, {}), key)
+        listed = json.dumps([str(file) for file in states])
+        self._cache.put_document(self._module_key("files", path, roots, {path: state}), listed)
 
     def advice(self, question: Sequence[str]) -> tuple[str, list[str]] | None:
         """The ``state`` and the lines that ``keep_advice`` stored last for this question."""
-        return _load(self._cache, f"advice {_hash([*question])}", tuple[str, list[str]])
+        return _load(self._cache, _key("advice", *question), tuple[str, list[str]])
 
     def keep_advice(self, question: Sequence[str], state: str, lines: Sequence[str]) -> None:
         """Store a run's suggestions for its unknown steps. ``question`` identifies the run's selection."""
-        self._cache.put_document(f"advice {_hash([*question])}", json.dumps([state, [*lines]]))
+        self._cache.put_document(_key("advice", *question), json.dumps([state, [*lines]]))
 
     def state(self, paths: Iterable[Path]) -> str:
         """A digest of the records that were found or stored for these modules; empty if one has none."""
         keys = [self._keys.get(path, "") for path in paths]
-        return _hash([*keys]) if all(keys) else ""
+        return _key("state", *keys) if all(keys) else ""
 
     def seconds(self, path: Path) -> dict[str, float]:
         """The time that each obligation of the module took in its last run, by id.  For scheduling only."""
-        return _load(self._cache, _seconds_key(path), dict[str, float]) or {}
+        return _load(self._cache, _key("seconds", os.path.realpath(path)), dict[str, float]) or {}
 
     def keep_seconds(self, path: Path, took: Mapping[str, float]) -> None:
         """Store the times of these obligations; the stored times of the module's other obligations stay."""
         known = {name: seconds for name, seconds in self.seconds(path).items() if name not in took}
-        text = json.dumps(dict([*known.items(), *took.items()][-_MAX_FIGURES:]))
-        self._cache.put_document(_seconds_key(path), text)
+        self._write_table(_key("seconds", os.path.realpath(path)), {**known, **took})
 
     def keep_verdicts(
         self, path: Path, obligations: Iterable[Obligation], results: Mapping[str, Result]
@@ -232,9 +231,20 @@ class ModuleCache:
         results = (_result_from(o, stored[o.id], key) for o in obligations if o.id in stored)
         return {result.id: result for result in results if result is not None}
 
+    def _module_key(self, what: str, path: Path, roots: Sequence[Path], states: Mapping[Path, str]) -> str:
+        """The key of a document about a module that is read from these folders, and files in these states."""
+        folders = [[str(root), str(root.resolve())] for root in roots]
+        return _key(what, self._identity, str(path), folders, [[str(p), s] for p, s in states.items()])
+
+    def _read_record(self, key: str) -> ModuleRecord | None:
+        try:
+            return unpack(self._cache.get_document(key) or "", key)
+        except (ValueError, TypeError):
+            return None
+
     def _table_key(self, what: str, path: Path) -> str:
         """The key of a table about a module.  Without an identity it is empty, and so is the table."""
-        return f"{what} {_hash([self._identity, os.path.realpath(path)])}" if self._identity else ""
+        return _key(what, self._identity, os.path.realpath(path)) if self._identity else ""
 
     def _read_table(self, key: str) -> dict[str, Any]:
         if key not in self._read:
@@ -247,14 +257,9 @@ class ModuleCache:
         if key:
             self._cache.put_document(key, to_json(dict([*table.items()][-_MAX_FIGURES:])))
 
-    @cached_property
+    @functools.cached_property
     def _identity(self) -> str:
         return _identity_of(self._options)
-
-    def _state(self, path: Path) -> str:
-        if path not in self._states:
-            self._states[path] = state_of(path)
-        return self._states[path]
 
 
 class TrialCache:
@@ -267,7 +272,7 @@ class TrialCache:
 
     def __init__(self, cache: SqliteCache) -> None:
         self._cache: Final = cache
-        self._identities: Final[dict[Options, str]] = {}
+        self._identity_of: Final = functools.cache(_identity_of)
 
     def find(self, obligation: Obligation, options: Options) -> Result | None:
         """The stored result, with the attempts and the work that it took; None if there is none."""
@@ -310,10 +315,8 @@ class TrialCache:
         if options.recheck or obligation.omitted or obligation.refused:
             return ""
         options = replace(options, budget=1.0, shares_context=False)  # ``find`` compares these two itself
-        if options not in self._identities:
-            self._identities[options] = _identity_of(options)
-        identity = self._identities[options]
-        return f"trial {_hash([identity, obligation_digest(obligation)])}" if identity else ""
+        identity = self._identity_of(options)
+        return _key("trial", identity, obligation_digest(obligation)) if identity else ""
 
 
 def _load(cache: SqliteCache, key: str, kind: type[T]) -> T | None:
@@ -331,10 +334,6 @@ def _identity_of(options: Options) -> str:
     except (OSError, ValueError):  # invalid options: the run will report them
         return ""
     return f"{program} {settings}" if program and settings else ""
-
-
-def _seconds_key(path: Path) -> str:
-    return f"seconds {_hash([os.path.realpath(path)])}"
 
 
 def _last_verdict(obligation: Obligation | Result, result: Result | None) -> list[object]:
@@ -396,21 +395,5 @@ def _statement(obligation: Obligation) -> str:
     return obligation_digest(replace(obligation, hypotheses=facts))
 
 
-def _list_key(identity: str, path: Path, roots: Sequence[Path], state: str) -> str:
-    return f"files {_hash([identity, str(path), _roots(roots), state])}"
-
-
-def _last_key(identity: str, path: Path, roots: Sequence[Path]) -> str:
-    return f"last {_hash([identity, str(path), _roots(roots)])}"
-
-
-def _key(identity: str, path: Path, roots: Sequence[Path], states: Mapping[Path, str]) -> str:
-    return _hash([identity, str(path), _roots(roots), [[str(p), s] for p, s in states.items()]])
-
-
-def _roots(roots: Sequence[Path]) -> list[list[str]]:
-    return [[str(root), str(root.resolve())] for root in roots]
-
-
-def _hash(parts: list[object]) -> str:
-    return hashlib.sha256(json.dumps(parts).encode()).hexdigest()
+def _key(what: str, *parts: object) -> str:
+    return f"{what} {text_digest(json.dumps(parts))}"

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import multiprocessing
 import pickle
 import threading
@@ -29,14 +28,10 @@ class VersionMismatch(Struct, frozen=True):
     versions: Versions
 
 
-_IDLE: Final[dict[str, list[Pool]]] = {}
-"""Idle pools of one worker process each, by the digest of their settings."""
+_IDLE: Final[dict[bytes, list[Pool]]] = {}
+"""Idle pools of one worker process each, by their pickled settings."""
 
 _LOCK: Final = threading.Lock()
-
-
-def versions_here() -> Versions:
-    return versions()
 
 
 def call_here(expected: Versions, function: Callable[[Any], Any], argument: bytes) -> bytes:
@@ -62,7 +57,7 @@ def prove_here(settings: bytes, message: bytes, expected: Versions) -> bytes | V
         pool.close()
         raise
     with _LOCK:
-        _IDLE.setdefault(_digest(settings), []).append(pool)
+        _IDLE.setdefault(settings, []).append(pool)
     return pickle_message(report)
 
 
@@ -79,11 +74,10 @@ def _run(task: Task | WorkerCall, pool: Pool) -> object:
 def _pool_for(settings: bytes) -> Pool:
     """A pool with these settings.  Idle pools with other settings are closed."""
     with _LOCK:
-        mine = _digest(settings)
-        for other in [key for key in _IDLE if key != mine]:
+        for other in [key for key in _IDLE if key != settings]:
             for pool in _IDLE.pop(other):
                 pool.close()
-        waiting = _IDLE.get(mine)
+        waiting = _IDLE.get(settings)
         if waiting:
             return waiting.pop()
     # A Dask worker under a nanny is a daemon, which may not have children.  Our workers exit with their
@@ -91,7 +85,3 @@ def _pool_for(settings: bytes) -> Pool:
     multiprocessing.current_process()._config.pop("daemon", None)  # type: ignore[attr-defined]
     plan = cast(Plan, pickle.loads(settings))
     return Pool(RUNNER, plan, 1, plan.options.memory)
-
-
-def _digest(settings: bytes) -> str:
-    return hashlib.sha256(settings).hexdigest()

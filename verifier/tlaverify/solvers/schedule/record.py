@@ -8,7 +8,6 @@ ValueError; the module is then read and proved again.
 
 from __future__ import annotations
 
-import hashlib
 import json
 import os
 from collections.abc import Mapping
@@ -30,6 +29,7 @@ from tlaverify.kernel.verdict import (
     Verdict,
     restore,
     seal,
+    text_digest,
 )
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.solvers.schedule.cache import is_cacheable
@@ -217,4 +217,4 @@ def _copy_facts(module: _ModuleFacts) -> dict[str, Any]:
 
 
 def _digest(body: str, key: str) -> str:
-    return hashlib.sha256(f"{key}\0{body}".encode()).hexdigest()
+    return text_digest(f"{key}\0{body}")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import Any
 
 from msgspec import Struct
 
@@ -41,6 +42,11 @@ class Attempt:
     def weakened(self) -> bool:
         """Whether the encoding drops facts, so that a model of the query is not a model of the obligation."""
         return self.encoding.partition("/")[0] in ("numeric", "uninterpreted", "sorted")
+
+    @property
+    def has_ended(self) -> bool:
+        """A worker reports an attempt when it begins, and again with its outcome or note."""
+        return self.outcome is not None or bool(self.note)
 
 
 class Confirmation(Struct, frozen=True):
@@ -116,16 +122,12 @@ class Result(Struct, frozen=True):
 
 
 def result_for(
-    obligation: Obligation,
-    verdict: Verdict,
-    attempts: tuple[Attempt, ...] = (),
-    encode_seconds: float = 0.0,
-    solver_seconds: float = 0.0,
-    parts: tuple[Parts, ...] = (),
-    work: float = 0.0,
-    hint: str = "",
+    obligation: Obligation, verdict: Verdict, attempts: tuple[Attempt, ...] = (), **details: Any
 ) -> Result:
-    """The result of ``obligation``; an Error if the verdict proves another obligation."""
+    """The result of ``obligation``; an Error if the verdict proves another obligation.
+
+    details  further fields of the result.
+    """
     return Result(
         obligation.id,
         obligation.step,
@@ -134,11 +136,7 @@ def result_for(
         verdict=verdict_on(obligation, verdict),
         attempts=attempts,
         rests_on=obligation.rests_on,
-        encode_seconds=encode_seconds,
-        solver_seconds=solver_seconds,
-        parts=parts,
-        work=work,
-        hint=hint,
+        **details,
     )
 
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import nullcontext
+from collections.abc import Callable, Generator, Iterable, Iterator, Mapping, Sequence
+from contextlib import closing, nullcontext
 from functools import partial
 from typing import Any, Final, cast
 
@@ -48,45 +48,33 @@ def run(
     KeyboardInterrupt does not escape: the result has ``interrupted`` set and contains what was finished.
     Raises ValueError for invalid options (unknown solver or portfolio, jobs < 1).
     """
-    chosen = options or Options()
-    outcomes: list[Result | None] = [None] * len(obligations)
+    chosen, seconds = options or Options(), expected or {}
+    order = sorted(range(len(obligations)), key=lambda n: -seconds.get(obligations[n].id, 0.0))
+    found: dict[int, Result] = {}
     stopped = interrupted = False
-
-    def settle(index: int, result: Result) -> None:
-        outcomes[index] = result
-        if on_result is not None:
-            on_result(result)
-
     with nullcontext(pool) if pool else WorkerPool(chosen, cache) as lent:
-        plan = plan_of(chosen, cache)
         workers = lent.workers()
         earlier_restarts = workers.restarts
-        finished = False
+        goals = (Goal(obligations[n], lent.token) for n in order)
         try:
-            own = None if plan == lent.plan else plan
-            seconds = expected or {}
-            order = sorted(range(len(obligations)), key=lambda n: -seconds.get(obligations[n].id, 0.0))
-            goals = (Goal(obligations[n], lent.token) for n in order)
-            for number, result in _results(goals, lent, own):
-                settle(order[number], result)
-                if chosen.fail_fast and not result.proved:
-                    stopped = True
-                    break
-            finished, reason = not stopped, "not run: an earlier obligation failed"
+            with closing(_results(goals, lent, plan_of(chosen, cache))) as arriving:
+                for number, result in arriving:
+                    found[order[number]] = result
+                    if on_result is not None:
+                        on_result(result)
+                    if stopped := chosen.fail_fast and not result.proved:
+                        break
         except KeyboardInterrupt:
-            interrupted, reason = True, "interrupted"
-        finally:
-            restarts = workers.restarts - earlier_restarts
-            if not finished:  # workers are still busy
-                lent.close()
+            interrupted = True
+    not_run = Unknown("interrupted" if interrupted else "not run: an earlier obligation failed")
     for index, obligation in enumerate(obligations):
-        if outcomes[index] is None:
-            verdict = immediate_verdict(obligation) if not interrupted else None
-            outcomes[index] = result_for(obligation, verdict or Unknown(reason))
-    kept = tuple(r for r in outcomes if r is not None)
+        if index not in found:
+            verdict = None if interrupted else immediate_verdict(obligation)
+            found[index] = result_for(obligation, verdict or not_run)
+    kept = tuple(found[index] for index in sorted(found))
     if not interrupted:
         charge(Operation.SOLVER_MICROSECOND, sum(map(nominal_microseconds, kept)))
-    return RunResult(kept, interrupted, stopped, restarts)
+    return RunResult(kept, interrupted, stopped, workers.restarts - earlier_restarts)
 
 
 def run_or_raise(
@@ -123,17 +111,11 @@ def results(
     Options and cache are as for ``run``.  Stopping the iteration early ends the workers of ``pool``.  To keep
     them, cancel the goals' tokens and iterate to the end.
     """
-    plan = plan_of(options, cache)
-    finished, work = False, 0
-    try:
-        own = None if plan == pool.plan else plan
-        for number, result in _results(goals, pool, own):
+    work = 0
+    with closing(_results(goals, pool, plan_of(options, cache))) as arriving:
+        for number, result in arriving:
             work += nominal_microseconds(result)
             yield number, result
-        finished = True
-    finally:
-        if not finished:
-            pool.close()
     charge(Operation.SOLVER_MICROSECOND, work)  # only now are the workers free for another search
 
 
@@ -144,8 +126,9 @@ def nominal_microseconds(result: Result) -> int:
     return round(1e6 * _SECONDS_PER_WORK * work) + _MICROSECONDS_PER_ATTEMPT * len(result.attempts)
 
 
-def _results(goals: Iterable[Goal], pool: WorkerPool, plan: Plan | None) -> Iterator[tuple[int, Result]]:
+def _results(goals: Iterable[Goal], pool: WorkerPool, plan: Plan) -> Generator[tuple[int, Result]]:
     """Yield each goal's index and result as soon as it is known."""
+    own = None if plan == pool.plan else plan
     workers, sender = pool.workers(), pool.sender
     ready: list[tuple[int, Result]] = []
 
@@ -153,16 +136,20 @@ def _results(goals: Iterable[Goal], pool: WorkerPool, plan: Plan | None) -> Iter
         for number, goal in enumerate(goals):
             verdict = immediate_verdict(goal.obligation)
             if verdict is None:
-                yield ObligationJob(number, goal, sender, plan)
+                yield ObligationJob(number, goal, sender, own)
             else:
                 ready.append((number, result_for(goal.obligation, verdict)))
 
-    for job in workers.run(jobs()):
-        while ready:
-            yield ready.pop(0)
-        done = cast(ObligationJob, job)
-        yield done.index, done.result()
-    yield from ready
+    try:
+        for job in workers.run(jobs()):
+            while ready:
+                yield ready.pop(0)
+            done = cast(ObligationJob, job)
+            yield done.index, done.result()
+        yield from ready
+    except BaseException:  # the workers may still be busy, also if the caller stops early
+        pool.close()
+        raise
 
 
 def run_calls(calls: Sequence[WorkerCall], pool: WorkerPool, on_result: Callable[[int, Any], None]) -> None:

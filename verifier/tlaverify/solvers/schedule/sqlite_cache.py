@@ -11,16 +11,15 @@ A failure (a full disk, a locked database, a read-only folder) costs time but ne
 from __future__ import annotations
 
 import contextlib
-import hashlib
 import json
 import os
 import sqlite3
 import time
 import weakref
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
 
-from tlaverify.kernel.verdict import Outcome
+from tlaverify.kernel.verdict import Outcome, text_digest
 from tlaverify.solvers.schedule.stored import structure, to_json
 
 FORMAT: Final = 1
@@ -34,13 +33,7 @@ _MIN_FILE_BYTES: Final = 512
 _MAX_TRIES: Final = 10
 _RETRY_PAUSE_S: Final = 0.05
 
-_SCHEMA: Final = """
-CREATE TABLE IF NOT EXISTS outcome (key TEXT PRIMARY KEY, value TEXT NOT NULL, digest TEXT NOT NULL);
-CREATE TABLE IF NOT EXISTS document (key TEXT PRIMARY KEY, value TEXT NOT NULL, digest TEXT NOT NULL);
-"""
-_HINTS: Final = (
-    "CREATE TABLE IF NOT EXISTS hint (key TEXT PRIMARY KEY, value TEXT NOT NULL, digest TEXT NOT NULL)"
-)
+_COLUMNS: Final = "(key TEXT PRIMARY KEY, value TEXT NOT NULL, digest TEXT NOT NULL)"
 
 
 _CACHES: Final[weakref.WeakSet[SqliteCache]] = weakref.WeakSet()
@@ -78,8 +71,10 @@ class SqliteCache:
     def open(self) -> None:
         """Open and check the database; start a new generation if it is damaged."""
         self._connect(thorough=True)
-        if self._connection is not None:
-            self._prune()
+        for table, most in _MAX_ROWS.items():  # delete the oldest rows of a table that has grown too large
+            row = self._execute(f"SELECT max(rowid) FROM {table}")
+            if row is not None and (row[0] or 0) > most:
+                self._execute(f"DELETE FROM {table} WHERE rowid <= ?", row[0] - most)
 
     def close(self) -> None:
         """Close the database; the next access opens it again."""
@@ -118,35 +113,31 @@ class SqliteCache:
         self._write("document", key, text)
 
     def _read(self, table: str, key: str) -> str | None:
-        try:
-            connection = self._opened()
-            if connection is None:
-                return None
-            row = connection.execute(f"SELECT value, digest FROM {table} WHERE key = ?", (key,)).fetchone()
-        except (sqlite3.Error, OSError, UnicodeError) as problem:
-            self._record_failure(problem)
-            return None
+        row = self._execute(f"SELECT value, digest FROM {table} WHERE key = ?", key)
         if row is None or not isinstance(row[0], str) or row[1] != _digest(table, key, row[0]):
             return None
         return row[0]
 
     def _write(self, table: str, key: str, value: str) -> None:
+        digest = _digest(table, key, value)
+        self._execute(f"INSERT OR REPLACE INTO {table} VALUES (?, ?, ?)", key, value, digest)
+
+    def _execute(self, statement: str, *values: object) -> tuple[Any, ...] | None:
+        """The first row of the answer; None if it has none, or after a failure."""
         try:
             connection = self._opened()
-            if connection is not None:
-                row = (key, value, _digest(table, key, value))
-                connection.execute(f"INSERT OR REPLACE INTO {table} VALUES (?, ?, ?)", row)
+            return None if connection is None else connection.execute(statement, values).fetchone()
         except (sqlite3.Error, OSError, UnicodeError) as problem:
-            self._record_failure(problem)
-
-    def _record_failure(self, problem: Exception) -> None:
-        self._troubles += 1
-        if self._troubles == 1:
-            self.warnings.append(f"{problem}")
-        if isinstance(problem, sqlite3.DatabaseError) and not isinstance(problem, sqlite3.OperationalError):
-            self._troubles = _MAX_FAILURES  # damaged: the next run's open() starts a new generation
-        if self._troubles >= _MAX_FAILURES:
-            self.close()
+            self._troubles += 1
+            if self._troubles == 1:
+                self.warnings.append(f"{problem}")
+            if isinstance(problem, sqlite3.DatabaseError) and not isinstance(
+                problem, sqlite3.OperationalError
+            ):
+                self._troubles = _MAX_FAILURES  # damaged: the next run's open() starts a new generation
+            if self._troubles >= _MAX_FAILURES:
+                self.close()
+            return None
 
     def _opened(self) -> sqlite3.Connection | None:
         if self._connection is None and self._troubles < _MAX_FAILURES:
@@ -156,45 +147,19 @@ class SqliteCache:
     def _connect(self, thorough: bool) -> None:
         try:
             self.folder.mkdir(parents=True, exist_ok=True)
-            newest = max(self._generations(), default=0) or 1
-        except OSError as problem:
-            self._troubles = _MAX_FAILURES
+            numbers = (file.stem.removeprefix("outcomes-") for file in self.folder.glob("outcomes-*.sqlite"))
+            newest = max((int(n) for n in numbers if n.isdecimal() and n.isascii()), default=0) or 1
+            for generation in (newest, newest + 1):
+                path = self.folder / f"outcomes-{generation}.sqlite"
+                try:
+                    self._connection = _connect_with_retry(path, thorough)
+                    return
+                except _Unusable as problem:
+                    if thorough or generation == newest:
+                        self.warnings.append(f"{path.name} is {problem}: starting afresh")
+        except (sqlite3.Error, OSError) as problem:
             self.warnings.append(f"not used: {problem}")
-            return
-        for generation in (newest, newest + 1):
-            path = self._path(generation)
-            try:
-                self._connection = _connect_with_retry(path, thorough)
-            except _Unusable as problem:
-                if thorough or generation == newest:
-                    self.warnings.append(f"{path.name} is {problem}: starting afresh")
-            except (sqlite3.Error, OSError) as problem:
-                self._troubles = _MAX_FAILURES
-                self.warnings.append(f"not used: {problem}")
-                return
-            else:
-                return
         self._troubles = _MAX_FAILURES
-
-    def _path(self, generation: int) -> Path:
-        return self.folder / f"outcomes-{generation}.sqlite"
-
-    def _generations(self) -> list[int]:
-        numbers = (p.name[len("outcomes-") : -len(".sqlite")] for p in self.folder.glob("outcomes-*.sqlite"))
-        return sorted(int(n) for n in numbers if n.isdecimal() and n.isascii())
-
-    def _prune(self) -> None:
-        """Delete the oldest rows of a database that has grown too large."""
-        try:
-            connection = self._opened()
-            if connection is None:
-                return
-            for table, most in _MAX_ROWS.items():
-                (newest,) = connection.execute(f"SELECT max(rowid) FROM {table}").fetchone()
-                if newest is not None and newest > most:
-                    connection.execute(f"DELETE FROM {table} WHERE rowid <= ?", (newest - most,))
-        except (sqlite3.Error, UnicodeError) as problem:
-            self._record_failure(problem)
 
 
 class _Unusable(Exception):
@@ -237,20 +202,18 @@ def _connect(path: Path, thorough: bool) -> sqlite3.Connection:
             connection.execute("PRAGMA journal_mode = WAL")
             connection.executescript(
                 f"BEGIN IMMEDIATE; PRAGMA application_id = {_APPLICATION}; PRAGMA user_version = {FORMAT};"
-                f"{_SCHEMA} COMMIT;"
+                f"CREATE TABLE IF NOT EXISTS outcome {_COLUMNS};"
+                f"CREATE TABLE IF NOT EXISTS document {_COLUMNS}; COMMIT;"
             )
-        connection.execute(_HINTS)
-    except sqlite3.OperationalError:
+        connection.execute(f"CREATE TABLE IF NOT EXISTS hint {_COLUMNS}")
+    except (sqlite3.OperationalError, _Unusable):
         connection.close()
         raise
     except (sqlite3.DatabaseError, UnicodeError) as problem:  # SQLite's message may quote damaged text
         connection.close()
         raise _Unusable(f"damaged ({problem})") from problem
-    except _Unusable:
-        connection.close()
-        raise
     return connection
 
 
 def _digest(table: str, key: str, value: str) -> str:
-    return hashlib.sha256(f"{table}\0{key}\0{value}".encode()).hexdigest()
+    return text_digest(f"{table}\0{key}\0{value}")

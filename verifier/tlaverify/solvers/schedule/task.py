@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import random
 import time
 import traceback
 from collections import defaultdict
@@ -38,13 +37,13 @@ from tlaverify.kernel.verdict import (
 from tlaverify.kernel.work import OutOfWork
 from tlaverify.obligations.ptl.decide import Exhausted, Satisfiable
 from tlaverify.solvers.driver import Driver, OptionValue
-from tlaverify.solvers.request import reason_text, request_key, unknown
-from tlaverify.solvers.schedule.cache import disagreement, is_cacheable, is_reusable
+from tlaverify.solvers.request import reason_text
+from tlaverify.solvers.schedule.cache import disagreement
 from tlaverify.solvers.schedule.calls import WorkerCall
 from tlaverify.solvers.schedule.hinted import HINT, SHARED_BUDGET_S, HintedProof, Hinting
 from tlaverify.solvers.schedule.portfolio import Pass, family_of
 from tlaverify.solvers.schedule.result import Attempt, Parts
-from tlaverify.solvers.schedule.tools import Plan, Tools
+from tlaverify.solvers.schedule.tools import Plan, make_attempt
 from tlaverify.solvers.schedule.wire import PackedObligation, Receiver
 from tlaverify.solvers.schedule.words import current_state_note, instance_fairness_note, summary
 from tlaverify.solvers.worker import Progress, resolve
@@ -83,18 +82,6 @@ class Task(Struct, frozen=True):
     plan: Plan | None = None
 
 
-class Started(Struct, frozen=True):
-    """Progress message: an attempt begins."""
-
-    attempt: Attempt
-
-
-class Finished(Struct, frozen=True):
-    """Progress message: an attempt has ended."""
-
-    attempt: Attempt
-
-
 class Report(Struct, frozen=True):
     """The reply to a Task: the verdict and the attempts of all workers; the rest as in a Result."""
 
@@ -125,14 +112,12 @@ def cost(attempt: Attempt, driver: Driver) -> float:
 def make_runner(plan: Plan) -> Callable[[object, Progress], object]:
     """Create a worker's message handler, which accepts a Task or a WorkerCall."""
     receiver = Receiver()
-    tools = Tools(plan)
 
     def handle(message: object, progress: Progress) -> object:
         if isinstance(message, WorkerCall):
             return message.answer(progress)
         task = cast(Task, message)
-        chosen = tools if task.plan is None else tools.under(task.plan)
-        return PortfolioRun(chosen, receiver.unpack(task.message), task.prior, progress).run()
+        return PortfolioRun(task.plan or plan, receiver.unpack(task.message), task.prior, progress).run()
 
     return handle
 
@@ -167,7 +152,7 @@ class PortfolioRun:
     series   the number of the context that the easy queries share; 0 if there is none.
     """
 
-    tools: Tools
+    plan: Plan
     obligation: Obligation
     prior: tuple[Attempt, ...]
     progress: Progress
@@ -188,8 +173,8 @@ class PortfolioRun:
 
     def __post_init__(self) -> None:
         died = any(a.name == HINT for a in self.prior)
-        self.hinting = Hinting(self.tools, self.obligation, self._asking, disabled=died)
-        options = self.tools.plan.options
+        self.hinting = Hinting(self.plan, self.obligation, self._asking, disabled=died)
+        options = self.plan.options
         if (options.in_series or options.shares_context) and options.timeout is None and not self.prior:
             self.series = next(_SERIES_NUMBERS) if options.in_series else _COMMON_SERIES
 
@@ -202,7 +187,7 @@ class PortfolioRun:
                 if attempt.cause is Cause.MEMORY:
                     self.wasted[family_of(attempt.encoding)] += _OUT_OF_MEMORY_SECONDS
         verdict: Verdict | None = None
-        for step in self.tools.plan.portfolio.passes:
+        for step in self.plan.portfolio.passes:
             verdict = self._by_hint(step) or self._pass(step)
             if verdict is not None:
                 self._learn_pass(step, verdict)
@@ -236,12 +221,11 @@ class PortfolioRun:
 
     def _skips_extra_passes(self) -> bool:
         """A trial gets one only if it asks for it.  After a text that was too large, theirs would be, too."""
-        plan = self.tools.plan
-        has_others = any(p.kind == "smt" and not p.extra for p in plan.portfolio.passes)
-        return (plan.options.trial and has_others) or any(self.wasted.values())
+        has_others = any(p.kind == "smt" and not p.extra for p in self.plan.portfolio.passes)
+        return (self.plan.options.trial and has_others) or any(self.wasted.values())
 
     def _has_ordinary_pass(self) -> bool:
-        return any(p.kind == "smt" and not p.after_budget for p in self.tools.plan.portfolio.passes)
+        return any(p.kind == "smt" and not p.after_budget for p in self.plan.portfolio.passes)
 
     def _by_hint(self, step: Pass) -> Proved | None:
         """Try the hint for the obligation, before the first pass that takes hints."""
@@ -249,7 +233,7 @@ class PortfolioRun:
         if found is None and (late := self.hinting.late_pass(step)) is not None:
             found = self._run_isolated(*late)
         if found is not None:
-            self.spent = self.tools.plan.portfolio.total  # the cost of a proof without the hint is unknown
+            self.spent = self.plan.portfolio.total  # the cost of a proof without the hint is unknown
         elif self.hinting.may_share_context(step):
             found = self.hinting.prove_in_shared_context(step, self._queries(step, announce=False))
         if found is None:
@@ -262,7 +246,7 @@ class PortfolioRun:
         """Remember the pass that proved the obligation, if the passes before it took long."""
         if not isinstance(verdict, Proved) or not self.hinting.is_late(step):
             return
-        drivers = self.tools.plan.drivers
+        drivers = self.plan.drivers
         others = (a for a in self.attempts if a.name != step.name and a.solver in drivers)
         if self.instances or sum(cost(a, drivers[a.solver]) for a in others) >= _LATE_PASS_SECONDS:
             self._run_isolated(step, self.instances)
@@ -270,7 +254,7 @@ class PortfolioRun:
     def _run_isolated(self, step: Pass, instances: str) -> HintedProof | None:
         """Run one pass with a budget of its own.  If it fails, no verdict, budget or report mentions it."""
         progress = self._announce_as(Attempt(HINT, HINT))
-        run = PortfolioRun(self.tools, self.obligation, (), progress, instances=instances)
+        run = PortfolioRun(self.plan, self.obligation, (), progress, instances=instances)
         if not isinstance(verdict := run._smt(step), Proved):
             return None
         self.hinting.late = step.name + run.instances
@@ -278,20 +262,20 @@ class PortfolioRun:
 
     def _announce_as(self, attempt: Attempt) -> Progress:
         """The progress of an inner run.  If the worker dies in it, the parent blames this one attempt."""
-        return lambda _, seconds: self.progress(Started(attempt), seconds)
+        return lambda _, seconds: self.progress(attempt, seconds)
 
     def _asking(self, seconds: float) -> None:
-        self.progress(Started(Attempt(HINT, HINT)), hang_timeout(seconds, self.tools.plan.options.timeout))
+        self.progress(Attempt(HINT, HINT), hang_timeout(seconds, self.plan.options.timeout))
 
     def _search_counterexample(self) -> Refuted | None:
         """Search for a counterexample, at most once; not if a bug in this program must be reported."""
         if self.sought or next(self._defects(), None) is not None:
             return None
         self.sought = True
-        name = self.tools.plan.options.refuter
+        name = self.plan.options.refuter
         if not name or any(a.name == _REFUTER for a in self.prior):  # a worker has died in this search
             return None
-        self.progress(Started(Attempt(_REFUTER, "finite")), ENCODER_TIMEOUT_S)
+        self.progress(Attempt(_REFUTER, "finite"), ENCODER_TIMEOUT_S)
         try:
             counterexample = resolve(name)(self.obligation)
         except Exception:
@@ -307,11 +291,11 @@ class PortfolioRun:
         if not (cited or self.obligation.level is Level.TEMPORAL) or self._has_died(step, "ptl"):
             return None
         attempt = Attempt(step.name, "ptl", "ptl")
-        self.progress(Started(attempt), ENCODER_TIMEOUT_S)
+        self.progress(attempt, ENCODER_TIMEOUT_S)
         started = time.perf_counter()
         wrong = ""
         try:
-            result = resolve(self.tools.plan.options.decider)(self.obligation)
+            result = resolve(self.plan.options.decider)(self.obligation)
             seconds = time.perf_counter() - started
             queries = result if isinstance(result, tuple) else ()
             wrong = instance_fairness_note(self.obligation) if isinstance(result, Satisfiable) else ""
@@ -329,12 +313,12 @@ class PortfolioRun:
             return self._check_certificates(step, queries)
         if not wrong:
             return None
-        reduced = next((p for p in self.tools.plan.portfolio.passes if p.encoding == "typed-reduced"), None)
+        reduced = next((p for p in self.plan.portfolio.passes if p.encoding == "typed-reduced"), None)
         return (reduced and self._smt(reduced)) or Unknown(wrong, seconds=seconds, attempts=(outcome,))
 
     def _check_certificates(self, step: Pass, queries: tuple[Query, ...]) -> Verdict | None:
         """Give the certificates of the temporal decision procedure to the portfolio's first solver."""
-        solver = next(p.solver for p in self.tools.plan.portfolio.passes if p.kind == "smt")
+        solver = next(p.solver for p in self.plan.portfolio.passes if p.kind == "smt")
         budget = max(step.budget, 1.0)  # the search has done the hard part: a small factor must not undo it
         check = replace(step, name=f"{step.name} certificate", solver=solver, budget=budget)
         verdict = self._ask_all(check, queries)
@@ -355,19 +339,18 @@ class PortfolioRun:
 
         if self._has_died(step, step.encoding):
             return ()
-        plan, driver = self.tools.plan, self.tools.plan.drivers[step.solver]
+        plan, driver = self.plan, self.plan.drivers[step.solver]
         units, attempt = driver.units(step.budget), Attempt(step.name, step.encoding)
         search = InstantiatingPass(
             units, driver.units(plan.portfolio.total), plan.options.memory, plan.options.seed + step.seed
         )
-        self.progress(Started(attempt), hang_timeout(plan.portfolio.total, plan.options.timeout))
+        self.progress(attempt, hang_timeout(plan.portfolio.total, plan.options.timeout))
         started = time.process_time()
         try:
-            found = (
-                search.replay(self.obligation, self.instances)
-                if self.instances
-                else search.search(self.obligation)
-            )
+            if self.instances:
+                found = search.replay(self.obligation, self.instances)
+            else:
+                found = search.search(self.obligation)
         except Exception as problem:
             cause, note = _encoder_failure(problem)
             self._finish(replace(attempt, note=note, cause=cause))
@@ -376,7 +359,7 @@ class PortfolioRun:
             self.encode_seconds += time.process_time() - started
             self.extra += search.work / driver.units_per_second
         if not found:
-            outcome = unknown(driver, self.tools.engine(step.solver).version, search.failure)
+            outcome = plan.load_engine(step.solver).unknown(search.failure)
             self._finish(replace(attempt, solver=step.solver, budget=units, outcome=outcome))
         self.instances = search.write_record() if found else ""
         return found
@@ -411,7 +394,7 @@ class PortfolioRun:
 
     def _seconds_for(self, step: Pass) -> float | None:
         """The nominal seconds for the next query of the pass; None if too few are left."""
-        total = self.tools.plan.portfolio.total * (1 + step.restarts)  # or an unlucky case starves the rest
+        total = self.plan.portfolio.total * (1 + step.restarts)  # or an unlucky case starves the rest
         left = total - self.spent - self.written
         least = min(step.budget, _MIN_BUDGET)  # a pass with a small budget of its own still runs
         if not self.spent:  # the first query is run, whatever its length
@@ -422,21 +405,19 @@ class PortfolioRun:
         """Give one query to the pass's solver."""
         if (seconds := self._seconds_for(step)) is None:
             return None
-        units = self.tools.plan.drivers[step.solver].units(seconds)
+        units = self.plan.drivers[step.solver].units(seconds)
         before = self.asked.get((mark, step.solver, step.options, step.seed))
         if before is not None and (before == 0 or before >= units):
             return None
-        attempt = Attempt(
-            step.name, query.encoding, step.solver, query.part, query.parts, budget=units, digest=mark
-        )
+        attempt = make_attempt(step, query, units, mark)
         if self.series and (outcome := self._ask_in_series(step, query, seconds)):
             # A message to the parent would take a tenth of the query's time.
             self.attempts.append(replace(attempt, outcome=outcome, in_series=True))
             self._count(self.attempts[-1])
             return outcome, units
         self.series = 0  # the other queries are probably as hard
-        self.progress(Started(attempt), hang_timeout(seconds, self.tools.plan.options.timeout))
-        outcome, kept = self._outcome(step, query, units)
+        self.progress(attempt, hang_timeout(seconds, self.plan.options.timeout))
+        outcome, kept = self.plan.ask(step.solver, self.plan.make_request(step, query, units))
         note = disagreement(kept, outcome) if kept is not None and kept is not outcome else ""
         cause = Cause.DISAGREES if note else Cause.NONE
         attempt = replace(attempt, outcome=outcome, cached=kept is outcome, note=note, cause=cause)
@@ -448,38 +429,13 @@ class PortfolioRun:
         """None if the query needs a context of its own.  A cache hit would change what the context holds."""
         is_own = self.series != _COMMON_SERIES
         seconds = min(seconds, _SERIES_SECONDS if is_own else SHARED_BUDGET_S)
-        units = self.tools.plan.drivers[step.solver].units(seconds)
-        request = replace(self.tools.plan.make_request(step, query, units), shared=True, series=self.series)
-        try:
-            engine = self.tools.engine(step.solver)
-        except Exception:  # the ordinary query reports it
-            return None
-        outcome = engine.ask(request)
+        units = self.plan.drivers[step.solver].units(seconds)
+        request = replace(self.plan.make_request(step, query, units), shared=True, series=self.series)
+        outcome, _ = replace(self.plan, cache=None).ask(step.solver, request)
         # What the common context has seen depends on the number of workers.  That changes what a query costs,
         # but hardly whether its triggers suffice: a new context has proved none of 404 on which it gave up.
-        has_given_up = self.tools.plan.options.trial and outcome.cause is Cause.INCOMPLETE
+        has_given_up = self.plan.options.trial and outcome.cause is Cause.INCOMPLETE
         return outcome if outcome.answer is Answer.UNSAT or has_given_up else None
-
-    def _outcome(self, step: Pass, query: Query, units: int) -> tuple[Outcome, Outcome | None]:
-        """The outcome to use, and the cached one.  They are the same unless the cache is being rechecked."""
-        plan = self.tools.plan
-        try:
-            engine = self.tools.engine(step.solver)
-        except Exception as problem:
-            return Outcome(Answer.ERROR, step.solver, "unknown", f"cannot be loaded: {problem}"), None
-        request = plan.make_request(step, query, units)
-        key, kept = "", None
-        if plan.cache is not None:
-            key = request_key(request, plan.drivers[step.solver], engine.version)
-            kept = plan.cache.get(key)
-            if kept is not None and not is_reusable(kept, step.solver, engine.version, plan.options.timeout):
-                kept = None
-            if kept is not None and random.random() >= plan.options.recheck:
-                return kept, kept
-        outcome = engine.ask(request)
-        if plan.cache is not None and is_cacheable(outcome):
-            plan.cache.put(key, outcome)
-        return outcome, kept
 
     def _queries(self, step: Pass, announce: bool = True) -> tuple[Query, ...]:
         """Encode the obligation for the pass.  If the worker dies unannounced, the next one encodes again."""
@@ -488,16 +444,16 @@ class PortfolioRun:
             return made
         # Each family has the whole budget to waste: a step with too many typed cases may be easy untyped.
         family = family_of(step.encoding)
-        if self.wasted[family] > self.tools.plan.portfolio.total:
+        if self.wasted[family] > self.plan.portfolio.total:
             return ()
         attempt = Attempt(step.name, step.encoding)
         if announce:
-            self.progress(Started(attempt), ENCODER_TIMEOUT_S)
+            self.progress(attempt, ENCODER_TIMEOUT_S)
         started = time.process_time()
         try:
-            if self.written > self.tools.plan.portfolio.total / 2:
+            if self.written > self.plan.portfolio.total / 2:
                 raise _TooLong("the queries of other encodings are too long to try another")
-            queries = self._encode_and_ask(step) if self.tools.plan.options.trial else self._encode(step)
+            queries = self._encode_and_ask(step) if self.plan.options.trial else self._encode(step)
             cause, note = (Cause.NONE, "") if queries else (Cause.DEFECT, f"{_INTERNAL}: no query was made")
         except _PassFailed:
             return ()  # it is not kept, because another pass may get further
@@ -516,7 +472,7 @@ class PortfolioRun:
         return queries
 
     def _encode(self, step: Pass) -> tuple[Query, ...]:
-        queries = self.tools.encode(self.obligation, step.encoding)
+        queries = self.plan.encode(self.obligation, step.encoding)
         known = {query.text for made in self.made.values() for query in made}
         self.written += sum(len(q.text) for q in queries if q.text not in known) / _CHARS_PER_SECOND
         return queries
@@ -534,17 +490,17 @@ class PortfolioRun:
             if answer is None or answer[0].answer is not Answer.UNSAT:
                 raise _PassFailed
             if not self.series:
-                self.progress(Started(Attempt(step.name, step.encoding)), ENCODER_TIMEOUT_S)
+                self.progress(Attempt(step.name, step.encoding), ENCODER_TIMEOUT_S)
 
-        return self.tools.encode(self.obligation, step.encoding, on_query=ask)
+        return self.plan.encode(self.obligation, step.encoding, on_query=ask)
 
     def _finish(self, attempt: Attempt) -> None:
         self.attempts.append(attempt)
-        self.progress(Finished(attempt), ENCODER_TIMEOUT_S)
+        self.progress(attempt, ENCODER_TIMEOUT_S)
 
     def _count(self, attempt: Attempt) -> None:
         """Charge the attempt's work, in nominal seconds, to the obligation's total."""
-        driver = self.tools.plan.drivers.get(attempt.solver)
+        driver = self.plan.drivers.get(attempt.solver)
         outcome = attempt.outcome
         if driver is None or outcome is None or not attempt.digest:
             return
@@ -552,7 +508,7 @@ class PortfolioRun:
         if outcome.answer in (Answer.SAT, Answer.UNSAT):
             self.settled[attempt.digest] = (outcome, attempt.budget)
             return
-        step = next((p for p in self.tools.plan.portfolio.passes if p.name == attempt.name), None)
+        step = next((p for p in self.plan.portfolio.passes if p.name == attempt.name), None)
         if step is not None:
             more = outcome.cause is Cause.BUDGET
             self.asked[attempt.digest, step.solver, step.options, step.seed] = attempt.budget if more else 0
@@ -576,25 +532,25 @@ class PortfolioRun:
             return refuted
         outcomes = tuple(a.outcome for a in self.attempts if a.outcome is not None)
         seconds = sum(o.seconds for o in outcomes)
-        budget = f"{self.tools.plan.portfolio.total:g} nominal seconds"
+        budget = f"{self.plan.portfolio.total:g} nominal seconds"
         return Unknown(summary(self.attempts), budget, seconds, outcomes)
 
     def _parts(self) -> tuple[Parts, ...]:
         """Localise the failure to actions and conjuncts, if the plan asks for that."""
-        portfolio = self.tools.plan.parts
+        portfolio = self.plan.parts
         if portfolio is None or any(a.name == _PARTS for a in self.prior):
             return ()
-        options = replace(self.tools.plan.options, refuter="")
-        tools = self.tools.under(replace(self.tools.plan, options=options, portfolio=portfolio, parts=None))
+        options = replace(self.plan.options, refuter="")
+        plan = replace(self.plan, options=options, portfolio=portfolio, parts=None)
         progress = self._announce_as(Attempt(_PARTS, "cases"))
-        total = self.tools.plan.portfolio.total
+        total = self.plan.portfolio.total
         left = max(total - self.spent - self.written, total / 2)
 
         def proved(case: Obligation) -> bool:
             nonlocal left
             if left <= 0:
                 raise NotApplicable("the step's budget is spent")
-            report = PortfolioRun(tools, case, (), progress).run()
+            report = PortfolioRun(plan, case, (), progress).run()
             left -= report.work
             return isinstance(report.verdict, Proved)
 

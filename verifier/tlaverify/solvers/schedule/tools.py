@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import random
 from typing import Final, cast
 
 from msgspec import Struct
@@ -9,15 +10,18 @@ from msgspec import Struct
 from tlaverify.encodings.stating import Hint
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.verdict import Query
+from tlaverify.kernel.verdict import Answer, Outcome, Query
 from tlaverify.solvers.driver import Driver
-from tlaverify.solvers.engine import Engine, make_engine
-from tlaverify.solvers.request import Request
-from tlaverify.solvers.schedule.hints import Hints
+from tlaverify.solvers.request import Engine, Request, request_key
+from tlaverify.solvers.schedule.cache import is_cacheable, is_reusable
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.portfolio import Pass, Portfolio, drivers_of, load_portfolio, probing, select
+from tlaverify.solvers.schedule.result import Attempt
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 from tlaverify.solvers.worker import resolve
+
+_ENGINES: Final[list[tuple[Driver, Engine]]] = []
+"""Those that this process has loaded.  All plans share them."""
 
 
 class Plan(Struct, frozen=True):
@@ -43,6 +47,48 @@ class Plan(Struct, frozen=True):
             memory=self.options.memory,
         )
 
+    def encode(self, obligation: Obligation, strategy: str, *hint: Hint, **more: object) -> tuple[Query, ...]:
+        """Call the encoder, which explains the arguments.  Raises its exceptions."""
+        queries = resolve(self.options.encoder)(obligation, strategy, *hint, **more)
+        return tuple(cast("tuple[Query, ...]", queries))
+
+    def load_engine(self, solver: str) -> Engine:
+        driver = self.drivers[solver]
+        found = next((engine for known, engine in _ENGINES if known == driver), None)
+        if found is None:
+            found = make_engine(driver)
+            _ENGINES.append((driver, found))
+        return found
+
+    def ask(self, solver: str, request: Request, for_hint: bool = False) -> tuple[Outcome, Outcome | None]:
+        """The outcome to use, and the cached one.  They are the same unless the cache is being rechecked.
+
+        for_hint  such a query may share a context, so it has a key of its own, and only ``unsat`` is cached.
+        """
+        try:
+            engine = self.load_engine(solver)
+        except Exception as problem:
+            return Outcome(Answer.ERROR, solver, "unknown", f"cannot be loaded: {problem}"), None
+        if self.cache is None:
+            return engine.ask(request), None
+        key = ("hint " if for_hint else "") + request_key(request, self.drivers[solver], engine.version)
+        kept = self.cache.get(key)
+        if kept is not None and not is_reusable(kept, solver, engine.version, self.options.timeout):
+            kept = None
+        if kept is not None and (for_hint or random.random() >= self.options.recheck):
+            return kept, kept
+        outcome = engine.ask(request)
+        if outcome.answer is Answer.UNSAT or (is_cacheable(outcome) and not for_hint):
+            self.cache.put(key, outcome)
+        return outcome, kept
+
+
+def make_attempt(step: Pass, query: Query, units: int, digest: str) -> Attempt:
+    """The attempt of a pass at a query, without its outcome."""
+    return Attempt(
+        step.name, query.encoding, step.solver, query.part, query.parts, budget=units, digest=digest
+    )
+
 
 def plan_of(options: Options, cache: SqliteCache | None = None) -> Plan:
     """The workers' settings for ``options``.  Raises PortfolioError or DriverError, which are ValueErrors."""
@@ -60,31 +106,19 @@ _PART_SHARE: Final = 0.25
 """The share of a probe's budget for each part of an unproved obligation."""
 
 
-class Tools:
-    """The solvers and the hints of a worker; each is loaded when first needed."""
+def make_engine(driver: Driver) -> Engine:
+    """The engine for ``driver``.  The solver's library is imported here, in the process that needs it.
 
-    def __init__(self, plan: Plan) -> None:
-        self.plan: Final = plan
-        self._engines: list[tuple[Driver, Engine]] = []
-        self.hints = Hints(plan.options.hint_files, plan.cache)
+    Raises ImportError if that library is not installed.
+    """
+    if driver.engine == "z3":
+        from tlaverify.solvers.z3_engine import Z3Engine
 
-    def under(self, plan: Plan) -> Tools:
-        """The tools for another plan.  Both objects share everything that either of them loads."""
-        other = Tools(plan)
-        other._engines = self._engines
-        if (plan.options.hint_files, plan.cache) == (self.plan.options.hint_files, self.plan.cache):
-            other.hints = self.hints
-        return other
+        return Z3Engine(driver)
+    if driver.engine == "cvc5":
+        from tlaverify.solvers.cvc5_engine import Cvc5Engine
 
-    def engine(self, name: str) -> Engine:
-        driver = self.plan.drivers[name]
-        found = next((engine for known, engine in self._engines if known == driver), None)
-        if found is None:
-            found = make_engine(driver)
-            self._engines.append((driver, found))
-        return found
+        return Cvc5Engine(driver)
+    from tlaverify.solvers.command_engine import CommandEngine
 
-    def encode(self, obligation: Obligation, strategy: str, *hint: Hint, **more: object) -> tuple[Query, ...]:
-        """Call the encoder, which explains the arguments.  Raises its exceptions."""
-        queries = resolve(self.plan.options.encoder)(obligation, strategy, *hint, **more)
-        return tuple(cast("tuple[Query, ...]", queries))
+    return CommandEngine(driver)

@@ -7,11 +7,10 @@ from typing import Final
 
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.verdict import Answer, Outcome
+from tlaverify.kernel.verdict import Answer, Cause, Outcome
 from tlaverify.language.semantics.printing import show
 from tlaverify.obligations.temporal.present import facts_of_the_present
 from tlaverify.obligations.temporal.substituted import mistaken_fairness
-from tlaverify.solvers.pool import Death, describe_death
 from tlaverify.solvers.schedule.result import Attempt
 
 
@@ -43,12 +42,11 @@ def summary(attempts: Iterable[Attempt]) -> str:
     return "; ".join(lines) or "no pass of the portfolio applies"
 
 
-def record_death(attempt: Attempt, how: Death, detail: str) -> Attempt:
+def record_death(attempt: Attempt, cause: Cause, words: str) -> Attempt:
     """The attempt during which a worker died, with the cause of death as its outcome."""
-    cause, words = describe_death(how, detail)
     if not attempt.solver:
         return replace(attempt, note=f"the encoder failed: {words}", cause=cause)
-    answer = Answer.ERROR if how is Death.CRASH else Answer.UNKNOWN
+    answer = Answer.ERROR if cause is Cause.NONE else Answer.UNKNOWN
     return replace(attempt, outcome=Outcome(answer, attempt.solver, "unknown", words, cause=cause))
 
 

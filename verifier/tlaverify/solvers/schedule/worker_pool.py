@@ -66,8 +66,12 @@ class WorkerPool:
 
     def workers(self) -> Pool | ClusterPool:
         """The running workers, or new ones.  Raises ClusterProblem, a ValueError."""
-        if self._workers is None:
-            self._workers = self._created_workers()
+        if self._workers is None and self._options.cluster:
+            from tlaverify.solvers.schedule.cluster import ClusterPool
+
+            self._workers = ClusterPool(self._options.cluster, self.plan)
+        elif self._workers is None:
+            self._workers = self._local_pool()
         return self._workers
 
     def ahead(self) -> None:
@@ -87,13 +91,6 @@ class WorkerPool:
             self._workers.close()
             self._workers = None
         self._sender = None  # new workers will have the same numbers
-
-    def _created_workers(self) -> Pool | ClusterPool:
-        if not self._options.cluster:
-            return self._local_pool()
-        from tlaverify.solvers.schedule.cluster import ClusterPool
-
-        return ClusterPool(self._options.cluster, self.plan)
 
     def _local_pool(self) -> Pool:
         from tlaverify.solvers.pool import Pool
