@@ -79,8 +79,14 @@ def _digest_files() -> str:
 
 def _content(path: str) -> bytes:
     """A digest of the file's content."""
-    with open(path, "rb", buffering=0) as file:  # noqa: PTH123
-        return hashlib.sha256(file.readall()).digest()
+    descriptor = os.open(path, os.O_RDONLY | getattr(os, "O_BINARY", 0))
+    try:
+        mark = hashlib.sha256()
+        while part := os.read(descriptor, 1 << 20):
+            mark.update(part)
+        return mark.digest()
+    finally:
+        os.close(descriptor)
 
 
 @cache

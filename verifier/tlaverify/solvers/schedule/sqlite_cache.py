@@ -11,6 +11,7 @@ A failure (a full disk, a locked database, a read-only folder) costs time but ne
 from __future__ import annotations
 
 import contextlib
+import functools
 import json
 import os
 import sqlite3
@@ -66,7 +67,7 @@ class SqliteCache:
         _CACHES.add(self)
 
     def __reduce__(self) -> tuple[object, ...]:
-        return (SqliteCache, (self.folder,))
+        return (_unpickle, (self.folder,))
 
     def open(self) -> None:
         """Open and check the database; start a new generation if it is damaged."""
@@ -160,6 +161,12 @@ class SqliteCache:
         except (sqlite3.Error, OSError) as problem:
             self.warnings.append(f"not used: {problem}")
         self._troubles = _MAX_FAILURES
+
+
+@functools.lru_cache(1)
+def _unpickle(folder: Path) -> SqliteCache:
+    """All tasks of a worker share one connection.  Opening and closing one takes longer than most queries."""
+    return SqliteCache(folder)
 
 
 class _Unusable(Exception):
