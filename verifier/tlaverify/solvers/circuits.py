@@ -31,7 +31,7 @@ class _IntegerSolver:
         """Require these literals to be true in all further models."""
         self._solver.add(self._circuit.script(asserted, self._written))
 
-    def is_satisfiable(self, assumed: Sequence[Lit]) -> bool | None:
+    def is_satisfiable(self, assumed: Sequence[Lit], _sparse: bool) -> bool | None:
         """Whether the circuit has a model in which the literals hold; None if the budget ran out."""
         self._solver.add(self._circuit.script((), self._written, assumed))
         answer = self._solver.ask(dict.fromkeys(map(name_of, assumed)))
@@ -80,13 +80,8 @@ class CircuitSolver:
             self._solver = _IntegerSolver(circuit, max(1, int(self._budget * _RESOURCES)))
             self._sent = 0
         new, self._sent = self._required[self._sent :], len(self._required)
-        lits = [lit for lit in assumed if lit != TRUE]
-        if isinstance(self._solver, _IntegerSolver):
-            self._solver.require(new)
-            return self._solver.is_satisfiable(lits)
-        for lit in new:
-            self._solver.require(lit)
-        return self._solver.is_satisfiable(lits, sparse)
+        self._solver.require(new)
+        return self._solver.is_satisfiable([lit for lit in assumed if lit != TRUE], sparse)
 
     def read_assignment(self) -> Assignment:
         return self._solver.read_assignment()

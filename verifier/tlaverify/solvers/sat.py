@@ -43,10 +43,11 @@ class SatSolver:
         self._defined: Final = {TRUE}
         self._propagations = 0
 
-    def require(self, *clause: Lit) -> None:
-        """Require one of these literals to be true in all further models."""
-        self._solver.add_clause(clause)
-        self._define(clause)
+    def require(self, asserted: Iterable[Lit]) -> None:
+        """Require these literals to be true in all further models."""
+        for lit in asserted:
+            self._solver.add_clause([lit])
+            self._define([lit])
 
     def _define(self, lits: Iterable[Lit]) -> None:
         add, todo = self._solver.add_clause, list(map(abs, lits))

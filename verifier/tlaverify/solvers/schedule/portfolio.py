@@ -79,16 +79,11 @@ def load_portfolio(name: str) -> Portfolio:
 
     Raises PortfolioError.
     """
+    file = Path(name) if name.endswith(".toml") else Path(__file__).with_name("portfolios") / f"{name}.toml"
     try:
-        if name.endswith(".toml"):
-            text = Path(name).read_text(encoding="utf-8")
-        else:
-            folder = Path(__file__).with_name("portfolios")
-            text = folder.joinpath(f"{name}.toml").read_text(encoding="utf-8")
+        return _parse(file.read_text(encoding="utf-8"))
     except (OSError, UnicodeDecodeError) as problem:
         raise PortfolioError(f"cannot read the portfolio {name!r}: {problem}") from problem
-    try:
-        return _parse(text)
     except (ValidationError, KeyError, TypeError, ValueError, AttributeError) as problem:
         raise PortfolioError(f"bad portfolio {name}: {problem}") from problem
 

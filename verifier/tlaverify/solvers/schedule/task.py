@@ -125,10 +125,6 @@ def make_runner(plan: Plan) -> Callable[[object, Progress], object]:
 _Asked = tuple[str, str, tuple[tuple[str, OptionValue], ...], int]
 
 
-class _TooLong(NotApplicable):
-    """The queries written so far leave no budget for another encoding."""
-
-
 class _PassFailed(Exception):
     """A query is not unsatisfiable, so the pass does not need its other queries."""
 
@@ -452,7 +448,7 @@ class PortfolioRun:
         started = time.process_time()
         try:
             if self.written > self.plan.portfolio.total / 2:
-                raise _TooLong("the queries of other encodings are too long to try another")
+                raise NotApplicable("the queries of other encodings are too long to try another")
             queries = self._encode_and_ask(step) if self.plan.options.trial else self._encode(step)
             cause, note = (Cause.NONE, "") if queries else (Cause.DEFECT, f"{_INTERNAL}: no query was made")
         except _PassFailed:
