@@ -72,7 +72,6 @@ ALONE = (
     "check.audit.dependencies",
     "check.audit.meanings",
     "check.session.selection.cited",
-    "check.session.selection.links",
     "check.session.run",
     "check.session.outcome.results",
     "check.session.modules.unchanged",

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tlaverify.check.session.selection.keywords import parse_keywords
+from tlaverify.check.session.selection.selectors import parse_keywords
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,7 @@ may find other modules for the names in it.  So a citation counts only if, as th
 - the theorem's statement has the digest of the statement that was proved, and
 - each assumption under the proof has the digest of an assumption that precedes the theorem.
 
-A link (``selection.links``) gets the same check, with the stated theorem in place of the cited one.
+A link (``selection.cited``) gets the same check, with the stated theorem in place of the cited one.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ from tlaverify.solvers.schedule.record import Meanings, position_of
 from tlaverify.solvers.schedule.result import Result
 
 LINK: Final = "link"
-"""The kind of the obligation of a theorem that another module proves (``selection.links``)."""
+"""The kind of the obligation of a theorem that another module proves (``selection.cited``)."""
 
 _OUT_OF_SCOPE: Final = "out of scope"
 """Stands for an assumption without a digest.  No module makes it, so no other module can cite the proof."""

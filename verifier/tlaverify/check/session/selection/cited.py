@@ -2,7 +2,15 @@
 
 A theorem counts as proved only if everything that it depends on is proved (``audit.dependencies``).  So the
 theorems that the selected proofs cite are added to the project, then those that their proofs cite, and so on.
-A theorem without a proof depends on the theorem that proves it in another module (``selection.links``).
+
+A theorem without a proof is linked to a theorem of another module that means the same (ADR 073).
+
+Before: ``THEOREM T == P`` in X is omitted, and X_proofs proves ``THEOREM T == P``.
+After:  ``X!T`` has one obligation of the kind "link", which rests on ``X_proofs!T`` like a citation.
+
+Validity does not depend on the names of definitions.  So the proof carries over if the statements have the
+same digest, and X makes each assumption that the proof uses before T.  This file proposes links.
+``audit.citations`` checks them, and ``audit.dependencies`` rules out circles.
 """
 
 from __future__ import annotations
@@ -13,9 +21,8 @@ from functools import cache
 from pathlib import Path
 from typing import Final
 
-from tlaverify.check.audit.citations import CitationAudit
+from tlaverify.check.audit.citations import LINK, CitationAudit
 from tlaverify.check.session.selection.folders import Folders
-from tlaverify.check.session.selection.links import link_obligation
 from tlaverify.check.session.selection.project import (
     Find,
     Project,
@@ -25,8 +32,9 @@ from tlaverify.check.session.selection.project import (
 )
 from tlaverify.check.session.selection.proof_files import ProofFiles, is_meant_for
 from tlaverify.kernel.identity import Identity, identity_of
-from tlaverify.kernel.sequent import Cited, Obligation
+from tlaverify.kernel.sequent import Cited, Obligation, Place
 from tlaverify.kernel.structs import replace
+from tlaverify.kernel.term import builtin
 from tlaverify.kernel.verdict import Verdict, prove_trivial
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.solvers.schedule.record import ModuleRecord, position_of
@@ -155,7 +163,7 @@ class _Citations:
         if best is None:
             return None
         place = (stated.obligations or stated.results)[0].place
-        obligation = link_obligation(stated.outline, place, best.outline)
+        obligation = _link_obligation(stated.outline, place, best.outline)
         link = SelectedTheorem(stated.outline, (obligation,), ())
         if stated.results and (verdict := prove_trivial(obligation)):
             link = SelectedTheorem(stated.outline, (), (), (result_for(obligation, verdict),))
@@ -243,6 +251,22 @@ class _Citations:
         if self._verdicts is None:
             return SelectedTheorem(outline, obligations, ())
         return _remembered(outline, obligations, self._verdicts(module.path, obligations))
+
+
+def _link_obligation(stated: StepOutline, place: Place, proved: StepOutline) -> Obligation:
+    """The obligation that replaces an omitted proof.  All its content is what it rests on."""
+    return Obligation(
+        id=f"{stated.id}/goal",
+        step=stated.id,
+        kind=LINK,
+        place=place,
+        declared=(),
+        hypotheses=(),
+        goal=builtin("TRUE"),
+        definitions={},
+        visible=frozenset(),
+        rests_on=(Cited(proved.id, "theorem", proved.id, proved.place),),
+    )
 
 
 def _remembered(

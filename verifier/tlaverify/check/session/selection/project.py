@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
@@ -19,12 +19,12 @@ from tlaverify.check.session.selection.find_modules import (
     unmatched_diagnostics,
 )
 from tlaverify.check.session.selection.folders import Folders
-from tlaverify.check.session.selection.keywords import parse_keywords
 from tlaverify.check.session.selection.selectors import (
     IdSelector,
     PathSelector,
     innermost,
     matching,
+    parse_keywords,
     parse_selector,
     select,
 )
@@ -71,6 +71,13 @@ class SelectedTheorem(Struct, frozen=True):
         """The ids of its steps without a proof; its own id if it has no proof at all."""
         steps = [r.step for r in self.results if isinstance(r.verdict, Omitted)]
         return (*steps, *(o.step for o in self.obligations if o.omitted))
+
+    def restrict(self, chosen: Container[str]) -> SelectedTheorem:
+        """The theorem with only the obligations that have these ids."""
+        obligations = tuple(o for o in self.obligations if o.id in chosen)
+        left_out = tuple(o.step for o in self.obligations or self.results if o.id not in chosen)
+        results = tuple(r for r in self.results if r.id in chosen)
+        return SelectedTheorem(self.outline, obligations, left_out, results)
 
 
 class SelectedModule(Struct, frozen=True):
@@ -258,9 +265,8 @@ def open_files(
     test       selects obligations by their ids.
     workspace  may have texts in place of files; by default, a new one reads them all from the disk.
     """
-    opener = _Opener(test, find, files.diagnostics, last)
-    if workspace is not None:
-        opener.workspace = lambda: workspace
+    get_workspace = _lazy_workspace() if workspace is None else lambda: workspace
+    opener = _Opener(test, find, last, get_workspace, [*files.diagnostics])
     modules = tuple(map(opener.open, files.files))
     readable = {m.path for m in modules if m.readable}
     asked = (s.text for file in files.files if file.path in readable for s in file.selectors)
@@ -274,49 +280,35 @@ def open_files(
     return Project(modules, is_partial, tuple(opener.diagnostics), unmatched, workspace=opener.workspace)
 
 
-class _Opener:
-    """Opens one module file after the other.
+class _Opener(Struct):
+    """Opens one module file after the other.  The first four fields are the arguments of ``open_files``.
 
     used         the selectors that have selected something.
     diagnostics  the problems in all files.
     """
 
-    def __init__(
-        self,
-        test: Callable[[str], bool] | None,
-        find: Find | None,
-        diagnostics: Iterable[Diagnostic],
-        last: Find | None,
-    ) -> None:
-        self.used: set[str] = set()
-        self.diagnostics = list(diagnostics)
-        self.workspace = _lazy_workspace()
-        self._test, self._find, self._last = test, find, last
+    test: Callable[[str], bool] | None
+    find: Find | None
+    last: Find | None
+    workspace: Callable[[], Workspace]
+    diagnostics: list[Diagnostic]
+    used: set[str] = field(default_factory=set)
 
     def open(self, file: ModuleFile) -> SelectedModule:
         """The module with its selected parts."""
-        record = self._find(file.path, file.roots) if self._find is not None else None
-        return self._restore_module(file, record) if record and record.whole else self._read(file)
+        record = self.find(file.path, file.roots) if self.find is not None else None
+        module = self._restore_module(file, record) if record and record.whole else self._read(file)
+        if not module.readable:
+            return module
+        names = [name for theorem in module.theorems for name in theorem.ids]
+        chosen = self._choose_obligations(file, module.outlines, names)
+        theorems = tuple(t.restrict(chosen) for t in module.theorems if not chosen.isdisjoint(t.ids))
+        return replace(module, theorems=theorems, roots=tuple(file.roots), whole=len(chosen) == len(names))
 
     def _restore_module(self, file: ModuleFile, record: ModuleRecord) -> SelectedModule:
         self._report(record.diagnostics)
-        names = [r.id for results in record.results.values() for r in results]
-        chosen = self._choose_obligations(file, record.outlines, names)
-        theorems = []
-        for outline in record.outlines:
-            results = record.results.get(outline.id, ())
-            kept = tuple(r for r in results if r.id in chosen)
-            if kept:
-                left_out = tuple(r.step for r in results if r.id not in chosen)
-                theorems.append(SelectedTheorem(outline, (), left_out, kept))
-        return SelectedModule(
-            file.path,
-            tuple(theorems),
-            record=record,
-            roots=tuple(file.roots),
-            searched=record.searched,
-            whole=len(chosen) == len(names),
-        )
+        theorems = tuple(SelectedTheorem(o, (), (), record.results.get(o.id, ())) for o in record.outlines)
+        return SelectedModule(file.path, theorems, record=record, searched=record.searched)
 
     def _report(self, diagnostics: Iterable[Diagnostic]) -> None:
         """Add new diagnostics. Skip duplicates, which arise when modules extend one another."""
@@ -338,24 +330,15 @@ class _Opener:
             return unread
         if snapshot.program is None:
             return unread
-        names = [o.id for obligations in made.values() for o in obligations]
-        chosen = self._choose_obligations(file, snapshot.outline, names)
-        theorems = []
-        for name, theorem in snapshot.theorems.items():
-            if name in unchanged:
-                theorems.append(SelectedTheorem(theorem.outline, (), (), unchanged[name]))
-            obligations = made.get(name, ())
-            kept = tuple(o for o in obligations if o.id in chosen)
-            if kept:
-                left_out = tuple(o.step for o in obligations if o.id not in chosen)
-                theorems.append(SelectedTheorem(theorem.outline, kept, left_out))
+        theorems = tuple(
+            SelectedTheorem(theorem.outline, made.get(name, ()), (), unchanged.get(name, ()))
+            for name, theorem in snapshot.theorems.items()
+        )
         return SelectedModule(
             file.path,
-            tuple(theorems),
+            theorems,
             snapshot,
-            roots=tuple(file.roots),
             warnings=snapshot.warnings,
-            whole=len(chosen) == len(names),
             notes=last.notes,
             searched=last.searched,
             unchanged=frozenset(unchanged),
@@ -365,7 +348,7 @@ class _Opener:
         """The record of the last run, reduced to the proved theorems that have not changed since."""
         from tlaverify.check.session.modules.unchanged import theorem_keys
 
-        last = self._last(file.path, file.roots) if self._last and file.whole and not self._test else None
+        last = self.last(file.path, file.roots) if self.last and file.whole and not self.test else None
         if last is None or program is None:
             return ModuleRecord({}, name=file.path.stem, outlines=(), diagnostics=(), goals={})
         keys = theorem_keys(program)
@@ -382,14 +365,8 @@ class _Opener:
         self, file: ModuleFile, outlines: Sequence[StepOutline], names: Sequence[str]
     ) -> frozenset[str]:
         """The ids of the obligations that the selectors and keywords choose."""
-        chosen = frozenset(names) if file.whole else self._apply_selectors(file, outlines, names)
-        return frozenset(n for n in chosen if self._test is None or self._test(n))
-
-    def _apply_selectors(
-        self, file: ModuleFile, outlines: Sequence[StepOutline], names: Sequence[str]
-    ) -> frozenset[str]:
         ids: set[str] = set()
-        for selector in file.selectors:
+        for selector in () if file.whole else file.selectors:
             if isinstance(selector, IdSelector):
                 hit = matching(selector, outlines, names)
             else:
@@ -397,4 +374,5 @@ class _Opener:
             if hit:
                 self.used.add(selector.text)
             ids |= hit
-        return select(ids, names)
+        chosen = names if file.whole else select(ids, names)
+        return frozenset(name for name in chosen if self.test is None or self.test(name))

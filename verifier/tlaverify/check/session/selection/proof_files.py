@@ -1,4 +1,4 @@
-"""Guess which files prove the theorems that a module only states.  ``selection.links`` checks each guess."""
+"""Guess which files prove the theorems that a module only states.  ``selection.cited`` checks each guess."""
 
 from __future__ import annotations
 
