@@ -39,3 +39,8 @@ class StepOutline(Struct, frozen=True):
         yield self
         for child in self.children:
             yield from child.walk()
+
+
+def theorem_id(name: str) -> str:
+    """The theorem of a step's or an obligation's name: ``M!T`` of ``M!T!<1>2/goal``."""
+    return "!".join(name.split("/")[0].split("!")[:2])

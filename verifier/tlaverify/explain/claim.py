@@ -5,7 +5,6 @@ This also shows whether a counterexample to an inductive step begins in a reacha
 
 from __future__ import annotations
 
-import re
 import textwrap
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
@@ -39,6 +38,7 @@ from tlaverify.models.systems.read import Claim
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.traces.inductive import read_invariant
 from tlaverify.models.traces.trace import LIMIT, Trace
+from tlaverify.obligations.step_outline import theorem_id
 
 
 class ClaimSearch(Struct, frozen=True, eq=False):
@@ -83,11 +83,6 @@ def theorem_of(module: ModuleInfo, step: str) -> TheoremUnit | None:
     """The theorem of the module to which the step or obligation belongs."""
     own = theorem_id(step)
     return next((t for t in module.theorems if own == f"{module.name}!{t.id}"), None)
-
-
-def theorem_id(step: str) -> str:
-    """``Module!Theorem`` for the id of a step or obligation."""
-    return re.split(r"!(?=<)|/", step)[0]
 
 
 def search_claim(

@@ -8,11 +8,11 @@ from tlaverify.check.session.files import shown_place
 from tlaverify.check.session.outcome.results import Run
 from tlaverify.check.session.outcome.transcribe import checked_theorem
 from tlaverify.check.session.suggestions import find_smaller_steps
-from tlaverify.explain.claim import theorem_id
 from tlaverify.explain.render.text import reading_lines
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Error, Unknown
+from tlaverify.obligations.step_outline import theorem_id
 from tlaverify.report.failures import conditional_diagnostic
 
 

@@ -13,7 +13,7 @@ from tlaverify.api.advice import without_theorems
 from tlaverify.api.gate.models import SKIP
 from tlaverify.api.gate.run import GateRun, Listed, new_ledgers
 from tlaverify.check.ledger.causes import Causes, list_causes
-from tlaverify.check.ledger.compare import Change, compare, new_module, theorem_of
+from tlaverify.check.ledger.compare import Change, compare, new_module
 from tlaverify.check.ledger.coverage import CheckOutcome, SpecTheorem, theorems_of
 from tlaverify.check.ledger.files import read_ledgers
 from tlaverify.check.ledger.model import Ledger, Recorded
@@ -36,6 +36,7 @@ from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.files import named_path
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.models.modelcheck.decision import contradiction
+from tlaverify.obligations.step_outline import theorem_id
 
 _FIRST_STATES: Final = 200
 """Of each small instance.  They take less time than a table."""
@@ -155,7 +156,7 @@ def explain_regressions(work: GateRun, found: Sequence[Change]) -> Explanations:
         files |= now.model.files
     false = [m.name for m in work.project.modules if files & {os.path.realpath(f) for f in m.files}]
     explanations = Explanations(shown, false)
-    lost = {theorem_of(c.name) for c in found if c.regression}
+    lost = {theorem_id(c.name) for c in found if c.regression}
     modules = (module.info for module in work.project.modules if lost and module.info is not None)
     ids = {own for module in modules for own, name in name_theorems(module).items() if name in lost}
     doubtful = [t for t in theorems_of(work.project, work.run) if t.id in ids and t.run.verdict != "proved"]
@@ -196,7 +197,7 @@ def _explain_module(
         outcome = explore((claim.theorem for claim in claims), _FIRST_STATES)
     if outcome is None and diagnosis is None:
         unproved = {name for name in work.open_theorems if name.startswith(f"{module.name}!")}
-        obligations = [o for o in work.project.obligations if theorem_of(o.id) in unproved]
+        obligations = [o for o in work.project.obligations if theorem_id(o.id) in unproved]
         job = replace(work.job, roots=selected.roots)
         diagnosis = table.diagnose(
             module, units, obligations, causes, job, proved=table.list_proved(work.run)

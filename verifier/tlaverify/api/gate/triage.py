@@ -14,7 +14,6 @@ from typing import TYPE_CHECKING, Final
 from msgspec import Struct, field
 
 from tlaverify.api.job import Job
-from tlaverify.check.ledger.compare import theorem_of
 from tlaverify.check.ledger.model import Ledger
 from tlaverify.check.ledger.record import find_proved_lines
 from tlaverify.check.session.prove import Prover
@@ -27,6 +26,7 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.language.semantics.meaning import obligation_digest
+from tlaverify.obligations.step_outline import theorem_id
 from tlaverify.solvers.schedule.job import Goal
 from tlaverify.solvers.schedule.result import Result, result_for
 
@@ -79,11 +79,11 @@ def triage_changes(
             return Triage(results)
         # The table is asked as if the suspects had failed.
         below = _list_supports(project)
-        broken = {theorem_of(o.id) for o in suspects}
+        broken = {theorem_id(o.id) for o in suspects}
         doubtful = {theorem for theorem, supports in below.items() if supports & broken}
         diagnoses, false = _diagnose(project, broken, doubtful, folder, job, on_false=on_false)
         hopeless = {support for theorem in false.values() for support in below[theorem]}
-        results |= {o.id: result_for(o, _HOPELESS) for o in suspects if theorem_of(o.id) in hopeless}
+        results |= {o.id: result_for(o, _HOPELESS) for o in suspects if theorem_id(o.id) in hopeless}
         results |= _try_all_passes((o for o in suspects if o.id not in results), prover)
     # It has seen no new theorem, so such an open one needs another diagnosis.
     return Triage(results, diagnoses, frozenset(false), frozenset(doubtful & listed))
@@ -94,7 +94,7 @@ def _list_changed(
 ) -> list[Obligation]:
     """The new and changed obligations of the theorems with the ids ``proved``; none if they are few."""
     listed = {o.statement for ledger in ledgers for o in ledger.obligations}
-    own = (o for o in obligations if theorem_of(o.id) in proved and not (o.omitted or o.refused))
+    own = (o for o in obligations if theorem_id(o.id) in proved and not (o.omitted or o.refused))
     ids = Counter(o.id for o in obligations)  # results go by id, which two modules of one name may share
     changed = [o for o in own if ids[o.id] == 1 and obligation_digest(o) not in listed]
     return changed if len(changed) >= _FEW else []
@@ -111,12 +111,12 @@ def _try_all_passes(suspects: Iterable[Obligation], prover: Prover) -> dict[str,
     results: dict[str, Result] = {}
     broken: set[str] = set()
     for obligation in suspects:
-        if theorem_of(obligation.id) in broken:
+        if theorem_id(obligation.id) in broken:
             results[obligation.id] = result_for(obligation, _NOT_TRIED)
             continue
         ((_, results[obligation.id]),) = prover.results([Goal(obligation)])
         if not results[obligation.id].proved:
-            broken.add(theorem_of(obligation.id))
+            broken.add(theorem_id(obligation.id))
     return results
 
 

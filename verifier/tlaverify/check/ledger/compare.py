@@ -11,6 +11,7 @@ from tlaverify.check.ledger.model import Ledger, ModelLedger, ObligationLine, Re
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.words import plural
+from tlaverify.obligations.step_outline import theorem_id
 
 MAX_NAMED: Final = 6
 
@@ -80,7 +81,7 @@ def _follow_unnamed(old: Ledger, new: Ledger) -> Ledger:
 
 def rename_id(name: str, names: Mapping[str, str]) -> str:
     """The id of a theorem, step or obligation, with the new name that ``names`` has for its theorem."""
-    theorem = theorem_of(name)
+    theorem = theorem_id(name)
     return names.get(theorem, theorem) + name.removeprefix(theorem)
 
 
@@ -196,7 +197,7 @@ class _Comparison:
 
         Theorems for which ``changes`` already has a regression are left out.
         """
-        failing = {theorem_of(c.name) for c in changes if c.regression}
+        failing = {theorem_id(c.name) for c in changes if c.regression}
         before = {t.theorem: t.verdict for t in self.old.theorems}
         out = []
         for line in self.new.theorems:
@@ -283,7 +284,7 @@ class _Comparison:
 
     def _find_used_definitions(self, name: str) -> tuple[str, ...]:
         """The definitions that the statement of a theorem uses; for a step, those of its theorem."""
-        return self.now.reaches.get(theorem_of(name), ())
+        return self.now.reaches.get(theorem_id(name), ())
 
     def _why(self, name: str) -> tuple[str, ...]:
         reason = self.now.reasons.get(name, "")
@@ -311,11 +312,6 @@ def changed_definitions(old: Ledger | ModelLedger, new: Ledger | ModelLedger) ->
 
 
 ACCEPT: Final = "if that was intended, run `verify ledger update`"
-
-
-def theorem_of(name: str) -> str:
-    """The theorem of a step's or an obligation's name: ``M!T`` of ``M!T!<1>2/goal``."""
-    return "!".join(name.split("/")[0].split("!")[:2])
 
 
 def _without_state(rest: str) -> str:

@@ -13,9 +13,10 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Final, TypeVar
 
+from msgspec import Struct
 from msgspec.structs import asdict
 
-from tlaverify.check.ledger.model import FORMAT, STRENGTHS, InductiveLedger, Ledger, ModelLedger, QuestionPart
+from tlaverify.check.ledger.model import FORMAT, STRENGTHS, InductiveLedger, Ledger, ModelLedger
 from tlaverify.check.session.files import write_atomically
 from tlaverify.check.session.outcome.results import VERDICTS
 from tlaverify.kernel.structs import list_fields
@@ -135,31 +136,19 @@ def _validate(ledger: Ledger | ModelLedger | InductiveLedger) -> None:
 
 def render_ledger(ledger: Ledger | ModelLedger | InductiveLedger) -> str:
     """The ledger as text.  Equal ledgers have the same text."""
-    head = [f'"format": {FORMAT}', f'"module": {_json(ledger.module)}', f'"path": {_json(ledger.path)}']
-    sections = []
-    for name in list_fields(ledger)[2:]:
-        lines = [
-            "  {"
-            + ", ".join(
-                f"{_json(key)}: {_json(value)}"
-                for key, value in asdict(line).items()
-                if value or key not in list_omissible(type(line))
-            )
-            + "}"
-            for line in getattr(ledger, name)
-        ]
-        sections.append(f'"{name}": [\n' + ",\n".join(lines) + "\n]" if lines else f'"{name}": []')
-    return "{\n" + ",\n".join([*head, *sections]) + "\n}\n"
+    fields = {"format": FORMAT, **asdict(ledger)}
+    return "{\n" + ",\n".join(f'"{name}": {_json(value, "")}' for name, value in fields.items()) + "\n}\n"
 
 
-def _json(value: object) -> str:
-    if isinstance(value, tuple) and any(isinstance(part, QuestionPart) for part in value):
-        # With one part in each line, a diff shows what has changed.
-        parts = (
-            _json({key: text for key, text in asdict(part).items() if text or key == "name"})
-            for part in value
-        )
-        return "[\n    " + ",\n    ".join(parts) + "\n  ]"
+def _json(value: object, indent: str) -> str:
+    """Each record gets a line of its own, so that a diff shows what has changed."""
+    if isinstance(value, Struct):
+        omissible = list_omissible(type(value))
+        fields = ((name, part) for name, part in asdict(value).items() if part or name not in omissible)
+        return "{" + ", ".join(f'"{name}": {_json(part, indent)}' for name, part in fields) + "}"
+    if isinstance(value, tuple) and any(isinstance(part, Struct) for part in value):
+        inner = f"{indent}  "
+        return "[\n" + ",\n".join(inner + _json(part, inner) for part in value) + f"\n{indent}]"
     return json.dumps(value, ensure_ascii=False)
 
 

@@ -166,11 +166,5 @@ def compare_models(old: ModelLedger | None, now: RecordedModel) -> Iterator[Chan
         cause = next((now.places[n] for n in changed if n in now.places), None)
         message = f"the model {name} differs from its entry in the ledger"
         yield Change(
-            code="ledger-model",
-            name=name,
-            message=message,
-            notes=notes,
-            place=None if cause else place,
-            cause=cause,
-            hints=(ACCEPT,),
+            "ledger-model", name, message, notes, None if cause else place, cause=cause, hints=(ACCEPT,)
         )

@@ -10,12 +10,13 @@ from collections.abc import Container, Iterator, Mapping, Sequence
 from itertools import islice
 from typing import Final
 
-from tlaverify.check.ledger.compare import ACCEPT, MAX_NAMED, Change, name_some, theorem_of
+from tlaverify.check.ledger.compare import ACCEPT, MAX_NAMED, Change, name_some
 from tlaverify.check.ledger.coverage import CheckOutcome
 from tlaverify.check.ledger.violations import first_line
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.structs import replace
 from tlaverify.models.modelcheck.results import CheckKind, Status
+from tlaverify.obligations.step_outline import theorem_id
 
 NEEDS_REPAIR: Final = "no violation was found, and the proof needs repair"
 STALE: Final = "only the proof is stale"
@@ -36,7 +37,7 @@ def diagnostic_of(change: Change) -> Diagnostic:
 
 def broken_theorems(changes: Sequence[Change]) -> list[str]:
     """The theorems with a step that is newly unproved."""
-    return list(dict.fromkeys(theorem_of(c.name) for c in changes if c.code in _STEP_CODES and "/" in c.name))
+    return list(dict.fromkeys(theorem_id(c.name) for c in changes if c.code in _STEP_CODES and "/" in c.name))
 
 
 def condense_changes(
@@ -58,7 +59,7 @@ def condense_changes(
     """
     broken, groups = broken_theorems(changes), dict[str, list[Change]]()
     for change in (c for c in changes if c.fails):
-        groups.setdefault(theorem_of(change.name), []).append(change)
+        groups.setdefault(theorem_id(change.name), []).append(change)
     resting = {root: [c for c in changes if f" now rests on {root} (" in c.message] for root in broken}
     following = {c.name for root in broken for c in resting[root]}
     clean = finished and not false and not any(c.regression for c in changes)

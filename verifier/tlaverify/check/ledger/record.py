@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import os
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
@@ -22,11 +21,11 @@ from tlaverify.check.ledger.model import (
 )
 from tlaverify.check.proofs.digests import find_generated
 from tlaverify.check.session.outcome.results import ModuleRun, rank, reason
-from tlaverify.check.session.outcome.transcribe import checked, provenance
+from tlaverify.check.session.outcome.transcribe import checked
 from tlaverify.kernel.sequent import Obligation, Place
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, free_name
-from tlaverify.kernel.verdict import word
+from tlaverify.kernel.verdict import Proved, text_digest, word
 from tlaverify.language.semantics.files import named_path
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.meaning import (
@@ -77,15 +76,9 @@ def record(
             rest = f"{kind} {rename_id(support, names)}"
             rests.append(rest)
             chains[name, rest] = tuple(rename_id(c, names) for c in chain)
-        theorems.append(
-            TheoremLine(
-                name,
-                statement_digest(unit.statement, lookup) if unit is not None else "",
-                theorem.verdict,
-                tuple(sorted(rests, key=natural)),
-                roles.get(own, ""),
-            )
-        )
+        statement = "" if unit is None else statement_digest(unit.statement, lookup)
+        rests.sort(key=natural)
+        theorems.append(TheoremLine(name, statement, theorem.verdict, tuple(rests), roles.get(own, "")))
         for result in theorem.results:
             line = _line(rename_id(result.id, names), digests[result.id], result)
             lines.append(line)
@@ -134,18 +127,10 @@ def natural(text: str) -> tuple[tuple[int, int | str], ...]:
 
 def _line(name: str, digest: str, result: Result) -> ObligationLine:
     """The solver is recorded for proved obligations only: which others were tried depends on budgets."""
-    verdict = word(result.verdict)
-    solver, version, encoding, _ = provenance(result) if verdict == "proved" else (None, None, None, None)
+    verdict = result.verdict
+    by = (verdict.encoding, verdict.solver, verdict.version) if isinstance(verdict, Proved) else ("", "", "")
     second = "" if result.confirmation is None else _format_confirmation(result.confirmation)
-    return ObligationLine(
-        step=name,
-        statement=digest,
-        verdict=verdict,
-        encoding=encoding or "",
-        solver=solver or "",
-        version=version or "",
-        confirmed=second,
-    )
+    return ObligationLine(name, digest, word(verdict), *by, confirmed=second)
 
 
 def _format_confirmation(confirmation: Confirmation) -> str:
@@ -198,7 +183,7 @@ def _stable_names(run: ModuleRun, info: ModuleInfo, digests: Mapping[str, str]) 
     names = name_theorems(info)
     for theorem in (theorem for theorem in run.theorems if theorem.outline.id not in names):
         own = theorem.outline.id
-        digest = hashlib.sha256(" ".join(digests[r.id] for r in theorem.results).encode()).hexdigest()
+        digest = text_digest(" ".join(digests[r.id] for r in theorem.results))
         names[own] = _make_unique_name(f"{own.partition('!')[0]}!USE {digest[:8]}", names.values())
     return names
 

@@ -104,7 +104,7 @@ def checked(
     width    the terminal's number of columns, to which a counterexample's lines are fitted; None: no
              terminal.
     """
-    solver, version, encoding, budget = provenance(result)
+    solver, version, encoding, budget = _provenance(result)
     explained = _find_refutation(result.verdict)
     return CheckedObligation(
         result.id,
@@ -159,7 +159,7 @@ def _where(theorem: StepOutline, result: Result) -> str:
     return f"{result.step[len(theorem.id) + 1 :]} of {title}"
 
 
-def provenance(result: Result) -> tuple[str | None, str | None, str | None, str | None]:
+def _provenance(result: Result) -> tuple[str | None, str | None, str | None, str | None]:
     """The solver, version, encoding and budget of the verdict. An unknown verdict lists all attempts."""
     match result.verdict:
         case Proved() as proof:

@@ -27,6 +27,7 @@ from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.sequent import Cited
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, is_builtin
+from tlaverify.obligations.step_outline import theorem_id
 from tlaverify.solvers.schedule.record import position_of
 
 if TYPE_CHECKING:
@@ -322,7 +323,7 @@ def contradictory_steps(
     units = _theorems(module)
     contexts = {}
     for obligation in obligations:
-        found = units.get("!".join(obligation.step.split("!")[:2]))
+        found = units.get(theorem_id(obligation.step))
         context = None if found is None else context_of_step(found[1], obligation)
         if context is not None:
             contexts[obligation.id] = context
@@ -343,7 +344,7 @@ def proves_anything(
     """
     from tlaverify.explain.vacuity.contradiction import context_of_step, with_false_body
 
-    found = _theorems(module).get("!".join(obligation.step.split("!")[:2]))
+    found = _theorems(module).get(theorem_id(obligation.step))
     context = None if found is None else context_of_step(found[1], obligation)
     if context is None:
         return False
