@@ -135,14 +135,17 @@ def level_below(step: str) -> int:
     return 1 + int(last[1 : last.index(">")]) if last.startswith("<") else 1
 
 
+def _walk(draft: Draft, step: str) -> Iterator[tuple[str, Draft]]:
+    """The draft and all proofs in it, each with the id of what it proves."""
+    yield step, draft
+    for name, part in _name_steps(draft, step) if isinstance(draft, StepsProof) else ():
+        if part.proof is not None:
+            yield from _walk(part.proof, name)
+
+
 def leaves(draft: Draft, step: str) -> Iterator[tuple[str, ByProof | OpenLeaf]]:
     """Each leaf proof with the id of the step that it proves; ``step`` is the id of what ``draft`` proves."""
-    if not isinstance(draft, StepsProof):
-        yield step, draft
-        return
-    for name, part in _name_steps(draft, step):
-        if part.proof is not None:
-            yield from leaves(part.proof, name)
+    return ((name, proof) for name, proof in _walk(draft, step) if not isinstance(proof, StepsProof))
 
 
 def replaced(draft: Draft, proofs: Mapping[str, Draft], step: str) -> Draft:
@@ -160,16 +163,8 @@ def replaced(draft: Draft, proofs: Mapping[str, Draft], step: str) -> Draft:
 
 def steps_at(draft: Draft, step: str, at: str) -> tuple[DraftStep, ...]:
     """The steps in the proof of the step ``at``; ``step`` is the id of what ``draft`` proves."""
-    if not isinstance(draft, StepsProof):
-        return ()
-    if step == at:
-        return draft.steps
-    inside = (
-        steps_at(part.proof, name, at)
-        for name, part in _name_steps(draft, step)
-        if part.proof is not None and f"{at}!".startswith(f"{name}!")
-    )
-    return next(inside, ())
+    proof = next((proof for name, proof in _walk(draft, step) if name == at), None)
+    return proof.steps if isinstance(proof, StepsProof) else ()
 
 
 def _name_steps(draft: StepsProof, at: str) -> Iterator[tuple[str, DraftStep]]:

@@ -180,14 +180,14 @@ def recheck_modules(modules: Sequence[SelectedModule], options: Options, caches:
         kept = {
             r.id: r for t in module.known for r in t.results if r.kind != LINK and random() < options.recheck
         }
-        if kept:
-            again = _proved_again(module, kept, recheck_all, caches)
-            out += disagreements(again.values(), caches)
-            out += [
-                _contradiction(result, again.get(name), caches)
-                for name, result in kept.items()
-                if _differs(result, again.get(name))
-            ]
+        again = _proved_again(module, kept, recheck_all, caches) if kept else {}
+        out += disagreements(again.values(), caches)
+        for name, before in kept.items():
+            now = again.get(name)
+            if now is None or (is_reproducible(now) and word(now.verdict) != word(before.verdict)):
+                current = "there is no such obligation" if now is None else f"it is {word(now.verdict)} now"
+                message = f"{DISAGREES}: the module's record says {word(before.verdict)}, {current}"
+                out.append(_disagreement(before, message, caches))
     return out
 
 
@@ -201,16 +201,6 @@ def _proved_again(
     program = load_module(module.path, module.roots)
     made = [o for group in obligations_of(program.main, program) for o in group.obligations]
     return {r.id: r for r in run([o for o in made if o.id in names], options, cache=caches.outcomes).results}
-
-
-def _differs(kept: Result, now: Result | None) -> bool:
-    return now is None or (is_reproducible(now) and word(now.verdict) != word(kept.verdict))
-
-
-def _contradiction(kept: Result, now: Result | None, caches: Caches) -> Diagnostic:
-    current = "there is no such obligation" if now is None else f"it is {word(now.verdict)} now"
-    message = f"{DISAGREES}: the module's record says {word(kept.verdict)}, {current}"
-    return _disagreement(kept, message, caches)
 
 
 def disagreements(results: Iterable[Result], caches: Caches) -> list[Diagnostic]:

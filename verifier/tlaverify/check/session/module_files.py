@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import os
 import re
 from collections.abc import Iterator
@@ -12,6 +11,7 @@ from typing import Final
 
 from tlaverify.check.session.files import shown_path, write_atomically
 from tlaverify.check.session.usage import UsageProblem, writing
+from tlaverify.kernel.verdict import text_digest
 
 _MODULE_NAME: Final = re.compile(r"[A-Za-z0-9_]*[A-Za-z][A-Za-z0-9_]*\Z")
 _BOM: Final = b"\xef\xbb\xbf"
@@ -99,7 +99,7 @@ def _lines(text: str) -> Iterator[tuple[str, str]]:
 
 
 def _digest(text: str) -> str:
-    return hashlib.sha256(text.encode("utf-8")).hexdigest()[:16]
+    return text_digest(text)[:16]
 
 
 def check_module_name(path: Path | None, flag: str) -> None:

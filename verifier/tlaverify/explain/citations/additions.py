@@ -6,7 +6,7 @@ may be cited, and how hard the prover tries.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from typing import Final
 
 from tlaverify.kernel.mentions import symbols_in
@@ -93,12 +93,16 @@ def with_additions(obligation: Obligation, additions: Sequence[Addition]) -> Obl
     """The obligation with additional usable facts and visible definitions."""
     symbols = frozenset(a for a in additions if isinstance(a, Symbol))
     facts = tuple(a for a in additions if isinstance(a, Hypothesis))
+    rest = without_unused(obligation, facts)
+    return replace(rest, hypotheses=(*facts, *obligation.hypotheses), visible=obligation.visible | symbols)
+
+
+def without_unused(obligation: Obligation, facts: Container[Hypothesis]) -> Obligation:
+    """The obligation without these facts in scope."""
     return replace(
         obligation,
-        hypotheses=(*facts, *obligation.hypotheses),
         hidden=tuple(h for h in obligation.hidden if h not in facts),
         around=tuple(h for h in obligation.around if h not in facts),
-        visible=obligation.visible | symbols,
     )
 
 

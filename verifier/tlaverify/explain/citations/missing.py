@@ -20,6 +20,7 @@ from tlaverify.explain.citations.additions import (
     find_additions,
     minimal_additions,
     with_additions,
+    without_unused,
 )
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Hypothesis, Obligation
@@ -106,7 +107,7 @@ def missing_citations(
         problems = _problems_of(obligation, found, judge)
         if not _select_excluded_facts(problems):
             return _name_citations(found, problems, obligation)
-        obligation = _without(obligation, _select_excluded_facts(problems))
+        obligation = without_unused(obligation, _select_excluded_facts(problems))
     return None
 
 
@@ -120,15 +121,6 @@ def _problems_of(
 
 def _select_excluded_facts(problems: Mapping[Hypothesis, str]) -> frozenset[Hypothesis]:
     return frozenset(fact for fact, state in problems.items() if state in _EXCLUDED_STATUSES)
-
-
-def _without(obligation: Obligation, facts: frozenset[Hypothesis]) -> Obligation:
-    """The obligation without these facts in scope."""
-    return replace(
-        obligation,
-        hidden=tuple(h for h in obligation.hidden if h not in facts),
-        around=tuple(h for h in obligation.around if h not in facts),
-    )
 
 
 def may_be_missing(obligation: Obligation, found: Counterexample | None) -> bool:

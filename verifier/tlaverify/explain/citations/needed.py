@@ -91,14 +91,6 @@ def with_citations(module: ModuleInfo, changes: Iterable[NeededCitations]) -> Mo
     return _module(module, proofs) if proofs else module
 
 
-def all_citations(module: ModuleInfo) -> list[NeededCitations]:
-    """All BY proofs of the module, with all their citations."""
-    return [
-        NeededCitations(step, node, tuple(range(len(node.facts))), tuple(range(len(node.defs))))
-        for step, node in _leaves(module)
-    ]
-
-
 def _propose_shorter(step: str, current: Mapping[str, NeededCitations]) -> Iterator[NeededCitations]:
     """Versions of a proof with fewer citations.  The caller enters those that succeed into ``current``."""
 
@@ -125,13 +117,15 @@ def _backends(obligations: Sequence[Obligation]) -> frozenset[str]:
     return frozenset(b for o in obligations for b in o.backends)
 
 
-def _leaves(module: ModuleInfo) -> Iterator[tuple[str, ast.By]]:
+def all_citations(module: ModuleInfo) -> Iterator[NeededCitations]:
+    """All BY proofs of the module, with all their citations."""
     for unit in module.units:
-        if isinstance(unit, TheoremUnit):
-            steps = walk_steps(f"{module.name}!{unit.id}", unit.node)
-            yield from ((name, node.proof) for name, node in steps if isinstance(node.proof, ast.By))
-        elif isinstance(unit, NestedUnit):
-            yield from _leaves(unit.module)
+        if isinstance(unit, NestedUnit):
+            yield from all_citations(unit.module)
+        elif isinstance(unit, TheoremUnit):
+            for step, node in walk_steps(f"{module.name}!{unit.id}", unit.node):
+                if isinstance(by := node.proof, ast.By):
+                    yield NeededCitations(step, by, tuple(range(len(by.facts))), tuple(range(len(by.defs))))
 
 
 def _module(module: ModuleInfo, proofs: Mapping[str, ast.Proof]) -> ModuleInfo:

@@ -34,11 +34,8 @@ class UnconstrainedVariables(Struct, frozen=True):
     def text(self, action: str) -> str:
         """``Up says nothing of b' (add UNCHANGED b)``."""
         primed = enumerated([f"{v}'" for v in self.variables])
-        add = (
-            f"UNCHANGED <<{', '.join(self.variables)}>>"
-            if self.variables[1:]
-            else f"UNCHANGED {self.variables[0]}"
-        )
+        listed = ", ".join(self.variables)
+        add = f"UNCHANGED <<{listed}>>" if self.variables[1:] else f"UNCHANGED {listed}"
         where = " in one of its cases" if self.partly else ""
         return f"{action} says nothing of {primed}{where} (add {add}{' there' if self.partly else ''})"
 

@@ -107,7 +107,7 @@ def read_counterexample(obligation: Obligation, found: Counterexample, conjunct:
         table=tuple(_table(found, names)),
         before=_values(found.state.items(), names),
         after=_values(found.next_state.items(), names) if stepwise else (),
-        reasons=tuple(_rename_blame(_renamed_apart(r, declared | of_action), names) for r in reasons),
+        reasons=tuple(_rename_blame(r, declared | of_action, names) for r in reasons),
         undecided=found.undecided,
         fields=field_order(obligation),
         names=obligation.names,
@@ -170,34 +170,21 @@ def _named_action(action: ActionTaken, names: Mapping[str, str]) -> ActionTaken:
     )
 
 
-def _renamed_apart(reason: Blame, declared: set[str]) -> Blame:
-    """Rename bound variables that have the name of a constant or of an action's variable."""
+def _rename_blame(reason: Blame, declared: set[str], names: Mapping[str, str]) -> Blame:
+    """Rename the model values, and bound variables with the name of a constant or of an action's variable."""
     clashing = [s for s in reason.term.free if s.name in declared and not s.arity]
-    other = {s: placeholder(f"{s.name}_1") for s in clashing}
-    each = tuple((_with_names(t, other), _renamed_apart(r, declared)) for t, r in reason.each)
-    new = {s.name: o.name for s, o in other.items()}
-    return replace(
-        reason,
-        term=_with_names(reason.term, other),
-        each=each,
-        values=tuple((new.get(n, n), v) for n, v in reason.values),
-        parts=tuple((_with_names(t, other), v) for t, v in reason.parts),
-    )
-
-
-def _with_names(term: Term, other: Mapping[Symbol, Symbol]) -> Term:
-    return replace_terms(term, {ref(s): ref(o) for s, o in other.items()})
-
-
-def _rename_blame(reason: Blame, names: Mapping[str, str]) -> Blame:
+    symbols = {s: placeholder(f"{s.name}_1") for s in clashing}
+    new = {s.name: o.name for s, o in symbols.items()}
+    other: dict[Term, Term] = {ref(s): ref(o) for s, o in symbols.items()}
     note = reason.note
-    for old, new in names.items():
-        note = note.replace(old, new)
+    for old, name in names.items():
+        note = note.replace(old, name)
     return replace(
         reason,
-        values=tuple((n, rename_model_values(v, names)) for n, v in reason.values),
-        parts=tuple((t, rename_model_values(v, names)) for t, v in reason.parts),
-        each=tuple((t, _rename_blame(r, names)) for t, r in reason.each),
+        term=replace_terms(reason.term, other),
+        values=tuple((new.get(n, n), rename_model_values(v, names)) for n, v in reason.values),
+        parts=tuple((replace_terms(t, other), rename_model_values(v, names)) for t, v in reason.parts),
+        each=tuple((replace_terms(t, other), _rename_blame(r, declared, names)) for t, r in reason.each),
         note=note,
         culprit=None if reason.culprit is None else rename_model_values(reason.culprit, names),
     )

@@ -47,10 +47,6 @@ from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.cite import stated
 from tlaverify.obligations.outline import step_names
 from tlaverify.obligations.replace import terms_of
-from tlaverify.solvers.schedule.options import Options
-
-CONTRADICTION_OPTIONS: Final = Options(portfolio="probe", budget=0.5)
-"""The options for the search for a contradiction."""
 
 
 def context_of_theorem(

@@ -10,21 +10,28 @@ from msgspec import Struct
 
 from tlaverify.check.session.advice.fact_checker import FactChecker
 from tlaverify.check.session.advice.trials import Trials
+from tlaverify.check.session.run import run_project
 from tlaverify.check.session.vacuity.contexts import contradictory_steps
+from tlaverify.explain.citations.missing import (
+    MissingCitations,
+    first_hints,
+    may_be_missing,
+    missing_citations,
+)
+from tlaverify.explain.citations.premises import MissingPremises, missing_premises
+from tlaverify.explain.citations.stuttering import Stuttering, left_out_stuttering
+from tlaverify.explain.claim import ClaimSearch, search_claim, theorem_of
+from tlaverify.explain.counterexample.finite_search import Counterexample, find_in_worker
+from tlaverify.explain.counterexample.reading import Reading, read_counterexample
+from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.solvers.schedule.options import REFUTER
 from tlaverify.solvers.schedule.run import run_or_raise
 
-if TYPE_CHECKING:  # most of these imports are needed only after a failure
+if TYPE_CHECKING:
     from tlaverify.check.session.outcome.results import Run
     from tlaverify.check.session.selection.project import Project
-    from tlaverify.explain.citations.missing import MissingCitations
-    from tlaverify.explain.citations.premises import MissingPremises
-    from tlaverify.explain.citations.stuttering import Stuttering
-    from tlaverify.explain.claim import ClaimSearch
-    from tlaverify.explain.counterexample.finite_search import Counterexample
-    from tlaverify.explain.counterexample.reading import Reading
     from tlaverify.kernel.sequent import Obligation
     from tlaverify.language.semantics.program import TheoremUnit
     from tlaverify.solvers.schedule.options import Options
@@ -75,24 +82,16 @@ class Explainer:
 
     def quickly(self, obligation: Obligation, result: Result) -> MissingCitations | None:
         """Find one of the most relevant citations that makes an unknown obligation provable, if any does."""
-        from tlaverify.explain.citations.missing import first_hints
-
         if not isinstance(result.verdict, Unknown):
             return None
         return first_hints([obligation], self._trials(1), self._standing).get(obligation.id)
 
     def premises(self, obligation: Obligation) -> MissingPremises | None:
         """The premises that a cited lemma lacks, if the obligation is proved with them."""
-        from tlaverify.explain.citations.premises import missing_premises
-
         return missing_premises(obligation, self._trials(0.5))
 
     def refuted(self, obligation: Obligation, result: Result) -> Explanation:
         """The explanation with a counterexample, if there is one."""
-        from tlaverify.explain.counterexample.finite_search import find_in_worker
-        from tlaverify.explain.counterexample.reading import read_counterexample
-        from tlaverify.explain.refute import Refutation
-
         if isinstance(result.verdict, Refuted) and isinstance(result.verdict.counterexample, Refutation):
             known = result.verdict.counterexample
             return Explanation(obligation, result, known.counterexample, known.reading)
@@ -104,8 +103,14 @@ class Explainer:
 
     def advised(self, one: Explanation) -> Explanation:
         """Complete the explanation with the analyses that are slower than the counterexample search."""
-        one = self._with_citations(one)
-        claim = self.claim(one.obligation, one.counterexample)
+        obligation, counterexample, proved = one.obligation, one.counterexample, self._trials(4)
+        # A missing premise is the cause, and the nearest citations for it have been tried.
+        if one.missing is None and one.premises is None:
+            if may_be_missing(obligation, counterexample):
+                one = replace(one, missing=missing_citations(obligation, proved, self._standing))
+            if one.missing is None and counterexample is None:
+                one = replace(one, stuttering=left_out_stuttering(obligation, proved))
+        claim = self.claim(obligation, counterexample)
         if claim is not None:
             self._claimed.append(claim.claim.theorem)
         return replace(one, claim=claim)
@@ -114,8 +119,6 @@ class Explainer:
         self, obligation: Obligation, counterexample: Counterexample | None = None
     ) -> ClaimSearch | None:
         """Whether the step's theorem is false in a reachable state; None if that was explained before."""
-        from tlaverify.explain.claim import search_claim, theorem_of
-
         for module in self._project.modules:
             theorem = None if module.info is None else theorem_of(module.info, obligation.step)
             if module.info is None or theorem is None:
@@ -137,8 +140,6 @@ class Explainer:
 
     def run_dependencies(self, results: Sequence[Result]) -> Run:
         """A run over the theorems on which the selected ones depend; ``results`` are known already."""
-        from tlaverify.check.session.run import run_project
-
         by_id = {r.id: r for r in results}
         modules = tuple(
             replace(
@@ -159,17 +160,3 @@ class Explainer:
     @cached_property
     def _standing(self) -> FactChecker:
         return FactChecker(self._project, self._options, self._pool)
-
-    def _with_citations(self, one: Explanation) -> Explanation:
-        """Add the missing citations; if there are none, the cited facts that leave out stuttering steps."""
-        from tlaverify.explain.citations.missing import may_be_missing, missing_citations
-        from tlaverify.explain.citations.stuttering import left_out_stuttering
-
-        obligation, counterexample, proved = one.obligation, one.counterexample, self._trials(4)
-        # A missing premise is the cause, and the nearest citations for it have been tried.
-        if one.missing is None and one.premises is None:
-            if may_be_missing(obligation, counterexample):
-                one = replace(one, missing=missing_citations(obligation, proved, self._standing))
-            if one.missing is None and counterexample is None:
-                one = replace(one, stuttering=left_out_stuttering(obligation, proved))
-        return one

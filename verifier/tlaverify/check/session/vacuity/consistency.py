@@ -17,11 +17,11 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Answer, Cause
 from tlaverify.solvers.minimal import shrink
+from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.record import is_reproducible
 
 if TYPE_CHECKING:
     from tlaverify.kernel.sequent import Hypothesis, Obligation
-    from tlaverify.solvers.schedule.options import Options
     from tlaverify.solvers.schedule.result import Result
     from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
@@ -115,14 +115,13 @@ def ask_quickly(
     contexts: Sequence[Obligation], options: Options, pool: WorkerPool | None
 ) -> dict[str, Result]:
     """Try to derive FALSE from each context with a small budget.  Returns the results by id."""
-    from tlaverify.explain.vacuity.contradiction import CONTRADICTION_OPTIONS
     from tlaverify.solvers.schedule.portfolio import probing
     from tlaverify.solvers.schedule.run import run_or_raise
 
     if not contexts:
         return {}
     solvers = probing(options).solvers
-    quick = replace(CONTRADICTION_OPTIONS, memory=options.memory, solvers=solvers, seed=options.seed)
+    quick = Options(portfolio="probe", budget=0.5, memory=options.memory, solvers=solvers, seed=options.seed)
     return {r.id: r for r in run_or_raise(contexts, quick, pool=pool)}
 
 
