@@ -10,7 +10,7 @@ from named_problems import read_problem
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
 from tlaverify.induction.engine.checker import Checker
-from tlaverify.induction.graph.operator_theorems import OperatorTheorems
+from tlaverify.induction.graph.facts.operators import OperatorTheorems
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.language.semantics.load import load_module
 from tlaverify.solvers.schedule.options import Options

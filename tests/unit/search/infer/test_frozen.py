@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from tlaverify.frontends.cli.start import run
-from tlaverify.induction.problem.frozen import list_frozen_facts
+from tlaverify.induction.problem.dependencies import list_frozen_facts
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.systems.read import read_system

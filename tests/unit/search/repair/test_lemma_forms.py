@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.induction.graph.nesting import nest_quantifiers
+from tlaverify.induction.graph.outline import nest_quantifiers
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import ONE_LINE, show

@@ -2,7 +2,8 @@ r"""Find assumptions that a module probably lacks, such as ``"none" \notin Node`
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
+from itertools import combinations
 from typing import Final
 
 from tlaverify.induction.problem.counting import list_counted_sets
@@ -11,7 +12,19 @@ from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import conjuncts, subterms
-from tlaverify.kernel.term import Apply, Bind, Kind, Num, Term, builtin, is_builtin, is_builtin_of, ref
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Kind,
+    Num,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
+from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.constants.sorts import sorts_of
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
@@ -118,3 +131,12 @@ def _split_union(term: Term, system: TransitionSystem) -> Iterator[Term]:
             yield from _split_union(part, system)
     else:
         yield head if isinstance(head, Apply) and head.op.kind is Kind.CONSTANT else term
+
+
+def state_disjoint(system: TransitionSystem, constants: Mapping[Symbol, Value]) -> Iterator[Term]:
+    r"""``S \cap T = {}`` for the constant sets that have common elements here."""
+    values = [(c, constants[c]) for c in system.constants if c in constants]
+    sets = [(c, v) for c, v in values if isinstance(v, frozenset)]
+    for (s, some), (t, more) in combinations(sets, 2):
+        if some & more:
+            yield builtin("=", builtin("\\cap", ref(s), ref(t)), builtin("{}"))

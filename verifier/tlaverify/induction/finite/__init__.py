@@ -3,7 +3,6 @@
 ``problem``   the system as a value that a worker can receive, and the replay of its steps by the evaluator.
 ``states``    an unknown state that satisfies the invariant.
 ``steps``     the circuit of a step in a solver, which answers with a model or a core.
-``claims``    the evaluator's confirmation of a model.
 ``cells``     whether an action preserves a conjunct.
 ``holds``     the only function that creates that result.
 ``last_check``  the model checker's test of an answer that passes, with states from ``draw``.

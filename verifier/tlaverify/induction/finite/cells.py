@@ -18,7 +18,6 @@ from tlaverify.encodings.finite.circuit import TRUE, Assignment, Lit
 from tlaverify.encodings.finite.ground import GENERATED, Limits, Precision
 from tlaverify.encodings.finite.step import SymbolicStep
 from tlaverify.encodings.finite.symbolic import Ternary, negate, or_undefined
-from tlaverify.induction.finite.claims import evaluate_claim
 from tlaverify.induction.finite.holds import Holds, conclude_holds
 from tlaverify.induction.finite.problem import (
     AS_IN_TLC,
@@ -27,6 +26,7 @@ from tlaverify.induction.finite.problem import (
     State,
     describe_overflow,
     describe_unsupported,
+    evaluate_claim,
     show_briefly,
 )
 from tlaverify.induction.finite.states import make_state

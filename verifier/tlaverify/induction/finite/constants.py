@@ -14,8 +14,7 @@ from msgspec import Struct, field
 from tlaverify.check.ledger.model import QuestionPart
 from tlaverify.encodings.finite.circuit import Assignment
 from tlaverify.encodings.finite.ground import Limits, Precision
-from tlaverify.induction.finite.claims import evaluate_claim
-from tlaverify.induction.finite.problem import TOO_LARGE, FixedSystem
+from tlaverify.induction.finite.problem import TOO_LARGE, FixedSystem, evaluate_claim
 from tlaverify.induction.finite.steps import Core, NoAnswer, StepSolver
 from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at

@@ -18,9 +18,8 @@ from tlaverify.induction.finite.cells import (
     decide_columns,
     find_flaw,
 )
-from tlaverify.induction.finite.claims import evaluate_claim
 from tlaverify.induction.finite.constants import FixedConstants
-from tlaverify.induction.finite.problem import FixedSystem, show_briefly
+from tlaverify.induction.finite.problem import FixedSystem, evaluate_claim, show_briefly
 from tlaverify.induction.graph.cells import INIT, CellKey, deduplicate
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, builtin, is_builtin

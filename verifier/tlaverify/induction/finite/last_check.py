@@ -14,9 +14,8 @@ from itertools import islice, pairwise
 from random import Random
 from typing import Final
 
-from tlaverify.induction.finite.claims import evaluate_claim
 from tlaverify.induction.finite.draw import DrawnState, DrawTask, draw_states
-from tlaverify.induction.finite.problem import FixedSystem, State
+from tlaverify.induction.finite.problem import FixedSystem, State, evaluate_claim
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, builtin, conjunction
 from tlaverify.models.evaluate.action_taken import ActionTaken

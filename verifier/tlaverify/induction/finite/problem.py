@@ -1,4 +1,4 @@
-"""A system with fixed constants, as a value that a worker can receive."""
+"""A system with fixed constants, as a value that a worker can receive, and what the evaluator confirms."""
 
 from __future__ import annotations
 
@@ -11,15 +11,32 @@ from tlaverify.encodings.finite.circuit import Circuit
 from tlaverify.encodings.finite.elements import pick_element
 from tlaverify.encodings.finite.ground import Grounder, Limits, Precision
 from tlaverify.encodings.finite.symbolic import Ternary, TooLarge, or_undefined
+from tlaverify.kernel.binders import exists, fresh, open_bind
 from tlaverify.kernel.rewrite import map_children, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Kind, Lambda, Num, Str, Symbol, Term, is_builtin_of, ref
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Lambda,
+    Num,
+    Str,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.readings import name_in_tlc
-from tlaverify.models.evaluate.evaluate import Interpretation
-from tlaverify.models.evaluate.values import ORDER, Order, Value
+from tlaverify.models.evaluate.evaluate import Interpretation, truth
+from tlaverify.models.evaluate.values import ORDER, Order, Undefined, Value
 from tlaverify.models.evaluate.work import OutOfFuel
 from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.states.instance import Instance
@@ -203,3 +220,29 @@ def describe_overflow(error: BaseException, whole: Term, grounder: Grounder) -> 
         return f"{show_briefly(error.term)} has too many possible values"
     why = "is nested too deeply" if isinstance(error, RecursionError) else "does not fit into --memory"
     return f"the circuit for {show_briefly(whole)} {why}"
+
+
+def evaluate_claim(claim: Term, meaning: Interpretation) -> bool | Undefined:
+    """Let the evaluator confirm what a model of a circuit claims.
+
+    It may run out of steps in nested powersets, so it first tries only the solver's subsets.
+    """
+    subsets = fresh("subsets")
+
+    def narrow(formula: Term) -> Term:
+        """The result implies the formula."""
+        head = unfold_head(formula, meaning.definitions)
+        if is_builtin_of(head, ("/\\", "\\/")):
+            return builtin(head.op.name, *map(narrow, head.args))
+        if not isinstance(head, Bind) or head.binder is not Binder.EXISTS:
+            return formula
+        bounds, body = open_bind(head)
+        large = {b.symbol: b.domain for b in bounds if is_builtin(b.domain, "SUBSET")}
+        tests = [builtin("\\in", ref(symbol), domain) for symbol, domain in large.items()]
+        narrower = (Bound(b.symbol, ref(subsets)) if b.symbol in large else b for b in bounds)
+        return exists(narrower, conjunction([*tests, narrow(body)]))
+
+    found = frozenset(witness for witness in meaning.witnesses if isinstance(witness, frozenset))
+    if found and truth(narrow(claim), replace(meaning, bound={subsets: found})) is True:
+        return True
+    return truth(claim, meaning)

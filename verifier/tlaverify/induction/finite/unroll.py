@@ -25,13 +25,13 @@ from tlaverify.encodings.finite.symbolic import (
     Ternary,
     split,
 )
-from tlaverify.induction.finite.claims import evaluate_claim
 from tlaverify.induction.finite.problem import (
     TOO_LARGE,
     FixedSystem,
     State,
     describe_overflow,
     describe_unsupported,
+    evaluate_claim,
 )
 from tlaverify.induction.finite.steps import Core, NoAnswer, StepSolver, decode_state
 from tlaverify.kernel.structs import replace

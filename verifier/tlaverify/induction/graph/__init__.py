@@ -14,6 +14,5 @@ Nothing here is trusted: the text that the writer returns is checked and certifi
     writer        the module for a graph and an outline
     trials        the obligations of a text, and their results
     minimise      the assumptions that a step needs
-    nesting       quantifiers in the form that tlapm can instantiate
     facts/        the auxiliary theorems that cells cite
 """

@@ -14,7 +14,6 @@ from tlaverify.induction.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, FI
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, NEXT, CellKey, CellPlan, deduplicate
 from tlaverify.induction.graph.facts.helpers import is_large
-from tlaverify.induction.graph.facts.library_facts import list_triggered_facts
 from tlaverify.induction.graph.facts.operators import OPERATORS, find_uses
 from tlaverify.induction.graph.scope import AT_MOST_ONE
 from tlaverify.induction.graph.sizes import mentions_sizes
@@ -153,7 +152,7 @@ def cite_triggered_facts(cell: OpenCell) -> Iterator[CellPlan]:
     system, terms = cell.builder.problem.system, cell.builder.list_terms(cell.key, cell.plan)
     if eliminate_counting(cell.builder.graph.rows[cell.key.conjunct].formula, system.definitions):
         yield replace(cell.plan, facts=(AT_MOST_ONE,), effort=ALL_PASSES_BRIEFLY)
-    for facts in (*list_triggered_facts(terms, system), ()):
+    for facts in (*cell.builder.sizes.list_triggered(terms), ()):
         yield replace(cell.plan, facts=facts, effort=FIRST_PASSES)
 
 

@@ -10,8 +10,8 @@ from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.induction.graph.cells import AND, INIT, NEXT, WHOLE, CellKey, CellPlan, CellProof, deduplicate
 from tlaverify.induction.graph.facts.helpers import find_unrelated_helpers
+from tlaverify.induction.graph.facts.operators import OperatorTheorems
 from tlaverify.induction.graph.graph import ProofGraph, Role
-from tlaverify.induction.graph.operator_theorems import OperatorTheorems
 from tlaverify.induction.graph.outline import THEOREMS, InductionLemmas, StepLemma
 from tlaverify.induction.graph.scope import ProofScope
 from tlaverify.induction.graph.sizes import SizeFacts

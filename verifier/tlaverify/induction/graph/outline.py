@@ -10,17 +10,29 @@ from msgspec import Struct, field
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof
 from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.check.proofs.spelling import assumption_text
 from tlaverify.induction.graph.cells import AuxiliaryUnits
 from tlaverify.induction.graph.graph import print_formula
-from tlaverify.induction.graph.nesting import nest_quantifiers
-from tlaverify.induction.problem.fresh_names import pick_unused_name
-from tlaverify.kernel.rewrite import canonical, conjuncts
+from tlaverify.induction.problem.fresh_names import pick_unused_name, take_first_words, to_camel_case
+from tlaverify.kernel.binders import bind, open_bind
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.rewrite import canonical, conjuncts, map_children, subterms
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Term, conjunction
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Term, conjunction, is_builtin, is_builtin_of
+from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.models.systems.system import TransitionSystem
 
 THEOREMS: Final = ("IndInv", "Initially", "Inductive", "StepPremises", "Safe")
 """The preferred names of the invariant and of the theorems about it."""
+_KINDS: Final = {
+    "\\in": "Type",
+    "\\subseteq": "Type",
+    "IsFiniteSet": "Finite",
+    "<": "Bound",
+    "<=": "Bound",
+    "=": "Value",
+}
+_NO_TRIGGERS: Final = ("=", "~", "/\\", "\\/", "=>", "<=>")
 
 
 class SystemText(Struct, frozen=True):
@@ -151,3 +163,54 @@ class Outline(Struct):
             self.above[corollary] = ModuleUnit(
                 "LEMMA", corollary, text, ByProof((name,)), Comment.NESTED.format(name)
             )
+
+
+def name_assumption(formula: Term) -> str:
+    r"""``NType`` for ``N \in Nat``, and ``KeysFinite`` for ``IsFiniteSet(Keys)``."""
+    constants = take_first_words(
+        (to_camel_case(s.name) for s in symbols_in(formula) if s.kind is Kind.CONSTANT), 2
+    )
+    operator = formula.op.name if isinstance(formula, Apply) and constants else ""
+    return "".join(constants) + _KINDS.get(operator, "Assumption")
+
+
+def write_added_assumption(name: str, text: str, origin: str) -> ModuleUnit:
+    """``origin`` is ``--assume`` or the name of a TLC configuration."""
+    comment = Comment.ASKED if origin == "--assume" else Comment.ADDED.format(origin)
+    return ModuleUnit("ASSUME", name, text, comment=comment)
+
+
+def write_unnamed_assumption(name: str, formula: Term, text: str, module: ModuleInfo) -> ModuleUnit:
+    """A lemma that cites an ASSUME by its formula.  Unlike a copy, it fails if the ASSUME is weakened."""
+    text = assumption_text(formula, module.assumes, module.scope) or text
+    comment = Comment.UNNAMED.format(
+        next((a.module for a in module.assumes if a.statement == formula), module.name)
+    )
+    return ModuleUnit("LEMMA", name, text, ByProof((text,)), comment)
+
+
+def nest_quantifiers(formula: Term) -> Term:
+    r"""Split the leading universal quantifiers if a term joins several of their variables.
+
+    Before: ``\A Q, R \in Quorum : Q \cap R # {}``
+    After:  ``\A Q \in Quorum : \A R \in Quorum : Q \cap R # {}``
+
+    tlapm leaves the triggers to Z3, which prefers a term with all variables of a quantifier. So it uses the
+    first formula only if the term ``Q \cap R`` occurs elsewhere, but the second for any two quorums.
+    """
+    if is_builtin(formula, "/\\"):
+        return map_children(formula, nest_quantifiers)
+    if not isinstance(formula, Bind) or formula.binder is not Binder.FORALL:
+        return formula
+    bounds, body = open_bind(formula)
+    own, groups = {bound.symbol for bound in bounds}, [bounds]
+    terms = (t for t in subterms(body) if isinstance(t, Apply) and not is_builtin_of(t, _NO_TRIGGERS))
+    if joining := [term for term in terms if len(term.free & own) > 1]:
+        # A tuple is a good trigger.  Without it, the solver would build all tuples of the known values.
+        together = next((term.free for term in joining if is_builtin(term, "<<>>")), frozenset())
+        groups = [tuple(b for b in bounds if b.symbol in together)]
+        groups += ((b,) for b in bounds if b.symbol not in together)
+    body = nest_quantifiers(body)
+    for group in filter(None, reversed(groups)):
+        body = bind(Binder.FORALL, group, body)
+    return body

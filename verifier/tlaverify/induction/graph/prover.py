@@ -36,9 +36,8 @@ from tlaverify.induction.graph.attempts import (
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, CellFailure, CellKey, CellPlan, CellProof
 from tlaverify.induction.graph.facts.helpers import is_large
-from tlaverify.induction.graph.facts.operators import OPERATORS
+from tlaverify.induction.graph.facts.operators import OPERATORS, OperatorTheorems
 from tlaverify.induction.graph.minimise import find_needed_assumptions, narrow_effort
-from tlaverify.induction.graph.operator_theorems import OperatorTheorems
 from tlaverify.induction.graph.trials import CellTrials, explain_failure, is_cut_short, list_obligations
 from tlaverify.induction.graph.writer import write_fact, write_trial
 from tlaverify.kernel.diagnostic import DiagnosticError

@@ -10,11 +10,6 @@ from typing import Final
 from tlaverify.check.proofs.draft import ByProof, Draft
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.wrap import WIDTH
-from tlaverify.induction.graph.assumption_units import (
-    name_assumption,
-    write_added_assumption,
-    write_unnamed_assumption,
-)
 from tlaverify.induction.graph.cells import AuxiliaryUnits, CellPlan, deduplicate
 from tlaverify.induction.graph.facts.helpers import (
     find_large_helpers,
@@ -22,11 +17,16 @@ from tlaverify.induction.graph.facts.helpers import (
     state_defining_equation,
 )
 from tlaverify.induction.graph.facts.laws import read_laws
-from tlaverify.induction.graph.facts.operators import OPERATORS
+from tlaverify.induction.graph.facts.operators import OPERATORS, OperatorTheorems
 from tlaverify.induction.graph.facts.selections import SELECT_SEQ, write_selection_units
 from tlaverify.induction.graph.graph import ProofGraph
-from tlaverify.induction.graph.operator_theorems import OperatorTheorems
-from tlaverify.induction.graph.outline import Outline, SystemText
+from tlaverify.induction.graph.outline import (
+    Outline,
+    SystemText,
+    name_assumption,
+    write_added_assumption,
+    write_unnamed_assumption,
+)
 from tlaverify.induction.graph.sizes import mentions_sizes
 from tlaverify.induction.problem.finiteness import find_cardinality
 from tlaverify.induction.problem.folds import find_folds

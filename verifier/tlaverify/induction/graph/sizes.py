@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from functools import lru_cache
 from typing import Final
 
@@ -11,9 +11,9 @@ from tlaverify.induction.graph.facts.operators import OPERATORS, find_uses, need
 from tlaverify.induction.problem.choices import ChoiceOperator
 from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.induction.problem.folds import FoldCall
-from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Bind, Num, Term, conjunction, is_builtin
+from tlaverify.kernel.term import Apply, Bind, Num, Term, conjunction, is_builtin, is_builtin_of
 from tlaverify.models.systems.system import TransitionSystem
 
 
@@ -68,6 +68,18 @@ class SizeFacts:
             return (*facts, OPERATORS)
         return facts
 
+    def list_triggered(self, formulas: Iterable[Term]) -> Iterator[tuple[str, ...]]:
+        """The groups of theorems that a failed step may need, by the shapes of the terms in its formulas.
+
+        Names without ``FS_`` are theorems of ``laws/Counting.tla``, of which the proof gets a copy.
+        """
+        terms = list(reached_subterms(formulas, self._system.own))
+        if any(_compares_sizes(term, self._system) for term in terms):
+            yield ("SizesOfSubsets",)
+        if any(_says_finite(term, self._system) for term in terms):
+            yield "FS_EmptySet", "FS_AddElement", "FS_RemoveElement", "FS_Subset"
+            yield "FS_EmptySet", "FS_Singleton", "FS_Union", "FS_Difference"
+
 
 def _needs_operator_facts(formula: Term, system: TransitionSystem) -> bool:
     """The encoder knows the usual choices without bound variables."""
@@ -89,3 +101,13 @@ def _has_sum(term: Term, system: TransitionSystem) -> bool:
 
 def _mentions_finite_sets(term: Term, system: TransitionSystem) -> bool:
     return any(s.name in ("Cardinality", "IsFiniteSet") for s in symbols_in(term, system.definitions))
+
+
+def _compares_sizes(term: Term, system: TransitionSystem) -> bool:
+    """Whether the term compares two sizes, as in ``2 * Cardinality(votes) > Cardinality(Node)``."""
+    return is_builtin_of(term, ("<", "<=")) and all(any(list_counted_sets(a, system.own)) for a in term.args)
+
+
+def _says_finite(term: Term, system: TransitionSystem) -> bool:
+    is_finite = isinstance(term, Apply) and term.op.name == "IsFiniteSet"
+    return is_finite and bool(variables_in(term, system.definitions))

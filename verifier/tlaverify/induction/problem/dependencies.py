@@ -1,17 +1,18 @@
-"""The variables from which the steps of a system compute each variable: its data dependencies."""
+"""The variables that the steps of a system change, and those from which they compute each one."""
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
 from typing import Final
 from weakref import WeakKeyDictionary
 
 from tlaverify.kernel.binders import free_variables
-from tlaverify.kernel.mentions import mentions_next, reached_subterms, variables_in
-from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term, is_builtin, is_builtin_of, ref
+from tlaverify.kernel.mentions import mentions_next, reached, reached_subterms, variables_in
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 
 _ARITHMETIC: Final = ("+", "-", "*", "^", "%", "\\div", "Len", "Cardinality")
 
@@ -105,3 +106,52 @@ def get_dependencies(system: TransitionSystem) -> DataDependencies:
     if system not in _COMPUTED:
         _COMPUTED[system] = DataDependencies(system)
     return _COMPUTED[system]
+
+
+def list_frozen_facts(system: TransitionSystem) -> tuple[Term, ...]:
+    r"""The conjuncts of ``Init`` that mention only frozen variables, except types ``v \in S``.
+
+    No step changes such a variable, so these always hold.  An example is a network topology that is chosen at
+    the start: ``link \in [Node -> Node]``, and ``\A x \in Node : link[x] # x``.
+    """
+    changed = _find_changed_variables(system)
+    if changed is None:
+        return ()
+    frozen = []
+    for fact in all_conjuncts(system.init, system.definitions):
+        variables = variables_in(fact, system.definitions)
+        if variables and changed.isdisjoint(variables) and not _is_type(fact):
+            frozen.append(fact)
+    return tuple(frozen)
+
+
+def _is_type(fact: Term) -> bool:
+    r"""Whether the formula is ``v \in S`` for a variable v."""
+    if not is_builtin(fact, "\\in"):
+        return False
+    return isinstance(fact.args[0], Apply) and fact.args[0].op.kind is Kind.VARIABLE
+
+
+def _find_changed_variables(system: TransitionSystem) -> set[Symbol] | None:
+    """The variables that a step may change.
+
+    These are the variables that occur primed other than in ``v' = v``, and those outside the subscript of the
+    next-state relation.
+
+    None if a definition primes its parameter, so that the variables are unknown.
+    """
+    out = set(system.variables) - set(variables_in(system.subscript, system.definitions))
+    for body in reached([system.next], system.definitions):
+        parts = [t for t in subterms(body) if isinstance(t, Apply)]
+        primed = Counter(t.args[0] for t in parts if is_builtin(t, "'"))
+        primed.subtract(t.args[1] for t in parts if _says_same(t))
+        for term in +primed:
+            if any(s.kind is Kind.BOUND for s in term.free):
+                return None
+            out |= set(variables_in(term, system.definitions))
+    return out
+
+
+def _says_same(term: Apply) -> bool:
+    """Whether the formula is ``v' = v``."""
+    return is_builtin(term, "=") and term.args[0] == builtin("'", term.args[1])

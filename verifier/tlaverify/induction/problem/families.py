@@ -11,8 +11,7 @@ from functools import partial
 from itertools import islice
 
 from tlaverify.induction.problem.finiteness import find_cardinality
-from tlaverify.induction.problem.fresh_names import pick_unused_name
-from tlaverify.induction.problem.nouns import choose_noun
+from tlaverify.induction.problem.fresh_names import choose_noun, pick_unused_name
 from tlaverify.induction.problem.type_structure import Template
 from tlaverify.kernel.binders import bind, fresh, instantiate
 from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from tlaverify.induction.assumptions.assumptions import require_instance
+from tlaverify.induction.assumptions.consistency import require_instance
 from tlaverify.induction.assumptions.types_from_states import mentions_strings, read_typing
 from tlaverify.induction.problem.additions import Additions
 from tlaverify.induction.problem.counting import eliminate_counting
-from tlaverify.induction.problem.frozen import list_frozen_facts
+from tlaverify.induction.problem.dependencies import list_frozen_facts
 from tlaverify.induction.problem.problem import NotSearched, Problem
 from tlaverify.induction.problem.types import Typing, find_typing
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at

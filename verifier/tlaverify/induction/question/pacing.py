@@ -1,15 +1,28 @@
-"""Explore a model for a given amount of work.  The cost of a state varies a thousandfold between models."""
+"""Explore the TLC model of a question for a given amount of work, if the question is about that model.
+
+The cost of a state varies a thousandfold between models.
+"""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from math import inf
+from pathlib import Path
 from typing import Final
 
+from msgspec import Struct
+
+from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.induction.engine.turns import get_seconds_spent
-from tlaverify.induction.question.subject import Subject
+from tlaverify.induction.problem.additions import open_module
+from tlaverify.induction.question.subject import Question, Subject
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.models.modelcheck.exploration import Exploration
-from tlaverify.models.modelcheck.results import ASSERTIONS
+from tlaverify.kernel.hypotheses import rename
+from tlaverify.kernel.structs import replace
+from tlaverify.models.modelcheck.exploration import Exploration, ExplorationListener
+from tlaverify.models.modelcheck.resources import Resources
+from tlaverify.models.modelcheck.results import ASSERTIONS, MODEL, Finding, Status
+from tlaverify.models.systems.read import in_module
 
 RUN_SECONDS: Final = 75.0
 """If more states can decide the result, the run goes on for up to this many nominal seconds.
@@ -25,6 +38,7 @@ _FIRST_STATES: Final = 500
 _MAX_GROWTH: Final = 4.0
 _MIN_GROWTH: Final = 1.3
 """The factors by which a step raises the limit.  Each step repeats the liveness check."""
+_NO_MODEL: Final = Finding(Status.NOT_CHECKED, reason="there is no TLC configuration")
 
 
 class PacedExploration:
@@ -101,3 +115,45 @@ class PacedExploration:
 def has_assertions(subject: Subject) -> bool:
     """Whether the model calls Assert.  No proof covers that check, so it needs the states."""
     return ASSERTIONS in (*subject.checks, *(check for check, _ in subject.skipped))
+
+
+class OpenedModel(Struct, frozen=True):
+    """The exploration for a question; None if the question is about no model.
+
+    unexplored  the finding of every check if there is no exploration.
+    """
+
+    exploration: Exploration | None
+    unexplored: Finding = _NO_MODEL
+    warnings: tuple[Diagnostic, ...] = ()
+
+
+def open_exploration(
+    question: Question,
+    subject: Subject,
+    workspace: Workspace,
+    roots: Sequence[Path],
+    listener: ExplorationListener,
+    resources: Resources,
+) -> OpenedModel:
+    """Begin to explore the subject's model for its checks.  Raises DiagnosticError for a wrong ``--assume``.
+
+    A question that names its properties is not about a model whose constants ``--assume`` excludes.  Nor is
+    it about a configuration that was only found nearby, does not fit, and replaces nothing that matters.
+    """
+    model, system = subject.model, subject.system
+    if model is None:
+        return OpenedModel(None)
+    given = (*question.assumed, *subject.initialiser)
+    wider, added = open_module(workspace, Path(system.module.path), tuple(roots), given, ())
+    facts = (fact.hypothesis for fact in in_module(system, wider).assumptions)
+    assumed = [rename(h, "", h.place) for h in facts if h.name in added.assumed]
+    exploration = Exploration(
+        model, system, subject.checks, listener, assumed, resources=resources, is_bounded=True
+    )
+    terms = [*system.assumed, *(check.formula for check in subject.checks if check.formula is not None)]
+    unfit = exploration.refusal and question.configuration is None and not exploration.replaced_in(terms)
+    if question.properties and (exploration.excluded or unfit):
+        warnings = tuple(replace(d, severity="warning") for d in exploration.refusal)
+        return OpenedModel(None, replace(exploration.finding(MODEL), failed=False), warnings)
+    return OpenedModel(exploration, warnings=exploration.warnings)

@@ -5,6 +5,7 @@ This is decided once, as terms of the user's own modules.  Added assumptions can
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
@@ -406,3 +407,9 @@ def _refuse_unknown(module: ModuleInfo, name: str) -> DiagnosticError:
 
 def _make_refusal(module: ModuleInfo, message: str, *hints: str) -> DiagnosticError:
     return error_at("usage", message, module.source.place(module.node.span), hints=hints)
+
+
+def split_lemma(text: str) -> tuple[str, str]:
+    """The name, if any, and the formula of ``Name == formula``.  The formula keeps its columns."""
+    named = re.match(r"(\s*([A-Za-z]\w*)\s*==)(?!=)", text)
+    return (named[2], re.sub(r"\S", " ", named[1]) + text[named.end() :]) if named else ("", text)

@@ -10,7 +10,9 @@ Source: E. Clarke et al., "Counterexample-guided abstraction refinement", CAV 20
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from enum import Enum
+from functools import cached_property
 from itertools import permutations
 from typing import Final
 
@@ -25,11 +27,11 @@ from tlaverify.explain.counterexample.reading import read_counterexample
 from tlaverify.explain.refute import QUICK, Refutation
 from tlaverify.explain.render.text import action_text
 from tlaverify.induction.engine.checker import Checker
+from tlaverify.induction.evidence.splicing import TRIES, Spliced, Splicer
 from tlaverify.induction.finite.decider import replay_on_text
 from tlaverify.induction.graph.cells import CellKey
 from tlaverify.induction.table.columns import list_columns
 from tlaverify.induction.table.conjuncts import CandidateInvariant
-from tlaverify.induction.table.nearby import NearbySearch
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, builtin, ref
@@ -37,9 +39,15 @@ from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.models.evaluate.action_taken import ActionTaken
 from tlaverify.models.evaluate.evaluate import Interpretation, evaluate, truth
 from tlaverify.models.evaluate.values import Model, Value
+from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.constants.modelled import SystemWithExamples
+from tlaverify.models.states.instance import Instance
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.verification_conditions import consecution, initiation, stuttering_consecution
+from tlaverify.models.traces.walks import FAILURES, Walks
+
+_LISTED_STATES: Final = 500
+"""A breadth-first search finds the states behind a long series of the same choice, which walks miss."""
 
 
 class Scopes(Enum):
@@ -79,7 +87,7 @@ class CounterexampleSearch:
         self._system, self._checker, self._on_search = system, checker, on_search
         self._formulas: Final = {c.name: c.formula for c in candidate.conjuncts}
         self._columns: Final = list_columns(system)
-        self._nearby: Final = NearbySearch(system)
+        self._nearby: Final = _NearbySearch(system)
 
     def refine(
         self, key: CellKey, premises: Sequence[str], scopes: Scopes
@@ -183,3 +191,61 @@ class CounterexampleSearch:
         others = ((s.name.partition("$")[0], v) for s, v in own.items() if v not in shown)
         taken = replace(taken, witnesses=tuple(dict.fromkeys((*others, *taken.witnesses))))
         return Refutation(found, replace(reading, action=taken))
+
+
+class _NearbySearch:
+    """Finds a counterexample near a reachable state, which may exceed a solver's scopes.
+
+    It splices the states of the TLC model, or else those of a small instance.
+    """
+
+    def __init__(self, system: TransitionSystem) -> None:
+        self._system = system
+
+    @cached_property
+    def _splicer(self) -> Splicer | None:
+        system = self._system
+        with suppress(*FAILURES):
+            if isinstance(system, SystemWithExamples) and system.examples.keys() >= set(system.constants):
+                instance = Instance(system, {**system.examples, **system.atoms}, in_order=True)
+            else:
+                instance = small_instances(system, 2)[0]
+            walks = Walks(instance, list(instance.explore(_LISTED_STATES).states))
+            walks.walk()
+            if walks.states:
+                return Splicer([walks])
+        return None
+
+    def find(
+        self, step: Obligation, invariant: Sequence[Term], target: Term, action: int
+    ) -> Counterexample | None:
+        """A counterexample to ``step``, the claim that the action preserves the target."""
+        if (splicer := self._splicer) is None:
+            return None
+        splicer.splice(invariant, splicer.find_causes(target, [action]), 2 * TRIES)
+        for spliced in splicer.find_counterexamples(target, splicer.select_satisfying(invariant), action)[:1]:
+            with suppress(*FAILURES):
+                return self._confirm(step, spliced, target, action)
+        return None
+
+    def _confirm(
+        self, step: Obligation, spliced: Spliced, target: Term, action: int
+    ) -> Counterexample | None:
+        """Only the evaluator may refute an obligation."""
+        system, walks = self._system, spliced.walks
+        after = next(state for state in spliced.successors[action] or () if not walks.test(target)(state))
+        parameters = step.declared[len(system.module.scope.declared) :]
+        arguments = walks.instance.arguments(system.actions[action], spliced.state, after) or ()
+        found = Counterexample(
+            constants={**walks.instance.constants, **dict(zip(parameters, arguments, strict=False))},
+            tables={},
+            state=dict(zip(system.variables, spliced.state, strict=True)),
+            next_state=dict(zip(system.variables, after, strict=True)),
+            scope=SCOPES[-1],
+        )
+        meaning = interpretation_of(found, step)
+        statements = (hypothesis.statement for hypothesis in step.hypotheses)
+        is_step = all(
+            isinstance(statement, Term) and truth(statement, meaning) is True for statement in statements
+        )
+        return found if is_step and truth(step.goal, meaning) is False else None

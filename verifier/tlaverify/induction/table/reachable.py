@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from typing import Final
 
 from tlaverify.induction.question.context import QuestionContext
-from tlaverify.induction.question.opening import OpenedModel, open_exploration
+from tlaverify.induction.question.pacing import OpenedModel, open_exploration
 from tlaverify.kernel.mentions import reached_subterms, symbols_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bind

@@ -20,8 +20,8 @@ from tlaverify.induction.question.subject import (
     list_state_predicates,
     open_subject,
     refuse_free_choices,
+    split_lemma,
 )
-from tlaverify.induction.table.lemmas import require_new_names, split_lemma
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.start import with_own_init
 from tlaverify.induction.table.written.proof_file import ProofFile, read_proof_file
@@ -34,6 +34,7 @@ from tlaverify.kernel.term import Apply, Level, Term, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.readings import FREE_CHOICE, ONE_FIXED_VALUE
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.language.syntax.source import read_source, source_of
@@ -70,7 +71,7 @@ def read_candidate(
         may_guess=options.may_guess,
     )
     system, additions = context.assume_model()
-    require_new_names(question.lemmas, system.module, workspace)
+    _require_new_names(question.lemmas, system.module, workspace)
     _require_predicates(question, system, additions.hints)
     if stub := stub_problem([*additions.hints, *system.assumed], system.definitions):
         raise error_at("free-choice", stub, system.place, hints=(FREE_CHOICE,))
@@ -194,3 +195,24 @@ def read_last_proof(context: QuestionContext, options: InductiveOptions) -> Proo
     ):
         return ProofFile()
     return read_proof_file(read_source(path))
+
+
+def _require_new_names(lemmas: Sequence[str], module: ModuleInfo, workspace: Workspace) -> None:
+    """Raise DiagnosticError if a proof module that extends ``module`` cannot define a lemma's name."""
+    seen: set[str] = set()
+    for text in lemmas:
+        if not (name := split_lemma(text)[0]):
+            continue
+        hint = "give the lemma another name"
+        if is_keyword(name):
+            why = "is a keyword"
+        elif module.scope.lookup(name) is not None:
+            why, hint = "already has a meaning", f"equality is written =; for a definition, {hint}"
+        elif workspace.read_library("TLAPS").scope.lookup(name) is not None:
+            why = "is defined in module TLAPS, which the proof extends"
+        elif name in seen:
+            why = "is the name of an earlier lemma"
+        else:
+            seen.add(name)
+            continue
+        raise DiagnosticError([Diagnostic("usage", f"--lemma {text}: {name} {why}", hints=(hint,))])

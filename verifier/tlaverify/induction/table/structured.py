@@ -13,9 +13,7 @@ from tlaverify.induction.graph.cells import INIT, CellKey, CellPlan
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.table.fixed_cells import FixedCells
 from tlaverify.induction.tactics.claim import CellClaim
-from tlaverify.induction.tactics.proof import StructuredProof, Tactic
-from tlaverify.induction.tactics.recursion import prove_by_stability
-from tlaverify.induction.tactics.search import (
+from tlaverify.induction.tactics.proof import (
     ALL_LAWS,
     COUNTING,
     FRAME,
@@ -24,7 +22,10 @@ from tlaverify.induction.tactics.search import (
     MONOTONY,
     SAME_QUORUM,
     TWO_QUORUMS,
+    StructuredProof,
+    Tactic,
 )
+from tlaverify.induction.tactics.recursion import prove_by_stability
 from tlaverify.induction.tactics.theory import Theory
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.structs import replace

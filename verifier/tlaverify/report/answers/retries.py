@@ -12,8 +12,7 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.explain.refute import Refutation
-from tlaverify.induction.assumptions.assumptions import state_disjoint
-from tlaverify.induction.assumptions.missing_assumptions import guess_assumptions
+from tlaverify.induction.assumptions.missing_assumptions import guess_assumptions, state_disjoint
 from tlaverify.induction.graph.graph import Conjunct
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.structs import replace

@@ -13,7 +13,7 @@ from tlaverify.check.session.outcome.results import MAY_BE_VACUOUS, doubts_vacui
 from tlaverify.explain.layout import enumerated, wrap_text
 from tlaverify.explain.render.text import action_text, headline, reading_lines
 from tlaverify.induction.graph.prover import UNREADABLE
-from tlaverify.induction.table.lemmas import split_lemma
+from tlaverify.induction.question.subject import split_lemma
 from tlaverify.induction.table.table import (
     NOT_REACHED,
     NOT_TRIED,

@@ -20,8 +20,7 @@ from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.check.proofs.rename import cite_as, words_in
 from tlaverify.induction.graph.cells import CellProof, deduplicate
 from tlaverify.induction.graph.graph import Conjunct, Role, print_formula
-from tlaverify.induction.graph.nesting import nest_quantifiers
-from tlaverify.induction.graph.outline import THEOREMS, InductionLemmas, Outline, StepLemma
+from tlaverify.induction.graph.outline import THEOREMS, InductionLemmas, Outline, StepLemma, nest_quantifiers
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.writer import list_words
 from tlaverify.induction.graph.written import WrittenGraph, WrittenRow

@@ -11,8 +11,7 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.vacuity.check import VacuityCheck
 from tlaverify.induction.engine.turns import get_seconds_spent
 from tlaverify.induction.question.assertions import calls_assert, note_sample, sample_assertions
-from tlaverify.induction.question.opening import open_exploration
-from tlaverify.induction.question.pacing import RUN_SECONDS
+from tlaverify.induction.question.pacing import RUN_SECONDS, open_exploration
 from tlaverify.induction.question.subject import Question, read_subject
 from tlaverify.kernel.structs import replace
 from tlaverify.models.modelcheck.decision import contradiction

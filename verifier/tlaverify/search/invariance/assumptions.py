@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Final
 
-from tlaverify.induction.assumptions.assumptions import state_disjoint
-from tlaverify.induction.assumptions.missing_assumptions import guess_assumptions
+from tlaverify.induction.assumptions.missing_assumptions import guess_assumptions, state_disjoint
 from tlaverify.induction.assumptions.model_assumptions import list_instantiated_assumptions
 from tlaverify.induction.problem.families import state_pairwise_intersection
 from tlaverify.induction.problem.problem import Problem

@@ -32,7 +32,7 @@ from tlaverify.search.shortening.names import name_lemma
 from tlaverify.search.shortening.simplify import simplify_lemma
 
 if TYPE_CHECKING:
-    from tlaverify.induction.tactics.search import StructuredLemmas
+    from tlaverify.induction.tactics.proof import StructuredLemmas
 
 _FIRST_NUMBER: Final = 1_000_000
 """Above the index of any atom, so that the identities of other lemmas differ from those."""
@@ -274,7 +274,7 @@ class GraphView:
         return {name: row for name, row in self.whole.graph.rows.items() if self._sees(name)}
 
     def _write_structured_proof(self, builder: CellBuilder, key: CellKey, plan: CellPlan) -> CellPlan | None:
-        from tlaverify.induction.tactics.search import StructuredLemmas  # imported late: few models need it
+        from tlaverify.induction.tactics.proof import StructuredLemmas
 
         self._structured = self._structured or StructuredLemmas(builder, self.prover.trials, self.whole.taken)
         return self._structured.prove(builder, key, plan)

@@ -8,8 +8,7 @@ from itertools import combinations
 from typing import Final
 
 from tlaverify.induction.problem.clauses import split_clause
-from tlaverify.induction.problem.fresh_names import pick_unused_name
-from tlaverify.induction.problem.nouns import take_first_words, to_camel_case
+from tlaverify.induction.problem.fresh_names import pick_unused_name, take_first_words, to_camel_case
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import (

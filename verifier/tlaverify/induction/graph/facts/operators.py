@@ -1,29 +1,46 @@
-"""Guess facts about the operators that solvers cannot unfold: folds and choices (ADR 080)."""
+"""Guess and prove facts about the operators that solvers cannot unfold: folds and choices (ADR 080).
+
+Each is proved once, when the first cell asks for it.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Container, Iterator
+from collections.abc import Iterable
 from functools import lru_cache
 from typing import Final
 
+from tlaverify.check.proofs.module import ProofModule
+from tlaverify.induction.engine.effort import FIRST_PASSES, Effort
+from tlaverify.induction.engine.turns import get_seconds_spent, suspend_checkpoints
+from tlaverify.induction.evidence.instances import gather_evidence
+from tlaverify.induction.graph.cells import deduplicate
 from tlaverify.induction.graph.facts.choices import guess_choice_facts
 from tlaverify.induction.graph.facts.folds import guess_fold_facts
 from tlaverify.induction.graph.facts.writer import FactWriter, OperatorFacts
+from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.problem.choices import ChoiceOperator, find_choices
 from tlaverify.induction.problem.finiteness import find_cardinality, is_known_finite
 from tlaverify.induction.problem.folds import FOLD_LEFT, FoldCall, find_folds
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.sites import Site, find_sites
 from tlaverify.kernel.mentions import symbols_in, variables_in
+from tlaverify.kernel.rewrite import canonical
 from tlaverify.kernel.term import Apply, Bind, Binder, Term
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.models.traces.walks import Walks
 
 OPERATORS: Final = "operators"
 """Among the facts of a cell, stands for the theorems about the operators in its formulas."""
 
 Use = FoldCall | ChoiceOperator | Bind
 """What a site is: a fold, a choice, or the size of this set comprehension."""
+_WALK_SHARE: Final = 0.1
+"""A few dozen states refute a wrong law, and the prover has the last word."""
+_EFFORTS: Final = (FIRST_PASSES, Effort("", 0.1, ("untyped",)))
+"""The steps are small, so more effort would only prolong the failures."""
+_MAX_WASTE: Final = 1.5
+"""After so many nominal seconds for wrong guesses, the other uses are probably beyond these facts."""
 
 
 @lru_cache(512)  # each cell asks for its action and its premises
@@ -59,24 +76,66 @@ def needs_theorems(site: Site, fold: FoldCall, system: TransitionSystem) -> bool
     return bool(site.scope) and fold.over == "sequence"
 
 
-def guess_facts(
-    problem: Problem,
-    site: Site,
-    use: FoldCall | ChoiceOperator,
-    is_true: Callable[[Term], bool],
-    taken: Container[str],
-) -> Iterator[OperatorFacts]:
-    """Alternatives for the facts about a site, the best first.  The caller keeps the first that is proved.
+class OperatorTheorems:
+    """The proved facts about the operators of one system."""
 
-    is_true  tests a state predicate in reachable states.
-    taken    the names that the module has.
-    """
+    def __init__(self, trials: CellTrials) -> None:
+        self._trials = trials
+        self._wasted = 0.0
+        self._facts: dict[Term, OperatorFacts | None] = {}
+        self._walks: list[Walks] | None = None
 
-    def holds(formula: Term) -> bool:
-        return is_true(site.close(formula))
+    def find(self, problem: Problem, formulas: Iterable[Term]) -> dict[Site, OperatorFacts | None]:
+        """For each use of a fold or a choice in the formulas, its facts if any are proved."""
+        found = {}
+        for formula in formulas:
+            for site, use in find_uses(formula, problem.system).items():
+                if isinstance(use, Bind):
+                    continue
+                key = canonical(site.close(site.term))
+                if key not in self._facts and self._wasted < _MAX_WASTE:
+                    with suspend_checkpoints():  # or another search may take the same names
+                        self._facts[key] = self._prove_best_guess(problem, site, use)
+                found[site] = self._facts.get(key)
+        return found
 
-    writer = FactWriter(problem, site, taken)
-    if isinstance(use, ChoiceOperator):
-        yield from guess_choice_facts(writer, use, holds)
-    elif needs_theorems(site, use, problem.system):
-        yield from guess_fold_facts(writer, use, holds)
+    def _prove_best_guess(
+        self, problem: Problem, site: Site, use: FoldCall | ChoiceOperator
+    ) -> OperatorFacts | None:
+        """The first of the alternatives for the facts about a site that is proved."""
+
+        def holds(formula: Term) -> bool:
+            return self._is_true(problem, site.close(formula))
+
+        taken = {unit.identifier for facts in self._facts.values() if facts for unit in facts.units}
+        writer = FactWriter(problem, site, {*taken, *problem.system.module.scope.names})
+        if isinstance(use, ChoiceOperator):
+            guesses = guess_choice_facts(writer, use, holds)
+        elif needs_theorems(site, use, problem.system):
+            guesses = guess_fold_facts(writer, use, holds)
+        else:
+            return None
+        for facts in guesses:
+            began = get_seconds_spent()
+            if self._is_proved(problem, facts):
+                return facts
+            self._wasted += get_seconds_spent() - began
+            if self._wasted >= _MAX_WASTE:
+                break
+        return None
+
+    def _is_true(self, problem: Problem, formula: Term) -> bool:
+        if self._walks is None:
+            self._walks = gather_evidence(problem, _WALK_SHARE)
+        return all(walks.find_counterexample(formula) is None for walks in self._walks)
+
+    def _is_proved(self, problem: Problem, facts: OperatorFacts) -> bool:
+        trials, added = self._trials, problem.additions
+        extends = deduplicate(
+            (added.module or problem.system.module.name, "TLAPS", *added.extends, *facts.extends)
+        )
+        obligations = trials.read_obligations(ProofModule(trials.path.stem, extends, facts.units))
+        for obligation in obligations:  # one at a time, because a wrong guess fails early
+            if not any(trials.check([obligation], effort)[0].proved for effort in _EFFORTS):
+                return False
+        return bool(obligations)

@@ -14,8 +14,7 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from typing import Final
 
-from tlaverify.induction.assumptions.assumptions import require_instance
-from tlaverify.induction.assumptions.consistency import require_consistent
+from tlaverify.induction.assumptions.consistency import require_consistent, require_instance
 from tlaverify.induction.engine.turns import BudgetSpent, Cost, limit_seconds, pause
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.problem.problem import Problem

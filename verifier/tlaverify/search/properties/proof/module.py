@@ -11,7 +11,7 @@ from tlaverify.check.proofs.draft import Draft, replaced
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.check.proofs.rename import cite_as
 from tlaverify.check.proofs.spelling import as_operand
-from tlaverify.induction.graph.assumption_units import name_assumption, write_added_assumption
+from tlaverify.induction.graph.outline import name_assumption, write_added_assumption
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Term
 from tlaverify.models.systems.actions import above_actions, actions_of

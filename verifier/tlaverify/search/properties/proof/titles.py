@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.module import ModuleUnit
-from tlaverify.induction.problem.nouns import take_first_words, to_camel_case
+from tlaverify.induction.problem.fresh_names import take_first_words, to_camel_case
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Level, Term
