@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from functools import lru_cache
 from typing import Literal
 
 from msgspec import Struct
@@ -30,6 +31,7 @@ class Column(Struct, frozen=True):
     action: Action | None = None
 
 
+@lru_cache(16)  # most parts of a table ask for them
 def list_columns(system: TransitionSystem) -> tuple[Column, ...]:
     """Init, the actions and the stuttering step.  Equal names get their arguments, or else numbers."""
     plain = [_name_action(action) for action in system.actions]

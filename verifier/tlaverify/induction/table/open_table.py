@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Collection, Sequence
 from contextlib import suppress
 from functools import cached_property, partial
 from typing import TYPE_CHECKING
@@ -23,6 +23,7 @@ from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Bind, Binder, Term, is_builtin, is_builtin_of
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 
 if TYPE_CHECKING:
@@ -71,8 +72,8 @@ class OpenTable(Struct, dict=True):
     @cached_property
     def universal(self) -> list[str]:
         r"""The conjuncts whose instances create no witness, as ``\A x : \E y : P`` would."""
-        unfold = partial(unfold_head, definitions=self.graph.system.own)
-        return [n for n, row in self.graph.rows.items() if not _needs_witness(row.formula, True, unfold)]
+        system = self.graph.system
+        return [n for n, row in self.graph.rows.items() if not _needs_witness(row.formula, True, system)]
 
     @cached_property
     def finite(self) -> list[str]:
@@ -104,12 +105,9 @@ class OpenTable(Struct, dict=True):
         return StructuredSearch(self.builder, self.prover.trials, self.fixed, self.typed)
 
 
-def _needs_witness(formula: Term, positive: bool, unfold: Callable[[Term], Term]) -> bool:
-    """Whether a solver needs a Skolem function to assert the formula, or its negation.
-
-    unfold  expands the definitions at the top of a term.
-    """
-    formula, needs = unfold(formula), partial(_needs_witness, unfold=unfold)
+def _needs_witness(formula: Term, positive: bool, system: TransitionSystem) -> bool:
+    """Whether a solver needs a Skolem function to assert the formula, or its negation."""
+    formula, needs = unfold_head(formula, system.own), partial(_needs_witness, system=system)
     if isinstance(formula, Bind) and formula.binder in (Binder.FORALL, Binder.EXISTS):
         return (formula.binder is Binder.EXISTS) is positive or needs(formula.body, positive)
     if is_builtin(formula, "~"):

@@ -155,28 +155,22 @@ def list_properties(context: QuestionContext, given: Sequence[tuple[str, Term]])
 
     def find_imported(formula: Term, home: str) -> Iterator[tuple[str, Term]]:
         for part in conjuncts(formula):
-            if isinstance(part, Apply) and part.args and part.op in system.own and part.op.scope != home:
-                yield show(part, ONE_LINE), part
-            elif isinstance(part, Apply) and not part.args and part.op in system.own:
-                if part.op.name in checked or part.op.scope != home:
-                    yield part.op.name, part
-                elif not system.own[part.op].recursive and is_builtin(
-                    body := system.own[part.op].body, "/\\"
-                ):
-                    yield from find_imported(body, home)
+            if not isinstance(part, Apply) or (definition := system.own.get(part.op)) is None:
+                continue
+            if part.op.scope != home or (part.op.name in checked and not part.args):
+                yield show(part, ONE_LINE) if part.args else part.op.name, part
+            elif not (part.args or definition.recursive) and is_builtin(definition.body, "/\\"):
+                yield from find_imported(definition.body, home)
 
     found: dict[str, Term] = {}
     for name, formula in given[: len(given) - len(context.question.lemmas)]:
-        inner = (
-            dict(find_imported(formula, formula.op.scope))
-            if isinstance(formula, Apply) and formula.op.scope not in homes
-            else {}
-        )
+        inner = {}
+        if isinstance(formula, Apply) and formula.op.scope not in homes:
+            inner = dict(find_imported(formula, formula.op.scope))
         # A model that checks only the types does not say which of the other conjuncts matter.
         has_property = any(own in checked and not list_typed(system, part) for own, part in inner.items())
-        found |= {
-            re.sub(r"\W", "_", n): part for n, part in (inner if has_property else {name: formula}).items()
-        }
+        parts = inner if has_property else {name: formula}
+        found |= {re.sub(r"\W", "_", own): part for own, part in parts.items()}
     return {} if {*found.values()} == {formula for _, formula in given} else found
 
 
@@ -188,13 +182,10 @@ def read_last_proof(context: QuestionContext, options: InductiveOptions) -> Proo
     path = context.trials.path
     if options.last_proof:
         return read_proof_file(source_of(path, options.last_proof))
-    if (
-        not path.is_file()
-        or not os.access(path, os.R_OK)
-        or not is_proof_file(path.read_text(encoding="utf-8", errors="replace"))
-    ):
-        return ProofFile()
-    return read_proof_file(read_source(path))
+    is_readable = path.is_file() and os.access(path, os.R_OK)
+    if is_readable and is_proof_file(path.read_text(encoding="utf-8", errors="replace")):
+        return read_proof_file(read_source(path))
+    return ProofFile()
 
 
 def _require_new_names(lemmas: Sequence[str], module: ModuleInfo, workspace: Workspace) -> None:

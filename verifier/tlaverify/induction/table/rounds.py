@@ -12,23 +12,22 @@ from msgspec import Struct, field
 
 from tlaverify.induction.engine.effort import Effort
 from tlaverify.induction.finite.cells import ConfirmedStep
-from tlaverify.induction.graph.cells import NEXT, CellKey, CellPlan
-from tlaverify.induction.graph.graph import ProofGraph
+from tlaverify.induction.graph.cells import CellKey, CellPlan
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.table.columns import list_columns
 from tlaverify.kernel.term import Symbol
 from tlaverify.models.evaluate.values import (
-    FALSE,
     ORDER,
-    TRUE,
     Boolean,
     FiniteFunction,
     Model,
     Value,
+    boolean,
     function,
     pairs,
 )
 from tlaverify.solvers.schedule.module_cache import ModuleCache
+from tlaverify.solvers.schedule.stored import structure, to_json
 
 
 class Round(Struct, frozen=True):
@@ -37,15 +36,6 @@ class Round(Struct, frozen=True):
     rows: Mapping[str, str] = field(default_factory=dict)
     plans: Mapping[CellKey, CellPlan] = field(default_factory=dict)
     counterexamples: Mapping[CellKey, ConfirmedStep] = field(default_factory=dict)
-
-
-def list_proved_plans(graph: ProofGraph) -> dict[CellKey, CellPlan]:
-    """The plans of the proved cells and columns."""
-    return {
-        key: plan
-        for key, plan in graph.plans.items()
-        if key in graph.proved and key.column != NEXT and not plan.draft
-    }
 
 
 def load_round(cache: ModuleCache, problem: Problem) -> Round:
@@ -72,7 +62,7 @@ def save_round(cache: ModuleCache, problem: Problem, round_: Round) -> None:
         *(("plan", k.conjunct, columns[k.column], _write_plan(p, problem)) for k, p in round_.plans.items()),
         *(("step", k.conjunct, columns[k.column], _write_step(s)) for k, s in round_.counterexamples.items()),
     )
-    cache.keep_advice(_make_key(problem), "", [json.dumps(entry) for entry in entries])
+    cache.keep_advice(_make_key(problem), "", [to_json(entry) for entry in entries])
 
 
 def _make_key(problem: Problem) -> tuple[str, str]:
@@ -88,7 +78,7 @@ def _write_plan(plan: CellPlan, problem: Problem) -> dict[str, object]:
         "facts": plan.facts,
         "expanded": plan.expanded,
         "quorums": plan.quorums,
-        "effort": plan.effort and (plan.effort.portfolio, plan.effort.factor, plan.effort.encodings),
+        "effort": plan.effort,
     }
 
 
@@ -99,12 +89,8 @@ def _read_plan(entry: Mapping[str, Any], problem: Problem) -> CellPlan:
         facts=tuple(map(str, entry["facts"])),
         expanded=bool(entry["expanded"]),
         quorums=bool(entry["quorums"]),
-        effort=entry["effort"] and _read_effort(*entry["effort"]),
+        effort=entry["effort"] and structure(entry["effort"], Effort),
     )
-
-
-def _read_effort(portfolio: str, factor: float, encodings: Sequence[str] | None) -> Effort:
-    return Effort(portfolio, float(factor), tuple(encodings) if encodings else None)
 
 
 def _write_step(step: ConfirmedStep) -> list[object]:
@@ -136,7 +122,7 @@ def _write_value(value: Value) -> object:
 
 def _read_value(data: Any) -> Value:
     if isinstance(data, bool):
-        return TRUE if data else FALSE
+        return boolean(data)
     if isinstance(data, int | str):
         return data
     if isinstance(data, list):

@@ -46,7 +46,6 @@ from tlaverify.induction.table.reading import list_left_out, list_properties, re
 from tlaverify.induction.table.rounds import Round, load_round, save_round
 from tlaverify.induction.table.start import starts_from_candidate
 from tlaverify.induction.table.table import (
-    Answered,
     AnswerScope,
     CellStatus,
     CheckedCandidate,
@@ -55,7 +54,6 @@ from tlaverify.induction.table.table import (
     InvarianceClaim,
     LiveCells,
     ModelOutcome,
-    Unanswered,
 )
 from tlaverify.induction.table.view import CellView, select_cells
 from tlaverify.induction.table.written.proof_file import ProofFile
@@ -66,7 +64,7 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, builtin, conjunction
 from tlaverify.kernel.verdict import Cause
 from tlaverify.language.semantics.naming import NamesAt
-from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.language.semantics.printing import show
 from tlaverify.models.modelcheck.decision import ModelAnswer, contradiction
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.constants.sizes import list_fixed_sizes
@@ -374,10 +372,7 @@ class _Run:
             )
             for c in self._candidate.conjuncts
         )
-        ending: Answered | Unanswered = Unanswered(self._objection, interrupted)
-        if is_answered:
-            proof = self._write_file() if is_proved and not in_model.violated else None
-            ending = Answered(proof, self._vacuous)
+        proof = self._write_file() if is_answered and is_proved and not in_model.violated else None
         return InductionTable(
             question,
             subject,
@@ -386,7 +381,11 @@ class _Run:
             record=self._record_question(),
             columns=self._view.columns,
             rows=rows,
-            ending=ending,
+            is_answered=is_answered,
+            proof=proof,
+            vacuous=self._vacuous if is_answered else "",
+            objection=self._objection,
+            interrupted=interrupted,
             in_model=in_model,
             draft=self._write_file() if options.wants_proof and not is_proved else None,
             mended=self._view.list_mended(),
@@ -412,14 +411,15 @@ class _Run:
         subject, constants = self._context.subject, self._fixed.decider.constants
         assumptions = list(self._problem.list_assumptions(self._list_unused_assumptions()))
         unsaid = guess_assumptions(self._problem) if with_unsaid else ()
+        write = self._builder.scope.print_line
         return AnswerScope(
-            assumptions=tuple((name, self._show(formula)) for name, formula in assumptions),
+            assumptions=tuple((name, write(formula)) for name, formula in assumptions),
             guesses=list_guesses(assumptions),
             fixed_sizes=list_fixed_sizes(self._system, (formula for _, formula in assumptions)),
             constants=constants if self._graph.list_open_cells() or constants.is_given else FixedConstants(),
             only_model=self._options.fixed_constants,
             initialisers=() if subject.initialiser else list_initialisers(self._system),
-            unsaid=tuple(map(self._show, unsaid)),
+            unsaid=tuple(map(write, unsaid)),
             left_out=tuple(list_left_out(self._context.question, subject)),
         )
 
@@ -480,9 +480,6 @@ class _Run:
     def _list_assumed(self) -> list[Term]:
         return [formula for _, formula in self._problem.list_assumptions(self._list_unused_assumptions())]
 
-    def _list_omitted(self) -> dict[CellKey, str]:
-        return {key: self._view.name_lemma(key) for key in self._graph.list_open_cells()}
-
     def _write_file(self) -> str:
         question, folder = self._context.question, self._trials.path.parent
         given = (
@@ -493,17 +490,9 @@ class _Run:
             ("--config", question.configuration and os.path.relpath(question.configuration, folder)),
         )
         flags = [*(str(word) for pair in given if pair[1] for word in pair), *question.overrides.flags()]
-        command = (
-            "verify",
-            "inductive",
-            os.path.relpath(question.file, folder),
-            *flags,
-            "--write",
-            self._trials.path.name,
-        )
-        return self._module.write_file(
-            self._list_omitted(), Recipe(command, question=digest_question(self._record_question()))
-        )
+        file = os.path.relpath(question.file, folder)
+        command = ("verify", "inductive", file, *flags, "--write", self._trials.path.name)
+        return self._module.write_file(Recipe(command, question=digest_question(self._record_question())))
 
     def _list_unproved_theorems(self) -> Iterator[Diagnostic]:
         for name, state in self.cells.theorems.unproved.items():
@@ -511,11 +500,9 @@ class _Run:
 
     def _check_proof(self) -> tuple[str, float]:
         """An objection to the proof, if there is one, and the nominal seconds of its hardest step."""
-        text = self._module.write_needed(self._list_omitted()).text()
-        omitted = self._list_omitted().items()
-        granted = [
-            f"{self._builder.outline.name}!{name}" for key, name in omitted if self._fixed.suffices(key)
-        ]
+        text, name = self._module.write_needed().text(), self._builder.outline.name
+        omitted = self._module.name_open_cells().items()
+        granted = [f"{name}!{lemma}" for key, lemma in omitted if self._fixed.suffices(key)]
         snapshot = self._trials.read(text)
         obligations = [o for t in snapshot.theorems.values() if t.id not in granted for o in t.obligations]
         results = self._trials.check(obligations, ALL_PASSES)
@@ -535,7 +522,4 @@ class _Run:
 
     def _show_conjunct(self, conjunct: Conjunct) -> str:
         body = unfold_head(conjunct.formula, self._system.own) if conjunct.defined else conjunct.formula
-        return self._show(body, _FORMULA_WIDTH)
-
-    def _show(self, formula: Term, width: int = ONE_LINE) -> str:
-        return show(formula, width, names=NamesAt(self._system.module.scope))
+        return show(body, _FORMULA_WIDTH, names=NamesAt(self._system.module.scope))

@@ -46,7 +46,7 @@ class StructuredSearch:
     def __init__(
         self, builder: CellBuilder, trials: CellTrials, fixed: FixedCells, typed: Sequence[str]
     ) -> None:
-        self._graph, self._fixed, self._typed = builder.graph, fixed, typed
+        self._graph, self._sizes, self._fixed, self._typed = builder.graph, builder.sizes, fixed, typed
         self._theory: Final = Theory(builder, trials, fixed.decider.constants.instances, set())
         self._proofs: Final[dict[CellClaim, StructuredProof]] = {}
         self._consequences: Final[dict[str, CellPlan | None]] = {}
@@ -92,11 +92,7 @@ class StructuredSearch:
             yield from self._prove(replace(claim, premises=tuple(near)), tactics, by_cases=True)
         yield from self._prove(claim, (SAME_QUORUM, TWO_QUORUMS, ALL_LAWS))
         # Two thresholds may be equal for the fixed constants, so that the core lacks a conjunct.
-        if (
-            self._theory.notation.builder.sizes.matter
-            and len(self._graph.rows) <= _CHEAP_ROWS
-            and key.column != INIT
-        ):
+        if self._sizes.matter and len(self._graph.rows) <= _CHEAP_ROWS and key.column != INIT:
             yield from self._prove(
                 replace(claim, premises=tuple(self._graph.rows)), (GENERAL_LAWS, TWO_QUORUMS, ALL_LAWS)
             )

@@ -9,10 +9,10 @@ from typing import Final
 from tlaverify.induction.engine.effort import FIRST_PASSES
 from tlaverify.induction.finite.cells import ConfirmedStep
 from tlaverify.induction.finite.decider import INTERNAL_ERROR
-from tlaverify.induction.graph.cells import CellKey, CellPlan, deduplicate
+from tlaverify.induction.graph.cells import NEXT, CellKey, CellPlan, deduplicate
 from tlaverify.induction.table.columns import Column, list_columns
 from tlaverify.induction.table.open_table import OpenTable
-from tlaverify.induction.table.rounds import Round, list_proved_plans
+from tlaverify.induction.table.rounds import Round
 from tlaverify.induction.table.table import NOT_REACHED, NOT_TRIED, Cell, CellStatus
 from tlaverify.induction.table.written.table_proof import TableProof
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
@@ -55,15 +55,6 @@ class CellView:
         self.keys: Final = select_cells([*self._graph.rows], self.columns, ())
         self.parts: Final[dict[CellKey, tuple[str, ...]]] = {}
         self._proof: Final = proof
-        self._lemmas: Final[dict[CellKey, str]] = {}
-        self._taken: Final[set[str]] = set()
-
-    def name_lemma(self, key: CellKey) -> str:
-        """The name under which a proof module would leave the cell open."""
-        if key not in self._lemmas:
-            self._lemmas[key] = self._proof.name_lemma(key, self.columns[key.column].name, self._taken)
-            self._taken.add(self._lemmas[key])
-        return self._lemmas[key]
 
     def find_status(self, key: CellKey) -> CellStatus | None:
         """None if nothing has been tried yet."""
@@ -87,7 +78,7 @@ class CellView:
         cell = Cell(key.conjunct, self.columns[key.column], status, stated.statement)
         if status is CellStatus.PROVED:
             return replace(cell, premises=stated.premises)
-        cell = replace(cell, lemma=self.name_lemma(key), parts=self.parts.get(key, ()))
+        cell = replace(cell, lemma=self._proof.name_lemma(key), parts=self.parts.get(key, ()))
         if status is CellStatus.COUNTEREXAMPLE:
             is_new = key not in self._cells.last.counterexamples
             return replace(
@@ -157,6 +148,9 @@ class CellView:
         """What the next round should know.  A cell that this one has not tried keeps what it had."""
         last, graph = self._cells.last, self._graph
         plans = {key: plan for key, plan in last.plans.items() if key not in graph.failures}
+        for key, plan in graph.plans.items():
+            if key in graph.proved and key.column != NEXT and not plan.draft:
+                plans[key] = plan
         steps = {
             key: step
             for key, step in last.counterexamples.items()
@@ -165,4 +159,4 @@ class CellView:
         for key, refutation in self._fixed.refuted.items():
             found = refutation.counterexample
             steps[key] = ConfirmedStep(found.state, found.next_state, found.witnesses)
-        return Round(rows, plans | list_proved_plans(graph), steps)
+        return Round(rows, plans, steps)

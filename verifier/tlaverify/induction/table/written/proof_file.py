@@ -106,10 +106,8 @@ class ProofFile(Struct, frozen=True):
         body = "\n\n".join(texts)
         for name in dict.fromkeys(piece.above for piece in self.pieces if piece.above):
             unit = re.search(rf"^(?:[A-Z]+ )?{re.escape(name)}(?:\(.*\))? ==", body, re.MULTILINE)
-            remarks, at = (
-                [piece.text for piece in self.pieces if piece.above == name],
-                unit.start() if unit else 0,
-            )
+            remarks = [piece.text for piece in self.pieces if piece.above == name]
+            at = unit.start() if unit else 0
             body = body[:at] + "\n".join([*remarks, body[at:]])
         return f"{head}\n\n{body}\n{tail}" + write_digests(generated)
 
@@ -175,15 +173,11 @@ def read_proof_file(source: Source) -> ProofFile:
         text, own = "\n".join(lines[first:last]), "\n".join(code[first:last])
         piece = Piece(text, own, own, is_generated=digest_part(text) in digests)
         units = [unit for unit in tree.units if first < unit.span.line <= last]
-        if len(units) == 1:
-            piece = replace(
-                piece, name=getattr(units[0], "name", "") or "", is_theorem=isinstance(units[0], ast.Theorem)
-            )
-        if len(units) == 1 and isinstance(units[0], ast.Theorem) and (proof := units[0].proof):
-            stated = (
-                *lines[first : proof.span.line - 1],
-                lines[proof.span.line - 1][: proof.span.column - 1],
-            )
+        unit = units[0] if len(units) == 1 else None
+        piece = replace(piece, name=getattr(unit, "name", "") or "", is_theorem=isinstance(unit, ast.Theorem))
+        if isinstance(unit, ast.Theorem) and unit.proof:
+            start = unit.proof.span
+            stated = (*lines[first : start.line - 1], lines[start.line - 1][: start.column - 1])
             piece = replace(piece, stated=re.sub(r"\bPROOF\s*\Z", "", "\n".join(stated)))
         pieces += [piece] if text.strip() else []
     following = ""

@@ -13,7 +13,7 @@ LEMMA Inductive == IndInv /\ [Next]_vars => IndInv'
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
 from tlaverify.check.proofs.comments import Comment
@@ -31,7 +31,7 @@ from tlaverify.induction.table.conjuncts import CandidateInvariant
 from tlaverify.induction.table.written.proof_file import Piece, ProofFile, select_kept
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Term, free_name
+from tlaverify.kernel.term import Term
 from tlaverify.models.systems.system import TransitionSystem
 
 
@@ -61,6 +61,7 @@ class TableProof:
         self._late: list[ModuleUnit] = []
         """The user's units that use the final theorems, or that cannot be read.  No cell uses them."""
         self._retired: list[str] = []
+        self._lemmas: Final[dict[CellKey, str]] = {}
         self._take_over(select_kept(file.pieces, self._reserved))
         self._set_aside_unreadable()
 
@@ -73,22 +74,31 @@ class TableProof:
     def _reserved(self) -> set[str]:
         return {*self._finals, self._builder.whole, *self._builder.graph.rows, *self._outline.assumptions}
 
-    def name_lemma(self, key: CellKey, column: str, taken: Set[str]) -> str:
-        """The name under which the cell is left open.  The user's attempt to prove it keeps its name."""
-        builder = self._builder
+    def name_lemma(self, key: CellKey) -> str:
+        """The name under which the cell is left open."""
+        if key not in self._lemmas:
+            self._lemmas[key] = self._choose_name(key)
+        return self._lemmas[key]
+
+    def name_open_cells(self) -> dict[CellKey, str]:
+        return {key: self.name_lemma(key) for key in self._builder.graph.list_open_cells()}
+
+    def _choose_name(self, key: CellKey) -> str:
+        """The user's attempt to prove the cell keeps its name."""
+        builder, column = self._builder, list_columns(self._builder.graph.system)[key.column]
         statement = builder.state_cell(key, CellPlan(tuple(builder.graph.rows))).statement
         for unit in self._outline.own.values():
             if unit.keyword and unit.verbatim.split()[1:] == [unit.name, "==", *statement.split()]:
                 return unit.name
-        preferred = "_".join((key.conjunct, *re.findall(r"[A-Za-z0-9_]+", column)))
-        return free_name(preferred, lambda name: name in taken or name in builder.scope.taken, first=2)
+        preferred = "_".join((key.conjunct, *re.findall(r"[A-Za-z0-9_]+", column.name)))
+        return pick_unused_name(preferred, builder.scope.taken.union(self._lemmas.values()))
 
     def list_cited_assumptions(self) -> list[Term]:
         """The assumptions from the TLC model that the user's units cite."""
         words = {word for unit in self._outline.own for word in list_words(unit)}
         return [formula for formula, name in self._builder.scope.optional.items() if name in words]
 
-    def write_needed(self, omitted: Mapping[CellKey, str], more: Iterable[str] = ()) -> ProofModule:
+    def write_needed(self, more: Iterable[str] = ()) -> ProofModule:
         """The module with only those of the user's theorems that it needs."""
         builder, candidate = self._builder, self._candidate
         goal = builder.scope.print_operand(candidate.formula)
@@ -103,13 +113,13 @@ class TableProof:
             self._outline.below[name] = ModuleUnit(
                 "THEOREM", name, f"{builder.scope.specification} => []{own}", proof
             )
-        lemmas = write_lemmas(builder, omitted)
+        lemmas = write_lemmas(builder, self.name_open_cells())
         return write_around(lemmas, builder.graph, self._outline, (*self._corollaries, *more))
 
-    def write_file(self, omitted: Mapping[CellKey, str], recipe: Recipe) -> str:
+    def write_file(self, recipe: Recipe) -> str:
         """The text of the file, with all that the user has written."""
         own = [*self._outline.own, *self._late]
-        module = self.write_needed(omitted, [word for unit in own for word in (unit.name, *list_words(unit))])
+        module = self.write_needed([word for unit in own for word in (unit.name, *list_words(unit))])
         header = ModuleUnit("", "", "", verbatim=recipe.comment())
         module = replace(module, units=(header, *module.units, *self._late))
         earlier = recipe_of("\n".join(piece.text for piece in (self._file.head, *self._file.pieces)))
@@ -121,15 +131,9 @@ class TableProof:
     def _list_dropped(self, module: ProofModule) -> Iterator[str]:
         """The conjuncts that have left the invariant.  If they came from --lemma, no other file has them."""
         present = {replace(unit, comment="").text() for unit in module.units}
-        rows = [
-            w
-            for piece in self._file.pieces
-            if piece.name == self._builder.whole
-            for w in words_in(piece.code)[1:]
-        ]
-        return (
-            p.text for p in self._file.pieces if p.name in rows and p.is_generated and p.text not in present
-        )
+        pieces = self._file.pieces
+        rows = [w for piece in pieces if piece.name == self._builder.whole for w in words_in(piece.code)[1:]]
+        return (p.text for p in pieces if p.name in rows and p.is_generated and p.text not in present)
 
     def _take_over(self, pieces: Sequence[Piece]) -> None:
         late, reserved = self._finals, self._reserved
