@@ -31,11 +31,9 @@ class TypeAnnotations(Annotations):
         example = example and unfold_head(example, self._system.own)
         if type_.kind == "->":
             return self._make_functions(type_, example)
-        fields = (
-            dict(zip(example.args[::2], example.args[1::2], strict=True))
-            if is_builtin_of(example, ("REC", "RECSET"))
-            else {}
-        )
+        fields = {}
+        if is_builtin_of(example, ("REC", "RECSET")):
+            fields = dict(zip(example.args[::2], example.args[1::2], strict=True))
         examples = [fields.get(Str(label)) for label in type_.labels]
         parts = [
             made for part, own in zip_longest(type_.parts, examples) if (made := self.make_set(part, own))
@@ -93,11 +91,8 @@ def list_strings(system: TransitionSystem) -> list[Str]:
         for part in parts:
             yield from walk(part)
 
-    return [
-        *dict.fromkeys(
-            s for text in reached([system.init, system.next], system.definitions) for s in walk(text)
-        )
-    ]
+    texts = reached([system.init, system.next], system.definitions)
+    return list(dict.fromkeys(string for text in texts for string in walk(text)))
 
 
 def _unite(sets: Sequence[Term]) -> Term | None:

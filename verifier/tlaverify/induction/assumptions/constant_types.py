@@ -7,7 +7,7 @@ The type becomes an assumption, so it must keep no accident of the model: no len
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 
 from tlaverify.induction.assumptions.types_from_states import ConstantSets, infer_type
 from tlaverify.kernel.mentions import reached, symbols_in
@@ -65,14 +65,15 @@ def read_constant_type(
     type_ = infer_type([(0, value)], sets)
     if type_ is None or any(t == builtin("{}") or is_builtin(t, "UNION") for t in subterms(type_)):
         return None  # the model has no example of some part, or no name for a domain
-    type_ = _drop_bounds(_drop_accidents(type_, written, in_set=False), system, list_domains(written, type_))
+    domains = list_domains([*written, *subterms(type_)])
+    type_ = _drop_bounds(_drop_accidents(type_, written, in_set=False), system, domains)
     has_tuples = any(is_builtin(part, "\\X") for part in subterms(type_))
     return None if has_tuples and (has_lengths or is_sequence) else type_  # a tuple has a fixed length
 
 
-def list_domains(written: set[Term], type_: Term) -> set[Term | None]:
+def list_domains(written: Iterable[Term]) -> set[Term | None]:
     """The sets whose elements are the arguments of functions.  Such numbers are names."""
-    terms = (*written, *subterms(type_))
+    terms = list(written)
     domains = {t.bounds[0].domain for t in terms if isinstance(t, Bind) and t.binder is Binder.FUNCTION}
     return domains | {t.args[0] for t in terms if is_builtin(t, "[->]")}
 

@@ -13,7 +13,6 @@ from typing import Final
 from tlaverify.induction.assumptions.missing_assumptions import guess_assumptions
 from tlaverify.induction.assumptions.model_assumptions import generalise_constants, holds_in_model
 from tlaverify.induction.assumptions.restrictions import AssumptionFilter
-from tlaverify.induction.problem.additions import as_parsed
 from tlaverify.induction.problem.families import state_nonempty
 from tlaverify.induction.problem.finiteness import IS_FINITE
 from tlaverify.induction.problem.problem import Problem
@@ -60,29 +59,27 @@ class ModelConstants:
         may_guess: bool,
     ) -> None:
         self._system, self._checks, self._make_problems = system, checks, make_problems
-        self._values: Final = system.examples if isinstance(system, SystemWithExamples) else {}
-        self._filter: Final = (
-            AssumptionFilter(system, checks, proves, may_guess)
-            if isinstance(system, SystemWithExamples)
-            else None
-        )
+        self._model = model = system if isinstance(system, SystemWithExamples) else None
+        self._values: Final = model.examples if model else {}
+        self._filter: Final = AssumptionFilter(model, checks, proves, may_guess) if model else None
+        self.withheld: Final = self._filter.withheld if self._filter else {}
+        """What the model suggests but a proof may not assume, each with the reason."""
+        self.implied: Final = self._filter.implied if self._filter else set()
+        """The proposed formulas that are proved from the ASSUMEs."""
 
     def admit(self, formulas: Iterable[Term]) -> tuple[Term, ...]:
         """Those of the formulas that are true in the model, and that no ASSUME states."""
-        system = self._system
-        if not isinstance(system, SystemWithExamples):
-            return ()
-        unstated = (formula for formula in dict.fromkeys(formulas) if formula not in system.assumed)
-        return tuple(formula for formula in unstated if holds_in_model(system, formula))
+        assumed = self._system.assumed
+        return tuple(f for f in dict.fromkeys(formulas) if f not in assumed and self._holds(f))
 
     def propose_types(self, with_switches: bool) -> tuple[Term, ...]:
         """The assumptions with which every search begins.  Raises NotExplored.
 
         with_switches  whether to fix the Booleans, too, and the strings that an ASSUME lists as modes.
         """
-        if not isinstance(self._system, SystemWithExamples):
+        if self._model is None:
             return ()
-        from_values = self._select(generalise_constants(self._system, self._checks))
+        from_values = self._select(generalise_constants(self._model, self._checks))
         if with_switches:
             from_values += self._select(self.admit(self._fix_values(with_names=False)))
         from_types = (f for problem in self._make_problems(from_values) for f in guess_assumptions(problem))
@@ -118,17 +115,6 @@ class ModelConstants:
                 return excluding
         return ()
 
-    @property
-    def withheld(self) -> dict[Term, str]:
-        """What the model suggests but a proof may not assume, each with the reason."""
-        reasons = {} if self._filter is None else self._filter.withheld
-        return {as_parsed(formula): reason for formula, reason in reasons.items()}
-
-    @property
-    def implied(self) -> set[Term]:
-        """The proposed formulas that are proved from the ASSUMEs."""
-        return set() if self._filter is None else self._filter.implied
-
     def offer_withheld(self, refuting: Sequence[Mapping[Symbol, Value]] = ()) -> tuple[Diagnostic, ...]:
         """A note for each withheld assumption.  They are for a question that has not passed.
 
@@ -147,8 +133,8 @@ class ModelConstants:
     def _select(self, formulas: Sequence[Term]) -> tuple[Term, ...]:
         return () if self._filter is None else self._filter.select(formulas)
 
-    def _holds(self, formula: Term, others: Mapping[Symbol, Value]) -> bool:
-        return isinstance(self._system, SystemWithExamples) and holds_in_model(self._system, formula, others)
+    def _holds(self, formula: Term, others: Mapping[Symbol, Value] | None = None) -> bool:
+        return self._model is not None and holds_in_model(self._model, formula, others)
 
     def _choose(self) -> tuple[Term, ...]:
         return self._select(self.admit(self._fix_values()))

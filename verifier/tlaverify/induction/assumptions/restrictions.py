@@ -21,8 +21,8 @@ from tlaverify.induction.problem.additions import as_parsed
 from tlaverify.induction.problem.families import state_majority
 from tlaverify.induction.problem.finiteness import IS_FINITE
 from tlaverify.kernel.binders import map_body
-from tlaverify.kernel.mentions import reached, reached_subterms, symbols_in
-from tlaverify.kernel.rewrite import beta, map_children, subterms
+from tlaverify.kernel.mentions import reached_subterms, symbols_in
+from tlaverify.kernel.rewrite import beta, map_children
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
@@ -143,7 +143,7 @@ class AssumptionFilter:
         wider = [*islice(self._list_wider(formula), 1)]
         if self._may_guess and self._is_implied(formula, [*self._accepted, *wider, *self._finite]):
             return formula
-        self.withheld[formula] = reason
+        self.withheld[as_parsed(formula)] = reason
         return next(iter(wider), None)
 
     def _list_wider(self, formula: Term) -> Iterator[Term]:
@@ -158,14 +158,11 @@ class AssumptionFilter:
 
     def _is_implied(self, formula: Term, known: Sequence[Term]) -> bool:
         """Whether the ASSUMEs and the known formulas imply it.  A counterexample nearby saves the query."""
-        system, premises = self._system, (*self._system.assumed, *known)
+        system = self._system
+        premises = [premise for premise in (*system.assumed, *known) if premise not in self._finite]
         for changed in self._list_changes(formula):
             is_false = holds_in_model(system, negation(as_parsed(formula)), changed)
-            if is_false and all(
-                holds_in_model(system, premise, changed)
-                for premise in premises
-                if premise not in self._finite
-            ):
+            if is_false and all(holds_in_model(system, premise, changed) for premise in premises):
                 return False
         finite = (f.args[0] for f in self._finite if f in known or f in self._stated.parts)
         majorities = (state_majority(system, formula, whole) for whole in finite)
@@ -292,8 +289,7 @@ class AssumptionFilter:
     @cached_property
     def _domains(self) -> set[Term | None]:
         """The domains of functions.  Numbers in them are names, so ``Root \\in 1..N`` is a type."""
-        texts = reached([self._system.init, self._checks], self._system.own)
-        return list_domains({term for text in texts for term in subterms(text)}, builtin("TRUE"))
+        return list_domains(reached_subterms([self._system.init, self._checks], self._system.own))
 
     @cached_property
     def _guards(self) -> list[ConstantGuard]:

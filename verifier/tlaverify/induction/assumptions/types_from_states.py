@@ -229,18 +229,14 @@ def _evaluate_constant(instance: Instance, term: Term) -> Value:
     """The value of a constant term. Raises OutOfSteps for a large set, such as that of all messages."""
     instance.allow(_MAX_STEPS, _MAX_ANSWERS)
     try:
-        if is_builtin_of(unfold_head(term, instance.definitions), ("RECSET", "[->]", "SUBSET", "\\X")):
-            return _list_small_set(instance, term)
-        return instance.value(term)
+        if not is_builtin_of(unfold_head(term, instance.definitions), ("RECSET", "[->]", "SUBSET", "\\X")):
+            return instance.value(term)
+        # Listing a product takes no counted steps, so its size is computed first.
+        if (elements := instance.constant_elements(term, {}, _MAX_STEPS)) is None:
+            raise OutOfSteps
+        return frozenset(elements)
     finally:
         instance.allow(None)
-
-
-def _list_small_set(instance: Instance, term: Term) -> Value:
-    """Listing a product takes no counted steps, so its size is computed first."""
-    if (elements := instance.constant_elements(term, {}, _MAX_STEPS)) is None:
-        raise OutOfSteps
-    return frozenset(elements)
 
 
 def _subtracts(system: TransitionSystem) -> bool:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from tlaverify.induction.problem.finiteness import CARDINALITY
-from tlaverify.kernel.binders import bind, fresh, instantiate
+from tlaverify.kernel.binders import forall, fresh, instantiate
 from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.rewrite import map_parts
 from tlaverify.kernel.sequent import Definition
@@ -86,9 +86,8 @@ def _state_uniqueness(s: Term, inside: Term) -> Term:
     """The formula "any two elements of s are equal".  ``inside`` is the definition of s, if it has a name."""
     s = inside if isinstance(inside, Bind) and inside.binder is Binder.FILTER else s
     one, two = fresh("x"), fresh("y")
-    same = builtin("=", ref(one), ref(two))
+    claim = builtin("=", ref(one), ref(two))
     if isinstance(s, Bind) and s.binder is Binder.FILTER and len(s.bounds) == 1 and s.bounds[0].domain:
-        domain = s.bounds[0].domain
         both = builtin("/\\", *(instantiate(s, (ref(x),)) for x in (one, two)))
-        return bind(Binder.FORALL, (Bound(one, domain), Bound(two, domain)), builtin("=>", both, same))
-    return bind(Binder.FORALL, (Bound(one, s), Bound(two, s)), same)
+        s, claim = s.bounds[0].domain, builtin("=>", both, claim)
+    return forall([Bound(one, s), Bound(two, s)], claim)

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
+from functools import lru_cache
 from typing import Final
-from weakref import WeakKeyDictionary
 
 from tlaverify.kernel.binders import free_variables
 from tlaverify.kernel.mentions import mentions_next, reached, reached_subterms, variables_in
@@ -98,14 +98,10 @@ class DataDependencies:
                 self._visit(part, bound, action)
 
 
-_COMPUTED: Final[WeakKeyDictionary[TransitionSystem, DataDependencies]] = WeakKeyDictionary()
-
-
+@lru_cache(16)
 def get_dependencies(system: TransitionSystem) -> DataDependencies:
     """The dependencies of the system, computed once."""
-    if system not in _COMPUTED:
-        _COMPUTED[system] = DataDependencies(system)
-    return _COMPUTED[system]
+    return DataDependencies(system)
 
 
 def list_frozen_facts(system: TransitionSystem) -> tuple[Term, ...]:

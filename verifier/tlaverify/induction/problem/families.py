@@ -8,7 +8,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
-from itertools import islice
 
 from tlaverify.induction.problem.finiteness import find_cardinality
 from tlaverify.induction.problem.fresh_names import choose_noun, pick_unused_name
@@ -197,23 +196,21 @@ def guess_family_operator_facts(
     \A S \in SUBSET Server : S # {} => Quorums(S) # {}
     """
     system = instances[0].system
-    sorts = dict.fromkeys(t for type_ in types.values() for t in subterms(type_) if is_builtin(t, "SUBSET"))
+    sort = next((t for type_ in types.values() for t in subterms(type_) if is_builtin(t, "SUBSET")), None)
+    for_all = partial(bind, Binder.FORALL, (Bound(_ANY_SET, sort),))
     out: dict[Term, dict[str, Term]] = {}
-    for operator in _list_operators_on_state(system):
+    for operator in _list_operators_on_state(system) if sort else ():
         family = Apply(operator, (ref(_ANY_SET),))
         name, one = choose_noun(family) or "Family", Bound(_MEMBER_SET, family)
         within = bind(Binder.FORALL, (one,), builtin("\\subseteq", ref(_MEMBER_SET), ref(_ANY_SET)))
         # S \in Quorums(S) would be stronger, but each further quorum multiplies the witnesses of overlaps.
         exists = builtin("=>", state_nonempty(ref(_ANY_SET)), state_nonempty(family))
-        for sort in islice(sorts, 1):
-            for_all = partial(bind, Binder.FORALL, (Bound(_ANY_SET, sort),))
-            overlap = state_pairwise_intersection(system, family)
-            facts: dict[str, Term] = {f"{name}Overlap": for_all(overlap), f"{name}Within": for_all(within)}
-            if not all(_holds_in_all(fact, instances) for fact in facts.values()):
-                continue
+        overlap = state_pairwise_intersection(system, family)
+        facts: dict[str, Term] = {f"{name}Overlap": for_all(overlap), f"{name}Within": for_all(within)}
+        if all(_holds_in_all(fact, instances) for fact in facts.values()):
+            out[family] = facts
             if _holds_in_all(for_all(exists), instances):
                 facts[f"{name}Exist"] = for_all(exists)
-            out[family] = facts
     return out
 
 

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from functools import partial
+from itertools import chain
 from typing import Final
 
-from tlaverify.kernel.binders import bind, fresh, instantiate
+from tlaverify.kernel.binders import bind, forall, fresh, instantiate
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import (
@@ -63,43 +64,28 @@ def may_count_processes(system: TransitionSystem) -> bool:
 
 def list_finiteness_premises(shown: Term, wanted: Term, finite: Callable[[Term], Term]) -> tuple[Term, ...]:
     """Statements that imply that ``wanted`` is finite. ``shown`` is its unfolded form."""
+
+    def state_image(domains: Sequence[Term], value: Callable[[Sequence[Term]], Term]) -> tuple[Term, Term]:
+        """A product is finite, and the set is its image; ``value`` maps elements to elements."""
+        if len(domains) == 1:
+            product, one = domains[0], fresh("x")
+            elements = [ref(one)]
+        else:
+            product, one = builtin("\\X", *domains), fresh("t")
+            elements = [builtin("APPLY", ref(one), Num(n)) for n in range(1, len(domains) + 1)]
+        return finite(product), builtin("=", wanted, bind(Binder.MAP, [Bound(one, product)], value(elements)))
+
     if isinstance(shown, Bind) and shown.binder is Binder.MAP:
-        domains = tuple(b.domain for b in shown.bounds if b.domain is not None)
+        domains = [b.domain for b in shown.bounds if b.domain is not None]
         if len(domains) == 1:
             return (finite(domains[0]),)
-        return _state_image(wanted, domains, partial(instantiate, shown), finite)
-    if not isinstance(shown, Apply):
-        return ()
+        return state_image(domains, partial(instantiate, shown))
     if is_builtin(shown, "RECSET"):
-        fields, domains = shown.args[::2], shown.args[1::2]
-        return _state_image(
-            wanted,
-            domains,
-            lambda e: builtin("REC", *(part for pair in zip(fields, e, strict=True) for part in pair)),
-            finite,
-        )
+        fields = shown.args[::2]
+        return state_image(shown.args[1::2], lambda e: builtin("REC", *chain(*zip(fields, e, strict=True))))
     if is_builtin(shown, "UNION"):
-        (family,) = shown.args
-        one = fresh("T")
-        return finite(family), bind(Binder.FORALL, (Bound(one, family),), finite(ref(one)))
+        (family,), member = shown.args, fresh("T")
+        return finite(family), forall([Bound(member, family)], finite(ref(member)))
     if is_builtin_of(shown, ("\\cup", "\\X", "SUBSET")):
         return tuple(map(finite, shown.args))
     return ()
-
-
-def _state_image(
-    wanted: Term,
-    domains: Sequence[Term],
-    value: Callable[[Sequence[Term]], Term],
-    finite: Callable[[Term], Term],
-) -> tuple[Term, ...]:
-    """State that a product is finite and that the set is its image; ``value`` maps elements to elements."""
-    if len(domains) == 1:
-        one = fresh("x")
-        return finite(domains[0]), builtin(
-            "=", wanted, bind(Binder.MAP, (Bound(one, domains[0]),), value((ref(one),)))
-        )
-    product, tuples = builtin("\\X", *domains), fresh("t")
-    elements = [builtin("APPLY", ref(tuples), Num(n)) for n in range(1, len(domains) + 1)]
-    image = bind(Binder.MAP, (Bound(tuples, product),), value(elements))
-    return finite(product), builtin("=", wanted, image)

@@ -82,11 +82,9 @@ class Typing(Struct, frozen=True):
 
     def with_types(self, types: Mapping[Symbol, Term]) -> Typing:
         """The type invariant with other types, and with the same further facts."""
-        return (
-            self
-            if types == self.types
-            else replace(make_typing(types).with_facts(self.facts), open=self.open)
-        )
+        if types == self.types:
+            return self
+        return replace(make_typing(types).with_facts(self.facts), open=self.open)
 
 
 def make_typing(types: Mapping[Symbol, Term]) -> Typing:
@@ -94,7 +92,7 @@ def make_typing(types: Mapping[Symbol, Term]) -> Typing:
 
 
 def widen(type_: Term, definitions: Mapping[Symbol, Definition], to_int: bool, sets: bool = False) -> Term:
-    """Replace intervals by Nat or Int; see ``Typing.wider``."""
+    """Replace intervals by Nat or Int; see ``Typing.widen``."""
     found = unfold_head(type_, definitions)
     if to_int and is_builtin(found, "Nat"):
         return builtin("Int")
@@ -131,19 +129,13 @@ def _widen_elements(type_: Term, definitions: Mapping[Symbol, Definition]) -> Te
 
 def find_typing(system: TransitionSystem, name: str = "") -> Typing | None:
     """Read the type invariant ``name``. Without a name, take the definition that types most variables."""
-    best: Typing | None = None
+    found = []
     for other, entry in system.module.exports.items():
         if not isinstance(entry, Defined) or entry.definition.params or entry.info.level is not Level.STATE:
             continue
-        if name in ("", other):
-            found = extract_typing(system, ref(entry.definition.symbol), other)
-            if found is not None and (best is None or _rank(found) > _rank(best)):
-                best = found
-    return best
-
-
-def _rank(typing: Typing) -> tuple[int, bool]:
-    return len(typing.types), bool(typing.name)
+        if name in ("", other) and (typing := extract_typing(system, ref(entry.definition.symbol), other)):
+            found.append(typing)
+    return max(found, key=lambda typing: (len(typing.types), bool(typing.name)), default=None)
 
 
 def build_typing(system: TransitionSystem, formula: Term) -> Typing:
@@ -160,8 +152,7 @@ def extract_typing(system: TransitionSystem, formula: Term, name: str) -> Typing
     parts = [unfold_head(p, system.definitions) for p in all_conjuncts(formula, system.definitions)]
     types: dict[Symbol, Term] = {}
     for part in parts:
-        found = _match_type(system, part)
-        if found is not None:
+        if found := _match_type(system, part):
             types.setdefault(*found)
     if not types:
         return None
