@@ -85,6 +85,7 @@ class Splicer:
         self._evidence = evidence
         self._system = evidence[0].instance.system
         self._dependencies = get_dependencies(self._system)
+        self._actions = [action.closed for action in self._system.actions]
         self._chance = Random(1)
         self._pool: list[Spliced] = []
         self._numbers: dict[Term, int] = {}
@@ -93,12 +94,12 @@ class Splicer:
     def list_actions_on(self, formula: Term) -> list[int]:
         """The actions that may change a variable of the formula."""
         own, assigned = set(variables_in(formula, self._system.definitions)), self._dependencies.assigned
-        return [n for n, a in enumerate(self._system.actions) if own & assigned[a.closed]]
+        return [n for n, action in enumerate(self._actions) if own & assigned[action]]
 
     def find_causes(self, formula: Term, actions: Sequence[int]) -> set[Symbol]:
         """The variables that decide whether steps of the actions preserve the formula."""
         own = variables_in(formula, self._system.definitions)
-        guards = (self._dependencies.guards[self._system.actions[n].closed] for n in actions)
+        guards = (self._dependencies.guards[self._actions[n]] for n in actions)
         return set(own).union(*map(self._dependencies.find_sources, own), *guards)
 
     def splice(

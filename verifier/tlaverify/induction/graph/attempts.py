@@ -21,7 +21,8 @@ from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.counting import eliminate_counting
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import conjunction, is_builtin
+from tlaverify.kernel.term import Term, conjunction, is_builtin
+from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 
 _ACTION_FACTOR: Final = 1.5
@@ -67,24 +68,32 @@ class OpenCell(Struct, frozen=True, dict=True):
     structured: StructuredWriter | None = None
 
     @cached_property
+    def terms(self) -> list[Term]:
+        """The action, and then the conjuncts."""
+        return self.builder.list_terms(self.key, self.plan)
+
+    @property
+    def system(self) -> TransitionSystem:
+        return self.builder.problem.system
+
+    @cached_property
     def quorum_facts(self) -> int:
         """The number of theorems that the plan cites about one family of quorums."""
         if not self.plan.quorums:
             return 0
-        families = self.builder.scope.find_families(self.builder.list_terms(self.key, self.plan))
+        families = self.builder.scope.find_families(self.terms)
         return max((len(self.builder.graph.families[family]) for family in families), default=0)
 
     @cached_property
     def needs_instances(self) -> bool:
-        builder = self.builder
-        terms = builder.list_terms(self.key, self.plan)
-        used = symbols_in(conjunction(terms), builder.problem.system.definitions)
-        return builder.sizes.occur_in(terms) or any(helper in used for helper in builder.scope.large_helpers)
+        used = symbols_in(conjunction(self.terms), self.system.definitions)
+        has_helpers = any(helper in used for helper in self.builder.scope.large_helpers)
+        return self.builder.sizes.occur_in(self.terms) or has_helpers
 
     @property
     def is_large_row(self) -> bool:
         """Whether the cell encodes many actions.  It is split if its proof matters."""
-        return self.builder.can_split(self.key) and is_large(self.builder.problem.system)
+        return self.builder.can_split(self.key) and is_large(self.system)
 
     def with_all_premises(self) -> CellPlan:
         if self.key.column == INIT or self.plan.implied:
@@ -110,12 +119,12 @@ def add_assumptions(builder: CellBuilder, key: CellKey, plan: CellPlan) -> CellP
 
 def _toggle_operator_facts(cell: OpenCell) -> Iterator[CellPlan]:
     """A cell begins with these facts if its conjuncts use such operators.  Its action may need them, too."""
-    facts, system = cell.plan.facts, cell.builder.problem.system
+    facts = cell.plan.facts
     if OPERATORS in facts:
         yield replace(cell.plan, facts=tuple(fact for fact in facts if fact != OPERATORS))
     elif cell.is_large_row:
         return  # all actions together have too many uses
-    elif any(find_uses(term, system) for term in cell.builder.list_terms(cell.key, cell.plan)):
+    elif any(find_uses(term, cell.system) for term in cell.terms):
         yield replace(cell.plan, facts=(*facts, OPERATORS))
 
 
@@ -136,8 +145,7 @@ def _cite_other_facts(cell: OpenCell) -> Iterator[CellPlan]:
 def _try_other_encodings(cell: OpenCell) -> Iterator[CellPlan]:
     builder, plan = cell.builder, cell.plan
     # With types, one set of candidates for a CHOOSE may get several symbols, so that its facts do not match.
-    terms = () if cell.is_large_row else builder.list_terms(cell.key, plan)
-    if any(find_choices((term,), builder.problem.system) for term in terms):
+    if not cell.is_large_row and any(find_choices((term,), cell.system) for term in cell.terms):
         yield replace(plan, facts=(OPERATORS,), effort=replace(UNTYPED, factor=MOST_PASSES.factor))
     # If the typed encoding gives up at once, the untyped one is quick, too.
     will_be_split = builder.sizes.matter and builder.can_split(cell.key)
@@ -149,31 +157,25 @@ def cite_triggered_facts(cell: OpenCell) -> Iterator[CellPlan]:
     """The library's theorems about finiteness and majorities slow down the cells that do not need them."""
     if cell.quorum_facts or not cell.needs_instances:
         return
-    system, terms = cell.builder.problem.system, cell.builder.list_terms(cell.key, cell.plan)
-    if eliminate_counting(cell.builder.graph.rows[cell.key.conjunct].formula, system.definitions):
+    if eliminate_counting(cell.builder.graph.rows[cell.key.conjunct].formula, cell.system.definitions):
         yield replace(cell.plan, facts=(AT_MOST_ONE,), effort=ALL_PASSES_BRIEFLY)
-    for facts in (*cell.builder.sizes.list_triggered(terms), ()):
+    for facts in (*cell.builder.sizes.list_triggered(cell.terms), ()):
         yield replace(cell.plan, facts=facts, effort=FIRST_PASSES)
 
 
 def _write_structured_proof(cell: OpenCell) -> Iterator[CellPlan]:
     builder = cell.builder
-    goal = unfold_head(builder.graph.rows[cell.key.conjunct].formula, builder.problem.system.own)
+    goal = unfold_head(builder.graph.rows[cell.key.conjunct].formula, cell.system.own)
     if cell.is_cut_short and is_builtin(goal, "/\\"):  # its quantifiers would stay, and with them the loop
         return
-    counts = builder.sizes.are_counted_in(builder.list_terms(cell.key, cell.plan))
-    if (
-        cell.structured
-        and counts
-        and not cell.quorum_facts
-        and (plan := cell.structured(builder, cell.key, cell.plan))
-    ):
+    is_promising = builder.sizes.are_counted_in(cell.terms) and not cell.quorum_facts
+    if is_promising and cell.structured and (plan := cell.structured(builder, cell.key, cell.plan)):
         yield replace(plan, effort=FIRST_PASSES)
 
 
 def _count_under_quantifiers(cell: OpenCell) -> Iterator[CellPlan]:
     """The encoder states no law about such a count, so no single query can succeed."""
-    _, *conjuncts = cell.builder.list_terms(cell.key, cell.plan)
+    _, *conjuncts = cell.terms
     if cell.builder.sizes.are_quantified_in(conjuncts):
         yield from _write_structured_proof(cell)
 

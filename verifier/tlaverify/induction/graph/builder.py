@@ -6,9 +6,19 @@ from collections.abc import Collection, Mapping
 from functools import cached_property
 from typing import Final
 
-from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
+from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
-from tlaverify.induction.graph.cells import AND, INIT, NEXT, WHOLE, CellKey, CellPlan, CellProof, deduplicate
+from tlaverify.induction.graph.cells import (
+    AND,
+    INIT,
+    NEXT,
+    WHOLE,
+    CellKey,
+    CellPlan,
+    CellProof,
+    deduplicate,
+    end_with_qed,
+)
 from tlaverify.induction.graph.facts.helpers import find_unrelated_helpers
 from tlaverify.induction.graph.facts.operators import OperatorTheorems
 from tlaverify.induction.graph.graph import ProofGraph, Role
@@ -98,14 +108,8 @@ class CellBuilder:
         if plan.implied:
             return CellProof(name, primed=plan.primed)
         action = (text.init, *text.actions, text.unchanged, text.next)[key.column]
-        return CellProof(
-            name,
-            plan.premises,
-            action,
-            plan.primed,
-            in_next_state=not self.is_step_goal(key),
-            column=key.column,
-        )
+        is_primed = not self.is_step_goal(key)
+        return CellProof(name, plan.premises, action, plan.primed, in_next_state=is_primed, column=key.column)
 
     def _is_whole_column(self, key: CellKey, plan: CellPlan) -> bool:
         return key.conjunct == WHOLE and plan.premises == tuple(self.graph.rows)
@@ -153,12 +157,11 @@ class CellBuilder:
     def conclude(self, goal: str, link: DraftStep) -> None:
         """Add the theorem ``Spec => []goal``.  The step ``link`` derives the goal from the invariant."""
         if step_goals := tuple(self.graph.select(Role.STEP_GOAL)):
-            self.outline.below[self.step_lemma] = ModuleUnit(
-                "LEMMA", self.step_lemma, ""
-            )  # the writer fills it
+            # The writer fills it.
+            self.outline.below[self.step_lemma] = ModuleUnit("LEMMA", self.step_lemma, "")
             self.outline.theorems[self.step_lemma] = step_goals
-        qed = ByProof((self.initiation, self.consecution, f"<1>{link.label}", "PTL"), self.scope.opening)
-        proof = StepsProof((link, DraftStep("", "QED", qed)))
+        facts = (self.initiation, self.consecution, f"<1>{link.label}", "PTL")
+        proof = end_with_qed(link, qed=ByProof(facts, self.scope.opening))
         # The theorem has the name of the specification, so that it follows later changes of that.
         statement = f"{self.scope.specification} => []{goal}"
         self.outline.below[self.safe] = ModuleUnit("THEOREM", self.safe, statement, proof)

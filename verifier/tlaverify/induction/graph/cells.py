@@ -107,7 +107,7 @@ class CellProof(Struct, frozen=True):
         if not self.cases:
             return self.proof
         steps = (case.as_step(str(case.column)) for case in self.cases)
-        return StepsProof((*steps, DraftStep("", "QED", self.proof)))
+        return end_with_qed(*steps, qed=self.proof)
 
     def as_step(self, label: str = "") -> DraftStep:
         return DraftStep(label or self.conjunct, self.statement, self.draft)
@@ -203,5 +203,8 @@ def join_steps(
     """Add a QED that cites all steps, and these definitions and facts."""
     steps = tuple(steps)
     labels = (f"<{level}>{step.label}" for step in steps)
-    qed = ByProof((*labels, *facts), tuple(definitions))
+    return end_with_qed(*steps, qed=ByProof((*labels, *facts), tuple(definitions)))
+
+
+def end_with_qed(*steps: DraftStep, qed: Draft | None) -> StepsProof:
     return StepsProof((*steps, DraftStep("", "QED", qed)))

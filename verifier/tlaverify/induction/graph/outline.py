@@ -214,3 +214,7 @@ def nest_quantifiers(formula: Term) -> Term:
     for group in filter(None, reversed(groups)):
         body = bind(Binder.FORALL, group, body)
     return body
+
+
+def write_instance(name: str, module: str) -> ModuleUnit:
+    return ModuleUnit("", name, f"INSTANCE {module}", instance_of=module)

@@ -109,15 +109,12 @@ class ProofScope:
     ) -> ByProof:
         """The proof of a step about the terms.  It expands the definitions unless the plan hides them."""
         families = self.find_families(terms) if plan.quorums else []
-        facts = [
-            self.add_family_fact(*pair)
-            for family in families
-            for pair in self._graph.families[family].items()
-        ]
+        about_families = (pair for family in families for pair in self._graph.families[family].items())
+        facts = [self.add_family_fact(*pair) for pair in about_families]
         facts += self.list_assumed(plan.assumptions)
         facts += (self.add_set_fact(fact) for fact in plan.facts if fact != OPERATORS)
         # Without a needless pragma, the cell is the same in the proofs of all goals.
-        has_enabled = any(s.name == "ENABLED" for term in terms for s in _list_symbols(term, self._system))
+        has_enabled = any(s.name == "ENABLED" for s in self._collect_symbols(terms))
         facts += (pragma for pragma in self._pragmas if has_enabled or not terms or pragma != "ExpandENABLED")
 
         hidden = self._list_hidden_definitions(families)
@@ -229,12 +226,11 @@ class ProofScope:
             elif isinstance(formula, Term) and formula not in self.optional:
                 name = pick_unused_name(name_assumption(formula), self.taken)
                 self.taken.add(name)
+                text = self.print_block(formula)
                 if origin is None:
-                    units[name] = write_unnamed_assumption(
-                        name, formula, self.print_block(formula), self._system.module
-                    )
+                    units[name] = write_unnamed_assumption(name, formula, text, self._system.module)
                     continue
-                units[name] = write_added_assumption(name, self.print_block(formula), origin)
+                units[name] = write_added_assumption(name, text, origin)
                 if origin != "--assume":
                     self.optional[formula] = name
         return [*citable, *units]
@@ -296,9 +292,10 @@ class ProofScope:
 
     @cached_property
     def _symbols(self) -> list[Symbol]:
-        return list(
-            dict.fromkeys(s for formula in self._formulas for s in _list_symbols(formula, self._system))
-        )
+        return self._collect_symbols(self._formulas)
+
+    def _collect_symbols(self, terms: Iterable[Term]) -> list[Symbol]:
+        return list(dict.fromkeys(s for term in terms for s in _list_symbols(term, self._system)))
 
     @cached_property
     def _local_recursions(self) -> list[Symbol]:
@@ -313,7 +310,7 @@ class ProofScope:
     @cached_property
     def _pragmas(self) -> tuple[str, ...]:
         """ExpandENABLED if the invariant says what is enabled, and ExpandCdot if actions are composed."""
-        stated = (s for row in self._graph.rows.values() for s in _list_symbols(row.formula, self._system))
+        stated = self._collect_symbols(row.formula for row in self._graph.rows.values())
         enabled = ("ExpandENABLED",) if any(s.name == "ENABLED" for s in stated) else ()
         composed = ("ExpandCdot",) if any(s.name == "\\cdot" for s in self._symbols) else ()
         return enabled + composed
@@ -334,15 +331,13 @@ class ProofScope:
 
     def _open_specification(self) -> tuple[Term, tuple[str, ...]]:
         system = self._system
-        specification = system.specification
         fair = symbols_in(conjunction(system.fairness), system.definitions)
-        used = symbols_in(specification, system.definitions)
+        used = symbols_in(system.specification, system.definitions)
         temporal = [s for s in used if s.kind is Kind.DEFINED and s.level is Level.TEMPORAL and s not in fair]
-        if len(unfolded := self.name_symbols(temporal)) < len(
-            temporal
-        ):  # LOCAL definitions cannot be unfolded
-            specification, unfolded = system.formula, ()
-        return specification, unfolded
+        unfolded = self.name_symbols(temporal)
+        if len(unfolded) < len(temporal):  # LOCAL definitions cannot be unfolded
+            return system.formula, ()
+        return system.specification, unfolded
 
     def print_specification(self, names: Collection[str]) -> str:
         """The specification as the premise of an implication.  Its bound variables avoid these names."""
@@ -353,7 +348,7 @@ class ProofScope:
 
     def list_definitions(self, terms: Iterable[Term]) -> tuple[str, ...]:
         """The names of the definitions that the terms use."""
-        return self.name_definitions(dict.fromkeys(s for t in terms for s in _list_symbols(t, self._system)))
+        return self.name_definitions(self._collect_symbols(terms))
 
     def name_definitions(self, used: Iterable[Symbol]) -> tuple[str, ...]:
         """The names of those symbols that a step expands."""

@@ -20,6 +20,7 @@ from tlaverify.induction.graph.cells import (
     CellKey,
     CellProof,
     deduplicate,
+    end_with_qed,
     join_steps,
 )
 from tlaverify.induction.graph.graph import ConjunctGraph, Role, Row
@@ -68,7 +69,6 @@ def write_trial(
 
     Each has the same obligations as in the whole module without numbers, so no cell is proved twice.
     """
-    open_end = DraftStep("", "QED", OpenLeaf())
     units = [outline.own.get(unit) or replace(unit, proof=None) for unit in _write_preamble(graph, outline)]
     units += (_write_invariant(graph, outline, induction) for induction in outline.inductions.values())
     units += (unit for unit in outline.below.values() if unit.title)  # they define the step goals
@@ -84,8 +84,10 @@ def write_trial(
                 cases.setdefault(label, []).append(cell.as_step(*inner))
             else:
                 steps.append(cell.as_step(label))
-        steps += (DraftStep(label, "TRUE", StepsProof((*row, open_end))) for label, row in cases.items())
-        units.append(ModuleUnit("LEMMA", lemma, "TRUE", StepsProof((*steps, open_end))))
+        steps += (
+            DraftStep(label, "TRUE", end_with_qed(*row, qed=OpenLeaf())) for label, row in cases.items()
+        )
+        units.append(ModuleUnit("LEMMA", lemma, "TRUE", end_with_qed(*steps, qed=OpenLeaf())))
     return _keep_used(graph, outline, units, cells)
 
 

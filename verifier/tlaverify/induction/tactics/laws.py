@@ -220,21 +220,15 @@ class LawChoice:
         for members in constants:
             self._describe(members)
         for members, constant in product([*counted, *constants], constants):
-            if (
-                members != constant
-                and self._may_meet(members, constant)
-                and (is_few or self._is_small(constant, members))
-            ):
+            may_be_part = members != constant and self._may_meet(members, constant)
+            if may_be_part and (is_few or self._is_small(constant, members)):
                 self._state_size("Included", members, constant)
         for first, second in combinations(counted, 2):
             whole = self._wholes[first] or self._wholes[second]
             are_rivals = _have_one_shape(first.term, second.term) and self._have_one_source(first, second)
             if whole and (is_few or are_rivals) and self._may_meet(first, second):
-                faulty = [
-                    c
-                    for c in constants
-                    if c != whole and self._may_meet(c, whole) and self._is_small(c, whole)
-                ]
+                parts = (c for c in constants if c != whole and self._may_meet(c, whole))
+                faulty = [part for part in parts if self._is_small(part, whole)]
                 if not faulty or not _have_one_shape(first.term, second.term):  # one may leave out the faulty
                     faulty.append(Site(builtin("{}"), ()))
                 for other in faulty:

@@ -8,6 +8,7 @@ from typing import Final, TypeVar
 
 from tlaverify.check.proofs.draft import ByProof, Draft, leaves, replaced
 from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.check.session.outcome.results import covers
 from tlaverify.induction.engine.effort import FIRST_PASSES, Effort
 from tlaverify.induction.engine.minimiser import ShrinkingLeaf, minimise
 from tlaverify.induction.graph.attempts import LONGER, UNTYPED
@@ -196,11 +197,7 @@ class Notation:
             key: unit if key == name else replace(unit, proof=None) for key, unit in outline.above.items()
         }
         module = write_fact(self.builder.graph, replace(outline, above=stated), name)
-        snapshot = self._trials.read(module.text())
-        if snapshot.diagnostics:
-            return []
-        theorems = (t for t in snapshot.theorems.values() if t.id == f"{outline.name}!{name}")
-        return [obligation for theorem in theorems for obligation in theorem.obligations]
+        return [o for o in self._trials.read_obligations(module) if covers(f"{outline.name}!{name}", o.step)]
 
     def check(
         self, obligation: Obligation, efforts: Sequence[Effort] = BRIEF_EFFORTS
@@ -269,11 +266,8 @@ class Notation:
 def _choose_word(argument: Term) -> str:
     """``view`` for ``m.view``, for ``view[r] + 1`` and for the constant ``view0`` of a proof."""
     for term in subterms(argument):
-        if (
-            is_builtin(term, "APPLY")
-            and isinstance(field := term.args[1], Str)
-            and field.value.isidentifier()
-        ):
+        field = term.args[1] if is_builtin(term, "APPLY") else None
+        if isinstance(field, Str) and field.value.isidentifier():
             return field.value
         if isinstance(term, Apply) and term.op.kind is not Kind.BUILTIN and not term.args:
             return re.sub(r"0\d*$|\W.*", "", term.op.name) or "x"

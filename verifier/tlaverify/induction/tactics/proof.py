@@ -160,14 +160,11 @@ class StructuredProof:
         return False
 
     def _suits(self, case: GoalCase, tactic: Tactic) -> bool:
+        claim = self._claim
         if tactic.hides_quorums:
-            return bool(
-                self._claim.find_quorum_predicates(self._claim.choose_instances(case, tactic.reach)[1])
-            )
+            return bool(claim.find_quorum_predicates(claim.choose_instances(case, tactic.reach)[1]))
         if tactic.is_apart:
-            return self.is_large and any(
-                is_size(site.term) for site in self._claim.instantiator.list_sites([self._claim.goal])
-            )
+            return self.is_large and any(is_size(s.term) for s in claim.instantiator.list_sites([claim.goal]))
         return True
 
     def _try(self, case: GoalCase, tactic: Tactic) -> bool:
@@ -219,9 +216,9 @@ class StructuredProof:
         named = {f: [s.name for s in symbols_in(f) if s in theory.names.symbols] for f in choice.equations}
         facts += self.lemma.add_instances({f: ByProof((), tuple(names)) for f, names in named.items()})
 
-        folded = theory.folded | (
-            self._claim.find_quorum_predicates(stated) if tactic.hides_quorums else set()
-        )
+        folded = theory.folded
+        if tactic.hides_quorums:
+            folded |= self._claim.find_quorum_predicates(stated)
         if tactic.hides_numbering:
             folded |= theory.numbering
         plain = self._cite_context([*goal, *stated, *choice.laws, *choice.equations], folded)

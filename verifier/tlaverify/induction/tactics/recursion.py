@@ -8,9 +8,10 @@ from __future__ import annotations
 from collections.abc import Container, Iterator
 from itertools import chain
 
-from tlaverify.check.proofs.draft import OBVIOUS, ByProof, DraftStep, StepsProof
+from tlaverify.check.proofs.draft import OBVIOUS, ByProof, DraftStep
 from tlaverify.check.proofs.module import ModuleUnit
-from tlaverify.induction.graph.cells import AND, INIT, CellKey, CellPlan, deduplicate
+from tlaverify.induction.graph.cells import AND, INIT, CellKey, CellPlan, deduplicate, end_with_qed
+from tlaverify.induction.graph.outline import write_instance
 from tlaverify.induction.problem.folds import unroll_function
 from tlaverify.induction.problem.sites import Site, find_sites
 from tlaverify.induction.tactics.notation import Notation
@@ -75,21 +76,21 @@ def _add_lemmas(
     every = " ".join(rf"\A {notation.print_new(b).removeprefix('NEW ')} :" for b in (*others, number))
     is_true, unfolded_call = notation.print(call), notation.print(body)
     equation, is_kept = f"{every} {is_true} <=> {unfolded_call}", f"{is_true} => {is_true}'"
-    in_both_states = _write_steps(
+    in_both_states = end_with_qed(
         DraftStep("1", equation, ByProof((), notation.list_definitions([body]))), qed=ByProof(("<1>1", "PTL"))
     )
 
     definitions = deduplicate((*cited.definitions, *notation.list_definitions([body], folded)))
     by_definitions = ByProof(("<1>1", *cited.facts), definitions)
-    from_lower = _write_steps(
+    from_lower = end_with_qed(
         DraftStep("1", f"{unfolded_call} => {unfolded_call}'", by_definitions), qed=ByProof(("<2>1", unfolds))
     )
-    by_rule = _write_steps(
+    by_rule = end_with_qed(
         DraftStep("", f"HIDE DEF {kept}"), qed=ByProof(("<1>1", f"{rules}!GeneralNatInduction"))
     )
     declared = ", ".join([given, *map(notation.print_new, others)])
     hypothesis = rf"\A {lower} \in 0 .. {n} - 1 : {kept}({lower})"
-    by_induction = _write_steps(
+    by_induction = end_with_qed(
         DraftStep("", rf"SUFFICES ASSUME {declared} PROVE \A {n} \in Nat : {is_kept}", OBVIOUS),
         DraftStep("", f"DEFINE {kept}({n}) == {is_kept}"),
         DraftStep("1", rf"ASSUME NEW {n} \in Nat, {hypothesis} PROVE {kept}({n})", from_lower),
@@ -97,13 +98,9 @@ def _add_lemmas(
         qed=ByProof(("<1>2",)),
     )
     units = [
-        ModuleUnit("", rules, "INSTANCE NaturalsInduction", instance_of="NaturalsInduction"),
+        write_instance(rules, "NaturalsInduction"),
         ModuleUnit("LEMMA", unfolds, rf"({equation}) /\ ({equation})'", in_both_states),
         ModuleUnit("LEMMA", stays, f"{given} => {every} {is_kept}", by_induction),
     ]
     notation.add_units(units, "Naturals")
     return unfolds, stays
-
-
-def _write_steps(*steps: DraftStep, qed: ByProof) -> StepsProof:
-    return StepsProof((*steps, DraftStep("", "QED", qed)))

@@ -11,7 +11,7 @@ from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.rename import numbered
 from tlaverify.induction.engine.effort import Effort
 from tlaverify.induction.engine.minimiser import ShrinkingLeaf
-from tlaverify.induction.graph.cells import deduplicate
+from tlaverify.induction.graph.cells import deduplicate, end_with_qed
 from tlaverify.induction.graph.minimise import drop_citations
 from tlaverify.induction.graph.trials import is_cut_short
 from tlaverify.induction.tactics.notation import BRIEF_EFFORTS, Notation
@@ -92,7 +92,7 @@ class LemmaSteps:
 
     def write(self, qed: Draft | None) -> None:
         """Put the lemma into the outline, after all that it cites."""
-        proof = StepsProof((*self.steps, DraftStep("", "QED", qed)))
+        proof = end_with_qed(*self.steps, qed=qed)
         self._notation.builder.outline.above.pop(self.name, None)
         self._notation.add_units([ModuleUnit("LEMMA", self.name, self.statement, proof)])
 

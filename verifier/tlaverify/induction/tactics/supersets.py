@@ -10,7 +10,8 @@ from functools import cached_property, partial, reduce
 from itertools import chain, permutations
 from typing import Final, TypeAlias
 
-from tlaverify.check.proofs.draft import OBVIOUS, ByProof, DraftStep, StepsProof
+from tlaverify.check.proofs.draft import OBVIOUS, ByProof, DraftStep
+from tlaverify.induction.graph.cells import end_with_qed
 from tlaverify.induction.problem.finiteness import (
     CARDINALITY,
     IS_FINITE,
@@ -170,11 +171,11 @@ class Supersets:
                     labels.append(f"<1>{len(steps)}")
             return replace(cited, facts=tuple(labels) or cited.facts)
 
-        last = DraftStep("", "QED", prove(_say_finite(members)))
+        last = prove(_say_finite(members))
         statement = notation.print(forall(bounds, claim))
         is_named = isinstance(members, Apply) and members.op.kind is not Kind.BUILTIN
         name = notation.print(members).partition("(")[0] if is_named else "Set"
-        proof = StepsProof((*steps, last)) if steps else cited
+        proof = end_with_qed(*steps, qed=last) if steps else cited
         return notation.add_lemma(f"{name}Size", statement, proof, "Integers", "FiniteSets")
 
     @cached_property

@@ -7,10 +7,10 @@ from functools import cached_property
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof
-from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.induction.finite.constants import interpret_instance
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.facts.laws import read_laws
+from tlaverify.induction.graph.outline import write_instance
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.problem.finiteness import CARDINALITY, IS_FINITE
 from tlaverify.induction.tactics.forms import Forms
@@ -76,7 +76,7 @@ class Theory:
         names = {name: notation.take_name(name) for name in own} | counting.cite_through(rules)
         for symbol in (CARDINALITY, IS_FINITE):  # the module may know them only through a named instance
             names.update((symbol.name, name) for name in scope.name_symbols([symbol]))
-        units = [ModuleUnit("", rules, "INSTANCE FiniteSetTheorems", instance_of="FiniteSetTheorems")]
+        units = [write_instance(rules, "FiniteSetTheorems")]
         units += (counting.copy_unit(name, names, scope.taken) for name in own)
         notation.add_units(units, "Integers", "FiniteSets")
         laws = {law: notation.declare(names[law], arity) for law, arity in counting.arities.items()}

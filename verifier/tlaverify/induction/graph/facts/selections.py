@@ -9,6 +9,7 @@ from typing import Final
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.induction.graph.facts.laws import read_laws
+from tlaverify.induction.graph.outline import write_instance
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.kernel.binders import abstract_subterms
 from tlaverify.kernel.mentions import reached, symbols_in
@@ -50,7 +51,7 @@ def write_selection_units(
         return [], []
     laws, rules = read_laws("Selections"), pick_unused_name("InductionRules", taken)
     names = {name: pick_unused_name(name, taken) for name in laws.units} | laws.cite_through(rules)
-    general = [ModuleUnit("", rules, "INSTANCE NaturalsInduction", instance_of="NaturalsInduction")]
+    general = [write_instance(rules, "NaturalsInduction")]
     general += (laws.copy_unit(name, names, taken) for name in laws.units)
     proof = ByProof((names["SelectSeqPositions"],), (names["SelectionMap"],))
     statements = _state_theorems(operators.values(), names["SelectedIndices"], taken, write)

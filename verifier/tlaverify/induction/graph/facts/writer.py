@@ -11,6 +11,8 @@ from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.rename import words_in
 from tlaverify.check.proofs.wrap import WIDTH
+from tlaverify.induction.graph.cells import join_steps
+from tlaverify.induction.graph.outline import write_instance
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.sites import Site
 from tlaverify.kernel.mentions import symbols_in, variables_in
@@ -143,15 +145,11 @@ class FactWriter:
         both = f"{names['Facts']} /\\ {names['Facts']}'"
         proof: Draft = ByProof((names["Value"], "PTL"))
         if in_step is not None:
-            qed = DraftStep("", "QED", ByProof(("<1>1",), (names["Facts"],)))
-            proof = StepsProof((DraftStep("1", both, proof), qed))
+            proof = join_steps([DraftStep("1", both, proof)], [names["Facts"]])
             instance = self.site.close(builtin("=>", conjunction(given), in_step) if given else in_step)
             both += f" /\\ {self.print(instance)}"
         units = (
-            *(
-                ModuleUnit("", names[n], f"INSTANCE {module}", instance_of=module)
-                for n, module in rules.items()
-            ),
+            *(write_instance(names[key], module) for key, module in rules.items()),
             ModuleUnit("", names["Facts"], show(statement, WIDTH - 4, names=self._scope_names)),
             value,
             ModuleUnit("THEOREM", names["Change"], both, proof),
