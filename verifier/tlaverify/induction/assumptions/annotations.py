@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from functools import partial, reduce
+from collections.abc import Iterator
 from itertools import zip_longest
 from typing import Final
 
-from tlaverify.kernel.mentions import reached, variables_in
+from tlaverify.induction.problem.formulas import is_constant, is_function, unite
+from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import children
-from tlaverify.kernel.term import Bind, Binder, Num, Str, Term, builtin, is_builtin, is_builtin_of, ref
+from tlaverify.kernel.term import Num, Str, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.language.semantics.annotations import AnnotatedType, Annotations
 from tlaverify.language.semantics.program import Program
 from tlaverify.models.systems.system import TransitionSystem
@@ -44,7 +44,7 @@ class TypeAnnotations(Annotations):
         if type_.kind == "{":
             return builtin("RECSET", *(term for pair in labelled for term in pair))
         if type_.kind == "|":
-            return _unite([builtin("RECSET", *pair) for pair in labelled])
+            return unite([builtin("RECSET", *pair) for pair in labelled])
         if type_.kind == "<<":
             return (
                 builtin("\\X", *parts) if len(parts) > 1 else builtin("[->]", builtin("{}", Num(1)), *parts)
@@ -56,12 +56,12 @@ class TypeAnnotations(Annotations):
         domain, inner = None, None
         if is_builtin(example, "[->]"):
             domain, inner = example.args
-        elif isinstance(example, Bind) and example.binder is Binder.FUNCTION:
+        elif is_function(example):
             domains = [bound.domain for bound in example.bounds if bound.domain is not None]
             domain, inner = domains[0] if len(domains) == 1 else builtin("\\X", *domains), example.body
         elif type_.parts[0].kind.isupper():
             domain = self._make_names(type_.parts[0])
-        if domain is None or domain.free or variables_in(domain, self._system.own):
+        if domain is None or not is_constant(domain, self._system.own):
             return None
         values = self.make_set(type_.parts[1], inner)
         return values and builtin("[->]", domain, values)
@@ -74,7 +74,7 @@ class TypeAnnotations(Annotations):
         single += (
             s for s in list_strings(self._system) if (s.value.partition("_OF_")[2] or "Str") == type_.kind
         )
-        return _unite([*sets, builtin("{}", *single)] if single else sets)
+        return unite([*sets, builtin("{}", *single)] if single else sets)
 
 
 def list_strings(system: TransitionSystem) -> list[Str]:
@@ -93,7 +93,3 @@ def list_strings(system: TransitionSystem) -> list[Str]:
 
     texts = reached([system.init, system.next], system.definitions)
     return list(dict.fromkeys(string for text in texts for string in walk(text)))
-
-
-def _unite(sets: Sequence[Term]) -> Term | None:
-    return reduce(partial(builtin, "\\cup"), sets) if sets else None

@@ -10,21 +10,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 
 from tlaverify.induction.assumptions.types_from_states import ConstantSets, infer_type
+from tlaverify.induction.problem.formulas import is_function
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import children, map_children, subterms
-from tlaverify.kernel.term import (
-    Bind,
-    Binder,
-    Num,
-    Str,
-    Symbol,
-    Term,
-    builtin,
-    conjunction,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
+from tlaverify.kernel.term import Num, Str, Symbol, Term, builtin, conjunction, is_builtin, is_builtin_of, ref
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.instance import Instance
@@ -74,7 +63,7 @@ def read_constant_type(
 def list_domains(written: Iterable[Term]) -> set[Term | None]:
     """The sets whose elements are the arguments of functions.  Such numbers are names."""
     terms = list(written)
-    domains = {t.bounds[0].domain for t in terms if isinstance(t, Bind) and t.binder is Binder.FUNCTION}
+    domains = {t.bounds[0].domain for t in terms if is_function(t)}
     return domains | {t.args[0] for t in terms if is_builtin(t, "[->]")}
 
 

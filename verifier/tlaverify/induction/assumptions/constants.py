@@ -13,8 +13,8 @@ from typing import Final
 from tlaverify.induction.assumptions.missing_assumptions import guess_assumptions
 from tlaverify.induction.assumptions.model_assumptions import generalise_constants, holds_in_model
 from tlaverify.induction.assumptions.restrictions import AssumptionFilter
-from tlaverify.induction.problem.families import state_nonempty
 from tlaverify.induction.problem.finiteness import IS_FINITE
+from tlaverify.induction.problem.formulas import state_nonempty
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.mentions import reached, symbols_in

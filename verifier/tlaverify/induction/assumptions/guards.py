@@ -14,6 +14,7 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.induction.assumptions.model_assumptions import holds_in_model
+from tlaverify.induction.problem.formulas import state_empty
 from tlaverify.induction.problem.types import build_typing
 from tlaverify.kernel.binders import forall, fresh, open_bind
 from tlaverify.kernel.mentions import symbols_in
@@ -142,7 +143,7 @@ class _GuardFinder:
 
     def _add_emptiness(self, domain: Term, position: _Position, context: _Context) -> None:
         r"""``\E u \in Guests \ Staff`` has a guard in its domain."""
-        self._add_use(builtin("=", domain, builtin("{}")), position, context)
+        self._add_use(state_empty(domain), position, context)
 
     def _add_use(self, condition: Term, position: _Position, context: _Context) -> None:
         # ``Role[holder] = "admin"`` is constant if it has one value for all arguments of Role.

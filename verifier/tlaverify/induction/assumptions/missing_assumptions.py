@@ -9,6 +9,7 @@ from typing import Final
 from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.induction.problem.finiteness import IS_FINITE
 from tlaverify.induction.problem.folds import find_folds
+from tlaverify.induction.problem.formulas import is_declared, state_empty
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import conjuncts, subterms
@@ -73,7 +74,7 @@ def _find_interval_ends(problem: Problem) -> Iterator[Term]:
     used = symbols_in(builtin("/\\", system.init, system.next, problem.typing.formula), system.definitions)
     own = system.own
     found = {t.args[1]: None for s in used if s in own for t in subterms(own[s].body) if is_builtin(t, "..")}
-    return (t for t in found if isinstance(t, Apply) and t.op.kind is Kind.CONSTANT)
+    return (t for t in found if is_declared(t))
 
 
 def _list_finite_sets(problem: Problem, formulas: Iterable[Term]) -> Iterator[Term]:
@@ -88,7 +89,7 @@ def _list_finite_sets(problem: Problem, formulas: Iterable[Term]) -> Iterator[Te
             elif isinstance(counted, Apply) and counted.op in problem.typing.types:
                 type_ = problem.typing.types[counted.op]
                 whole = type_.args[0] if is_builtin(type_, "SUBSET") else counted
-            if isinstance(whole, Apply) and whole.op.kind is Kind.CONSTANT:
+            if is_declared(whole):
                 found[whole] = None
     return (Apply(IS_FINITE, (s,)) for s in found)
 
@@ -99,7 +100,7 @@ def _find_initial_constants(problem: Problem) -> Iterator[tuple[Term, Term]]:
     for part in conjuncts(unfold_head(problem.system.init, definitions)):
         if is_builtin(part, "="):
             variable, value = part.args
-            if isinstance(variable, Apply) and isinstance(value, Apply) and value.op.kind is Kind.CONSTANT:
+            if isinstance(variable, Apply) and is_declared(value):
                 type_ = problem.typing.types.get(variable.op)
                 if type_ is not None and not value.args and type_ != builtin("SUBSET", value):
                     yield value, type_
@@ -115,7 +116,7 @@ def _find_outsiders(term: Term, system: TransitionSystem) -> Iterator[tuple[Term
         if is_builtin(part, "{}"):
             pairs = ((element, s) for element in part.args for s in declared)
             yield from ((e, s) for e, s in pairs if s not in _NUMBERS or not _is_numeral(e))
-            constants = (e for e in part.args if isinstance(e, Apply) and e.op.kind is Kind.CONSTANT)
+            constants = (e for e in part.args if is_declared(e))
             yield from ((e, s) for e in constants for s in parts if is_builtin_of(s, _STRUCTURES))
 
 
@@ -130,7 +131,7 @@ def _split_union(term: Term, system: TransitionSystem) -> Iterator[Term]:
         for part in head.args:
             yield from _split_union(part, system)
     else:
-        yield head if isinstance(head, Apply) and head.op.kind is Kind.CONSTANT else term
+        yield head if is_declared(head) else term
 
 
 def state_disjoint(system: TransitionSystem, constants: Mapping[Symbol, Value]) -> Iterator[Term]:
@@ -139,4 +140,4 @@ def state_disjoint(system: TransitionSystem, constants: Mapping[Symbol, Value]) 
     sets = [(c, v) for c, v in values if isinstance(v, frozenset)]
     for (s, some), (t, more) in combinations(sets, 2):
         if some & more:
-            yield builtin("=", builtin("\\cap", ref(s), ref(t)), builtin("{}"))
+            yield state_empty(builtin("\\cap", ref(s), ref(t)))

@@ -13,17 +13,16 @@ from pathlib import Path
 from tlaverify.induction.assumptions.constant_types import read_constant_type
 from tlaverify.induction.problem.additions import STANDARD_HOMES, as_parsed
 from tlaverify.induction.problem.choices import find_choices
-from tlaverify.induction.problem.families import state_nonempty, state_pairwise_intersection
+from tlaverify.induction.problem.families import state_pairwise_intersection
 from tlaverify.induction.problem.finiteness import IS_FINITE, find_cardinality
 from tlaverify.induction.problem.folds import find_folds
+from tlaverify.induction.problem.formulas import is_choose, list_bounds, state_empty, state_nonempty
 from tlaverify.induction.problem.fresh_names import pick_unused_name
-from tlaverify.kernel.binders import bind, forall, fresh
-from tlaverify.kernel.mentions import reached, reached_subterms, symbols_in, variables_in
+from tlaverify.kernel.binders import forall, fresh
+from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.rewrite import beta, conjuncts, map_children, subterms
 from tlaverify.kernel.term import (
     Apply,
-    Bind,
-    Binder,
     Bound,
     Kind,
     Num,
@@ -75,7 +74,7 @@ def generalise_constants(system: SystemWithExamples, goal: Term) -> list[Term]:
     chooses = find_choices((system.next, goal), system) and find_cardinality(system) is not None
     if counted or added or chooses or (counts_down and find_cardinality(system) is not None):
         found += [Apply(IS_FINITE, (s,)) for s in sets]
-    chosen = {t.bounds[0].domain for t in terms if isinstance(t, Bind) and t.binder is Binder.CHOOSE}
+    chosen = {t.bounds[0].domain for t in terms if is_choose(t)}
     chosen.update(sets if any(is_builtin(t, "ENABLED") for t in terms) else ())
     found += [f for s in sets if s in chosen and holds_in_model(system, f := state_nonempty(s))]
     return [f for f in dict.fromkeys(found) if f not in stated]
@@ -175,7 +174,7 @@ def _describe_graph(
         if holds_in_model(system, within):
             bounds = tuple(Bound(name, nodes) for name in names)
             results = (ba, builtin("~", builtin("=", a, b)))
-            facts = (bind(Binder.FORALL, bounds, builtin("=>", ab, result)) for result in results)
+            facts = (forall(bounds, builtin("=>", ab, result)) for result in results)
             yield from (within, *(f for f in facts if holds_in_model(system, f)))
             return
 
@@ -184,14 +183,9 @@ def _describe_operators(system: SystemWithExamples, goal: Term) -> Iterator[Term
     r"""``\A n \in Node : Weight(n) \in Nat`` for the constant operators that the specification applies."""
     sets = [c for c, v in system.examples.items() if isinstance(v, frozenset) and v]
     kinds = [*map(ref, sets), builtin("BOOLEAN"), builtin("Nat"), builtin("Int")]
-    domains: dict[str, Term] = {}
-    calls: dict[Apply, None] = {}
-    for whole in reached([system.init, system.next, goal], system.module.definitions):
-        for term in subterms(whole):
-            if isinstance(term, Bind):
-                domains |= {b.symbol.name: b.domain for b in term.bounds if b.domain is not None}
-            elif isinstance(term, Apply) and term.args and term.op in system.constants:
-                calls[term] = None
+    terms = list(reached_subterms([system.init, system.next, goal], system.module.definitions))
+    domains = {bound.symbol.name: bound.domain for bound in list_bounds(terms) if bound.domain}
+    calls = dict.fromkeys(t for t in terms if isinstance(t, Apply) and t.args and t.op in system.constants)
     for call in calls:
         arguments = [a.op for a in call.args if isinstance(a, Apply) and a.op.kind is Kind.BOUND]
         if len(set(arguments)) < len(call.args):
@@ -272,7 +266,7 @@ def _relate_constants(system: SystemWithExamples, examples: dict[Symbol, Value])
                 yield builtin("\\in" if v in elements else "\\notin", ref(c), ref(s))
     for (s, some), (t, more) in combinations(sets, 2):
         if not some & more and find_element_sort(s) is find_element_sort(t):
-            yield builtin("=", builtin("\\cap", ref(s), ref(t)), builtin("{}"))
+            yield state_empty(builtin("\\cap", ref(s), ref(t)))
         if some <= more:
             yield builtin("\\subseteq", ref(s), ref(t))
         if more <= some:

@@ -4,22 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from tlaverify.induction.problem.formulas import is_constant, is_existential, is_universal, unfold_conjuncts
 from tlaverify.induction.problem.types import extract_typing
 from tlaverify.kernel.binders import fresh, instantiate, open_bind
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import (
-    Bind,
-    Binder,
-    Num,
-    Symbol,
-    Term,
-    builtin,
-    conjunction,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
+from tlaverify.kernel.term import Num, Symbol, Term, builtin, conjunction, is_builtin, is_builtin_of, ref
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 
@@ -30,7 +20,7 @@ def list_typed(system: TransitionSystem, formula: Term) -> dict[Symbol, Term]:
     for part in all_conjuncts(formula, system.own):
         typing, head = extract_typing(system, part, ""), unfold_head(part, system.own)
         variables = list(typing.types) if typing else []
-        if isinstance(head, Bind) and head.binder is Binder.EXISTS:
+        if is_existential(head):
             values = list_assigned(system, head)
             if set(variables_in(head, system.own)) == values.keys():
                 variables = [v for v, value in values.items() if not variables_in(value, system.own)]
@@ -42,7 +32,7 @@ def list_assigned(system: TransitionSystem, formula: Term) -> dict[Symbol, Term]
     r"""The e of each conjunct ``v = e`` or ``v \in e``, also under ``\E``."""
     found: dict[Symbol, Term] = {}
     for part in (unfold_head(part, system.own) for part in all_conjuncts(formula, system.definitions)):
-        if isinstance(part, Bind) and part.binder is Binder.EXISTS:
+        if is_existential(part):
             found = list_assigned(system, open_bind(part)[1]) | found
         elif is_builtin_of(part, ("=", "\\in")):
             found = {v: part.args[1] for v in system.variables if ref(v) == part.args[0]} | found
@@ -52,13 +42,13 @@ def list_assigned(system: TransitionSystem, formula: Term) -> dict[Symbol, Term]
 def find_domain(value: Term, formula: Term, definitions: Mapping[Symbol, Definition]) -> Term | None:
     r"""The constant S of a conjunct ``DOMAIN value = S`` or ``value \in [S -> T]``."""
     sets: list[Term] = []
-    for part in (unfold_head(part, definitions) for part in all_conjuncts(formula, definitions)):
+    for part in unfold_conjuncts(formula, definitions):
         if is_builtin(part, "=") and builtin("DOMAIN", value) in part.args:
             sets += (side for side in part.args if side != builtin("DOMAIN", value))
         elif is_builtin(part, "\\in") and part.args[0] == value:
             functions = unfold_head(part.args[1], definitions)
             sets += functions.args[:1] if is_builtin(functions, "[->]") else ()
-    return next((one for one in sets if not one.free and not variables_in(one, definitions)), None)
+    return next((one for one in sets if is_constant(one, definitions)), None)
 
 
 def read_shape(system: TransitionSystem, value: Term, formula: Term) -> Term | None:
@@ -66,19 +56,19 @@ def read_shape(system: TransitionSystem, value: Term, formula: Term) -> Term | N
 
     ``DOMAIN f = S /\ \A x \in S : f[x] \in T`` gives ``[S -> T]``.  Without a domain, f is a sequence.
     """
-    parts = [unfold_head(part, system.own) for part in all_conjuncts(formula, system.own)]
+    parts = unfold_conjuncts(formula, system.own)
     for part in parts:
         if (
             is_builtin_of(part, ("\\in", "\\subseteq"))
             and part.args[0] == value
-            and _is_constant(part.args[1], system)
+            and is_constant(part.args[1], system.own)
         ):
             return part.args[1] if is_builtin(part, "\\in") else builtin("SUBSET", part.args[1])
 
     element = ref(fresh("x"))
 
     def read_inner(inner: Term, *domains: Term | None) -> Term | None:
-        quantified = (part for part in parts if isinstance(part, Bind) and part.binder is Binder.FORALL)
+        quantified = (part for part in parts if is_universal(part))
         bodies = [instantiate(q, (element,)) for q in quantified if q.bounds[0].domain in domains]
         return read_shape(system, inner, conjunction(bodies)) if bodies else None
 
@@ -88,7 +78,3 @@ def read_shape(system: TransitionSystem, value: Term, formula: Term) -> Term | N
     if results := read_inner(builtin("APPLY", value, element), domain, builtin("DOMAIN", value), indices):
         return builtin("Seq", results) if domain is None else builtin("[->]", domain, results)
     return None
-
-
-def _is_constant(term: Term, system: TransitionSystem) -> bool:
-    return not term.free and not variables_in(term, system.own)

@@ -13,6 +13,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from tlaverify.induction.assumptions.model_assumptions import holds_in_model
+from tlaverify.induction.problem.formulas import is_declared
 from tlaverify.kernel.mentions import reached, reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.term import (
@@ -137,8 +138,7 @@ def _reads_elements(term: Term, constant: Term) -> bool:
 
 def _list_named_values(term: Term) -> Iterator[Term]:
     """The literals, standard sets and constants in the term, apart from selectors as in ``e[1]``."""
-    is_constant = isinstance(term, Apply) and term.op.kind is Kind.CONSTANT
-    if is_constant or isinstance(term, Num | Str) or is_builtin_of(term, _STANDARD_SETS):
+    if is_declared(term) or isinstance(term, Num | Str) or is_builtin_of(term, _STANDARD_SETS):
         yield term
     is_selection = is_builtin(term, "APPLY") and isinstance(term.args[1], Num | Str)
     for child in [*children(term)][: 1 if is_selection else None]:

@@ -13,10 +13,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from functools import partial, reduce
+from functools import partial
 from operator import le
 from typing import Final, TypeAlias
 
+from tlaverify.induction.problem.formulas import is_declared, list_bounds, unite
 from tlaverify.induction.problem.types import INDICES, Typing, extract_typing, make_typing
 from tlaverify.kernel.binders import bind, fresh
 from tlaverify.kernel.mentions import reached, reached_subterms
@@ -24,10 +25,8 @@ from tlaverify.kernel.meter import METER, SECOND
 from tlaverify.kernel.rewrite import children, subterms
 from tlaverify.kernel.term import (
     Apply,
-    Bind,
     Binder,
     Bound,
-    Kind,
     Level,
     Num,
     Str,
@@ -261,15 +260,9 @@ def _list_constant_terms(system: TransitionSystem) -> Iterator[Term]:
         if not definition.params and level_of(ref(definition.symbol), system.definitions) is Level.CONSTANT:
             yield ref(definition.symbol)
     for definition in own:
-        for term in subterms(definition.body):
-            if not isinstance(term, Bind):
-                continue
-            for bound in term.bounds:
-                domain = bound.domain
-                if domain is None or any(s.kind is Kind.BOUND for s in domain.free):
-                    continue
-                if level_of(domain, system.definitions) is Level.CONSTANT:
-                    yield domain
+        for domain in (bound.domain for bound in list_bounds(subterms(definition.body))):
+            if domain and not domain.free and level_of(domain, system.definitions) is Level.CONSTANT:
+                yield domain
 
 
 def infer_type(seen: Iterable[Seen], sets: ConstantSets) -> Term | None:
@@ -285,7 +278,7 @@ def _type_values(seen: Iterable[Seen], sets: ConstantSets) -> Term:
     for i, value in dict.fromkeys(seen):
         sorts.setdefault(_classify(value), []).append((i, value))
     parts = [part for kind, found in sorts.items() for part in _FORMS[kind](found, sets)]
-    return reduce(lambda a, b: builtin("\\cup", a, b), parts) if parts else builtin("{}")
+    return unite(parts) or builtin("{}")
 
 
 def _classify(value: Value) -> str:
@@ -301,8 +294,7 @@ def _classify(value: Value) -> str:
 def _type_numbers(seen: Sequence[Seen], sets: ConstantSets) -> list[Term]:
     if sets.of_constant:
         for name, values in sets.known:
-            is_declared = isinstance(name, Apply) and name.op.kind is Kind.CONSTANT
-            if is_declared and all(number in values[i] for i, number in seen):
+            if is_declared(name) and all(number in values[i] for i, number in seen):
                 return [name]  # the model numbers its nodes
     places = sorted({i for i, _ in seen})
     found = [frozenset(number for i, number in seen if i == place) for place in places]

@@ -15,7 +15,7 @@ from msgspec import Struct
 
 from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.induction.graph.cells import INIT, NEXT, WHOLE, CellFailure, CellKey, CellPlan, deduplicate
-from tlaverify.induction.problem.clauses import NUMBERS, split_clause
+from tlaverify.induction.problem.formulas import NUMBERS, split_clause
 from tlaverify.kernel.term import Term, is_builtin_of
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import Writer

@@ -13,12 +13,13 @@ from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.spelling import assumption_text
 from tlaverify.induction.graph.cells import AuxiliaryUnits
 from tlaverify.induction.graph.graph import print_formula
+from tlaverify.induction.problem.formulas import is_universal
 from tlaverify.induction.problem.fresh_names import pick_unused_name, take_first_words, to_camel_case
-from tlaverify.kernel.binders import bind, open_bind
+from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import canonical, conjuncts, map_children, subterms
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Term, conjunction, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Apply, Kind, Term, conjunction, is_builtin, is_builtin_of
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.models.systems.system import TransitionSystem
 
@@ -200,7 +201,7 @@ def nest_quantifiers(formula: Term) -> Term:
     """
     if is_builtin(formula, "/\\"):
         return map_children(formula, nest_quantifiers)
-    if not isinstance(formula, Bind) or formula.binder is not Binder.FORALL:
+    if not is_universal(formula):
         return formula
     bounds, body = open_bind(formula)
     own, groups = {bound.symbol for bound in bounds}, [bounds]
@@ -212,7 +213,7 @@ def nest_quantifiers(formula: Term) -> Term:
         groups += ((b,) for b in bounds if b.symbol not in together)
     body = nest_quantifiers(body)
     for group in filter(None, reversed(groups)):
-        body = bind(Binder.FORALL, group, body)
+        body = forall(group, body)
     return body
 
 

@@ -30,24 +30,13 @@ from tlaverify.induction.graph.outline import (
 from tlaverify.induction.graph.sizes import mentions_sizes
 from tlaverify.induction.problem.finiteness import find_cardinality
 from tlaverify.induction.problem.folds import find_folds
+from tlaverify.induction.problem.formulas import is_call, is_choose
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.binders import instantiate
 from tlaverify.kernel.mentions import reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import children
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Kind,
-    Level,
-    Symbol,
-    Term,
-    conjunction,
-    is_builtin,
-    negation,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, conjunction, is_builtin, negation, ref
 from tlaverify.language.semantics.clashes import COPY
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.naming import NamesAt
@@ -249,7 +238,7 @@ class ProofScope:
             if definition is None or symbol.arity or symbol.level is not Level.CONSTANT:
                 continue
             body = definition.body
-            if not isinstance(body, Bind) or body.binder is not Binder.CHOOSE or body.bounds[0].domain:
+            if not is_choose(body) or body.bounds[0].domain:
                 continue
             inside = negation(body.body)
             if not is_builtin(inside, "\\in") or inside.args[0] != ref(body.bounds[0].symbol):
@@ -343,7 +332,7 @@ class ProofScope:
         """The specification as the premise of an implication.  Its bound variables avoid these names."""
         formula = self._specified
         text = show(formula, ONE_LINE, avoid=frozenset(names), names=self._names)
-        named = isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED
+        named = is_call(formula)
         return text if named or is_builtin(formula, "/\\") else f"({text})"
 
     def list_definitions(self, terms: Iterable[Term]) -> tuple[str, ...]:
@@ -366,7 +355,7 @@ class ProofScope:
 
     def print_operand(self, formula: Term) -> str:
         """The formula in one line, in parentheses unless it applies a definition."""
-        named = isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED
+        named = is_call(formula)
         return self.print_line(formula) if named else f"({self.print_line(formula)})"
 
 

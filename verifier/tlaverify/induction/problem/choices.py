@@ -7,6 +7,7 @@ from functools import lru_cache
 
 from msgspec import Struct
 
+from tlaverify.induction.problem.formulas import is_choose, is_filter, is_quantified, state_nonempty
 from tlaverify.induction.problem.sites import Site, find_sites
 from tlaverify.induction.problem.walk import walk
 from tlaverify.kernel.binders import bind, exists, forall, fresh, instantiate, lambda_, open_bind
@@ -24,7 +25,6 @@ from tlaverify.kernel.term import (
     builtin,
     conjunction,
     is_builtin_of,
-    negation,
     ref,
 )
 from tlaverify.models.systems.system import TransitionSystem
@@ -55,9 +55,9 @@ class ChoiceOperator(Struct, frozen=True):
     @property
     def has_candidate(self) -> Term:
         candidates = self.candidates
-        if isinstance(candidates, Bind) and candidates.binder is Binder.FILTER:
+        if is_filter(candidates):
             return exists(*open_bind(candidates))
-        return negation(builtin("=", candidates, builtin("{}")))
+        return state_nonempty(candidates)
 
     def accepts(self, element: Term) -> Term:
         """The formula that the element is a witness."""
@@ -98,7 +98,7 @@ def find_choices(texts: tuple[Term, ...], system: TransitionSystem) -> list[Choi
         definition = system.definitions.get(term.op) if isinstance(term, Apply) else None
         if isinstance(term, Apply) and definition is not None and isinstance(definition.body, Bind):
             term = expand_call(definition, term.args)
-        if isinstance(term, Bind) and term.binder is Binder.CHOOSE and term.bounds[0].domain is not None:
+        if is_choose(term) and term.bounds[0].domain is not None:
             return term if _has_quantifier(term.body) else None
         return None
 
@@ -112,4 +112,4 @@ def find_choices(texts: tuple[Term, ...], system: TransitionSystem) -> list[Choi
 
 
 def _has_quantifier(formula: Term) -> bool:
-    return any(isinstance(t, Bind) and t.binder in (Binder.FORALL, Binder.EXISTS) for t in subterms(formula))
+    return any(is_quantified(t) for t in subterms(formula))

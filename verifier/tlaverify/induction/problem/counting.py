@@ -9,23 +9,12 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from tlaverify.induction.problem.finiteness import CARDINALITY
+from tlaverify.induction.problem.formulas import is_filter, is_quantified
 from tlaverify.kernel.binders import forall, fresh, instantiate
 from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.rewrite import map_parts
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Bound,
-    Num,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Bound, Num, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.models.systems.unfold import unfold_head
 
 
@@ -54,7 +43,7 @@ def _rewrite(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
     if CARDINALITY not in symbols_in(term, definitions):
         return term
     found = unfold_head(term, definitions)
-    if isinstance(found, Bind) and found.binder in (Binder.FORALL, Binder.EXISTS):
+    if is_quantified(found):
         out = map_parts(found, lambda body: _rewrite(body, definitions))
         return term if out == found else out
     if not isinstance(found, Apply):
@@ -84,10 +73,10 @@ def _find_counted_set(term: Apply) -> Term | None:
 
 def _state_uniqueness(s: Term, inside: Term) -> Term:
     """The formula "any two elements of s are equal".  ``inside`` is the definition of s, if it has a name."""
-    s = inside if isinstance(inside, Bind) and inside.binder is Binder.FILTER else s
+    s = inside if is_filter(inside) else s
     one, two = fresh("x"), fresh("y")
     claim = builtin("=", ref(one), ref(two))
-    if isinstance(s, Bind) and s.binder is Binder.FILTER and len(s.bounds) == 1 and s.bounds[0].domain:
+    if is_filter(s) and len(s.bounds) == 1 and s.bounds[0].domain:
         both = builtin("/\\", *(instantiate(s, (ref(x),)) for x in (one, two)))
         s, claim = s.bounds[0].domain, builtin("=>", both, claim)
     return forall([Bound(one, s), Bound(two, s)], claim)

@@ -10,25 +10,19 @@ from contextlib import suppress
 from functools import partial
 
 from tlaverify.induction.problem.finiteness import find_cardinality
+from tlaverify.induction.problem.formulas import (
+    is_constant,
+    is_declared,
+    is_filter,
+    list_bounds,
+    state_nonempty,
+)
 from tlaverify.induction.problem.fresh_names import choose_noun, pick_unused_name
 from tlaverify.induction.problem.type_structure import Template
-from tlaverify.kernel.binders import bind, fresh, instantiate
+from tlaverify.kernel.binders import forall, fresh, instantiate
 from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Bound,
-    Kind,
-    Num,
-    Symbol,
-    Term,
-    builtin,
-    conjunction,
-    is_builtin,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Bind, Bound, Num, Symbol, Term, builtin, conjunction, is_builtin, ref
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import UNDEFINED, NotExplored
 from tlaverify.models.systems.system import TransitionSystem
@@ -58,10 +52,10 @@ def _list_constant_domains(system: TransitionSystem, formulas: Sequence[Term]) -
     """The constant domains of the quantifiers in the next-state relation and in the formulas."""
     whole = builtin("/\\", system.next, *formulas)
     terms = reached_subterms([whole], system.definitions)
-    domains = [bound.domain for term in terms if isinstance(term, Bind) for bound in term.bounds]
+    domains = [bound.domain for bound in list_bounds(terms)]
     tested = (t.args[1] for formula in formulas for t in subterms(formula) if is_builtin(t, "\\in"))
     domains += (term for term in tested if isinstance(unfold_head(term, system.own), Bind))
-    return (d for d in domains if d is not None and not d.free and not variables_in(d, system.definitions))
+    return (d for d in domains if d is not None and is_constant(d, system.definitions))
 
 
 def find_declared_families(instance: Instance) -> dict[Term, Term]:
@@ -80,11 +74,7 @@ def state_pairwise_intersection(system: TransitionSystem, family: Term) -> Term:
     r"""``\A Q, R \in Quorum : Q \cap R # {}``."""
     one, two = (fresh(pick_unused_name(n, system.module.scope.names)) for n in ("Q", "R"))
     common = state_nonempty(builtin("\\cap", ref(one), ref(two)))
-    return bind(Binder.FORALL, (Bound(one, family), Bound(two, family)), common)
-
-
-def state_nonempty(term: Term) -> Term:
-    return builtin("~", builtin("=", term, builtin("{}")))
+    return forall([Bound(one, family), Bound(two, family)], common)
 
 
 def state_majority(system: TransitionSystem, intersection: Term, whole: Term) -> Term | None:
@@ -99,7 +89,7 @@ def state_majority(system: TransitionSystem, intersection: Term, whole: Term) ->
     quorum = fresh("Q")
     twice = builtin("*", Num(2), Apply(size, (ref(quorum),)))
     parts = builtin("\\subseteq", ref(quorum), whole), builtin("<", Apply(size, (whole,)), twice)
-    return bind(Binder.FORALL, (Bound(quorum, family),), conjunction(parts))
+    return forall([Bound(quorum, family)], conjunction(parts))
 
 
 def propose_quorum_members(
@@ -114,7 +104,7 @@ def propose_quorum_members(
             for family, members in families.items():
                 if _evaluates_to(instance, bound.domain, members):
                     for body in (formula.term, builtin("~", formula.term)):
-                        inside = bind(Binder.FORALL, (Bound(bound.symbol, ref(_MEMBER_SET)),), body)
+                        inside = forall([Bound(bound.symbol, ref(_MEMBER_SET))], body)
                         yield Template(inside, (*rest, Bound(_MEMBER_SET, family)))
 
 
@@ -140,7 +130,7 @@ def guess_family_facts(
     sets = [ref(c) for c in instance.system.constants if not c.arity]
     out = {}
     for family, members in find_families(instance, _list_constant_domains(instance.system, lemmas)).items():
-        if isinstance(family, Apply) and family.op.kind is Kind.CONSTANT:
+        if is_declared(family):
             continue  # the module's assumptions say what is known of it
         one, name = Bound(_MEMBER_SET, family), choose_noun(family) or "Family"
         facts = {f"{name}Overlap": state_pairwise_intersection(instance.system, family)}
@@ -148,9 +138,9 @@ def guess_family_facts(
         for whole in (*sets, *(ref(symbol) for symbol in defined if not symbol.arity)):
             if _evaluates_to(instance, whole, members):
                 within = builtin("\\subseteq", ref(one.symbol), whole)
-                facts[f"{name}Within{choose_noun(whole)}"] = bind(Binder.FORALL, (one,), within)
+                facts[f"{name}Within{choose_noun(whole)}"] = forall([one], within)
                 member, largest = Bound(fresh("s"), whole), builtin("\\in", whole, family)
-                facts[f"{choose_noun(whole)}In{name}"] = bind(Binder.FORALL, (member,), largest)
+                facts[f"{choose_noun(whole)}In{name}"] = forall([member], largest)
         if (membership := _state_membership(family, instance.system)) is not None:
             facts[f"{name}Members"] = membership
         out[family] = {n: f for n, f in facts.items() if _holds_in_all(f, instances)}
@@ -177,13 +167,13 @@ def _holds_in_all(fact: Term, instances: Sequence[Instance]) -> bool:
 def _state_membership(family: Term, system: TransitionSystem) -> Term | None:
     r"""For ``{Q \in D : IsQuorum(Q)}``, that it has each such set.  Actions may call ``IsQuorum`` itself."""
     body = unfold_head(family, system.own)
-    if not isinstance(body, Bind) or body.binder is not Binder.FILTER or len(body.bounds) > 1:
+    if not is_filter(body) or len(body.bounds) > 1:
         return None
     test = instantiate(body, (ref(_MEMBER_SET),))
     if not isinstance(test, Apply) or test.op not in system.own:
         return None
     inside = builtin("=>", test, builtin("\\in", ref(_MEMBER_SET), family))
-    return bind(Binder.FORALL, (Bound(_MEMBER_SET, body.bounds[0].domain),), inside)
+    return forall([Bound(_MEMBER_SET, body.bounds[0].domain)], inside)
 
 
 def guess_family_operator_facts(
@@ -197,12 +187,12 @@ def guess_family_operator_facts(
     """
     system = instances[0].system
     sort = next((t for type_ in types.values() for t in subterms(type_) if is_builtin(t, "SUBSET")), None)
-    for_all = partial(bind, Binder.FORALL, (Bound(_ANY_SET, sort),))
+    for_all = partial(forall, [Bound(_ANY_SET, sort)])
     out: dict[Term, dict[str, Term]] = {}
     for operator in _list_operators_on_state(system) if sort else ():
         family = Apply(operator, (ref(_ANY_SET),))
         name, one = choose_noun(family) or "Family", Bound(_MEMBER_SET, family)
-        within = bind(Binder.FORALL, (one,), builtin("\\subseteq", ref(_MEMBER_SET), ref(_ANY_SET)))
+        within = forall([one], builtin("\\subseteq", ref(_MEMBER_SET), ref(_ANY_SET)))
         # S \in Quorums(S) would be stronger, but each further quorum multiplies the witnesses of overlaps.
         exists = builtin("=>", state_nonempty(ref(_ANY_SET)), state_nonempty(family))
         overlap = state_pairwise_intersection(system, family)
@@ -221,6 +211,6 @@ def _list_operators_on_state(system: TransitionSystem) -> Iterator[Symbol]:
     for operator in dict.fromkeys(t.op for t in calls if variables_in(t.args[0], system.definitions)):
         known = system.definitions[operator]
         body, subsets = known.body, builtin("SUBSET", ref(known.params[0]))
-        selects = isinstance(body, Bind) and body.binder is Binder.FILTER and body.bounds[0].domain == subsets
+        selects = is_filter(body) and body.bounds[0].domain == subsets
         if selects and not variables_in(body, system.definitions):
             yield operator

@@ -7,12 +7,12 @@ from functools import partial
 from itertools import chain
 from typing import Final
 
+from tlaverify.induction.problem.formulas import is_image
 from tlaverify.kernel.binders import bind, forall, fresh, instantiate
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import (
     Apply,
-    Bind,
     Binder,
     Bound,
     Kind,
@@ -75,7 +75,7 @@ def list_finiteness_premises(shown: Term, wanted: Term, finite: Callable[[Term],
             elements = [builtin("APPLY", ref(one), Num(n)) for n in range(1, len(domains) + 1)]
         return finite(product), builtin("=", wanted, bind(Binder.MAP, [Bound(one, product)], value(elements)))
 
-    if isinstance(shown, Bind) and shown.binder is Binder.MAP:
+    if is_image(shown):
         domains = [b.domain for b in shown.bounds if b.domain is not None]
         if len(domains) == 1:
             return (finite(domains[0]),)

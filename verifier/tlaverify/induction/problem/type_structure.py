@@ -8,15 +8,14 @@ from typing import Final
 
 from msgspec import Struct
 
+from tlaverify.induction.problem.formulas import is_constant, is_filter, is_image
 from tlaverify.kernel.binders import placeholder
-from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.operators import BUILDERS
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
     Apply,
     Bind,
-    Binder,
     Bound,
     Kind,
     Num,
@@ -77,7 +76,7 @@ class TypeStructure:
         """
         found = unfold_head(type_, self.definitions)
         whole = found
-        while isinstance(whole, Bind) and whole.binder is Binder.FILTER and whole.bounds[0].domain:
+        while is_filter(whole) and whole.bounds[0].domain:
             whole = unfold_head(whole.bounds[0].domain, self.definitions)
         while is_builtin(whole, "\\"):
             whole = unfold_head(whole.args[0], self.definitions)
@@ -135,7 +134,7 @@ class TypeStructure:
     def match_partial(self, type_: Term) -> tuple[Term, Term] | None:
         r"""K and V if the set is ``UNION {[D -> V] : D \in SUBSET K}``."""
         inner = type_.args[0] if is_builtin(type_, "UNION") else None
-        if not isinstance(inner, Bind) or inner.binder is not Binder.MAP or len(inner.bounds) > 1:
+        if not is_image(inner) or len(inner.bounds) > 1:
             return None
         domains, functions = inner.bounds[0].domain, inner.body
         if not is_builtin(domains, "SUBSET") or not is_builtin(functions, "[->]"):
@@ -152,4 +151,4 @@ class TypeStructure:
 
     def is_constant(self, term: Term) -> bool:
         """Whether the term mentions neither variables nor parameters."""
-        return not term.free and not variables_in(term, self.definitions)
+        return is_constant(term, self.definitions)

@@ -7,6 +7,7 @@ from typing import Final
 
 from msgspec import Struct
 
+from tlaverify.induction.problem.formulas import unfold_conjuncts
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import subterms
@@ -26,7 +27,7 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
+from tlaverify.models.systems.unfold import unfold_head
 
 INDICES: Final = builtin("\\", builtin("Nat"), builtin("{}", Num(0)))
 """The set of all indices of sequences."""
@@ -149,7 +150,7 @@ def extract_typing(system: TransitionSystem, formula: Term, name: str) -> Typing
 
     The formula itself is the type invariant if it has no other conjuncts.
     """
-    parts = [unfold_head(p, system.definitions) for p in all_conjuncts(formula, system.definitions)]
+    parts = unfold_conjuncts(formula, system.definitions)
     types: dict[Symbol, Term] = {}
     for part in parts:
         if found := _match_type(system, part):

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 
+from tlaverify.induction.problem.formulas import is_call
 from tlaverify.kernel.binders import open_bind, placeholder
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Bind, Kind, Let, Symbol, Term, free_name
+from tlaverify.kernel.term import Apply, Bind, Let, Symbol, Term, free_name
 from tlaverify.language.semantics.unfold import without_let
 from tlaverify.models.systems.unfold import unfold_head
 
@@ -36,7 +37,7 @@ def walk(
             return
         seen.add(key)
         yield term, sorts
-        called = isinstance(term, Apply) and term.op.kind is Kind.DEFINED and unfold(term)
+        called = is_call(term) and unfold(term)
         if called and (body := unfold_head(term, definitions)) != term:
             yield from visit(body, sorts)
         elif isinstance(term, Apply) and enter(term):

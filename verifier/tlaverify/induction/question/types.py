@@ -17,10 +17,10 @@ from tlaverify.induction.assumptions.annotations import TypeAnnotations, list_st
 from tlaverify.induction.assumptions.shapes import find_domain, list_assigned, list_typed, read_shape
 from tlaverify.induction.assumptions.types_from_states import read_typing
 from tlaverify.induction.problem.dependencies import get_dependencies
+from tlaverify.induction.problem.formulas import is_constant
 from tlaverify.induction.problem.types import INDICES, Typing, build_typing, widen
 from tlaverify.induction.question.subject import Subject, list_state_predicates
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import map_children, subterms
 from tlaverify.kernel.term import Num, Str, Symbol, Term, builtin, conjunction, is_builtin, ref
 from tlaverify.language.semantics.scope import Defined
@@ -121,7 +121,7 @@ class TypeCandidates(Struct, dict=True):
         if sampled in [builtin("SUBSET", builtin(name)) for name in ("Nat", "Int")]:
             # A set of numbers often holds the parameters of actions, such as ballots, and indexes functions.
             for domain in (bound.domain for action in self.system.actions for bound in action.parameters):
-                if domain and not domain.free and not variables_in(domain, self.system.own):
+                if domain and is_constant(domain, self.system.own):
                     yield _state_type(variable, builtin("SUBSET", domain))
         yield self.state_sampled(variable)
         yield from self._widen(variable, sampled)

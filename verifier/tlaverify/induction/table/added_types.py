@@ -7,17 +7,17 @@ from collections.abc import Callable, Iterator, Sequence
 from tlaverify.induction.assumptions.shapes import list_typed
 from tlaverify.induction.finite.decider import CellDecider
 from tlaverify.induction.graph.cells import WHOLE, CellKey
+from tlaverify.induction.problem.formulas import unfold_conjuncts
 from tlaverify.induction.question.subject import Subject
 from tlaverify.induction.question.types import TypeCandidates, TypeChoice, TypeFact
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Symbol, Term, conjunction, is_builtin, ref
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 
 
 def list_untyped(system: TransitionSystem, candidate: Term) -> list[Symbol]:
     """The variables to which the candidate gives neither a type nor a fixed value."""
-    parts = (unfold_head(part, system.own) for part in all_conjuncts(candidate, system.own))
+    parts = unfold_conjuncts(candidate, system.own)
     fixed = {p.args[0] for p in parts if is_builtin(p, "=") and not variables_in(p.args[1], system.own)}
     typed = list_typed(system, candidate)
     return [variable for variable in system.variables if variable not in typed and ref(variable) not in fixed]

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Final
 
+from tlaverify.induction.problem.formulas import list_bounds
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.pacing import OpenedModel, open_exploration
 from tlaverify.kernel.mentions import reached_subterms, symbols_in
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Bind
 from tlaverify.models.modelcheck.decision import ModelAnswer
 from tlaverify.models.modelcheck.exploration import ExplorationListener
 from tlaverify.models.modelcheck.instances import check_small_instances
@@ -72,5 +72,5 @@ def open_model(
 def ranges_over_numbers(check: Check, system: TransitionSystem) -> bool:
     assert check.formula is not None
     terms = reached_subterms([check.formula], system.own)
-    domains = (b.domain for t in terms if isinstance(t, Bind) for b in t.bounds if b.domain is not None)
+    domains = (bound.domain for bound in list_bounds(terms) if bound.domain)
     return any(s.name in ("Nat", "Int") for domain in domains for s in symbols_in(domain, system.own))

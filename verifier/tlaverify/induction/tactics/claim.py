@@ -12,25 +12,14 @@ from msgspec import Struct
 
 from tlaverify.induction.graph.cells import INIT, CellKey, CellPlan, CellProof
 from tlaverify.induction.graph.graph import Role
+from tlaverify.induction.problem.formulas import is_existential
 from tlaverify.induction.tactics.forms import Form
 from tlaverify.induction.tactics.instances import Instantiator
 from tlaverify.induction.tactics.supersets import find_base
 from tlaverify.induction.tactics.theory import Theory
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import conjuncts, substitute
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Bound,
-    Symbol,
-    Term,
-    builtin,
-    conjunction,
-    is_builtin,
-    negation,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Bound, Symbol, Term, builtin, conjunction, is_builtin, negation, ref
 from tlaverify.models.systems.unfold import all_conjuncts, components
 
 _MAX_SPLIT: Final = 2
@@ -106,9 +95,7 @@ class StructuredClaim:
     def list_conjuncts(self, form: Form) -> Iterator[Term]:
         """Those that no later step picks witnesses for."""
         body = self._notation.expand_call(form.call) or form.call
-        return (
-            part for part in conjuncts(body) if not isinstance(part, Bind) or part.binder is not Binder.EXISTS
-        )
+        return (part for part in conjuncts(body) if not is_existential(part))
 
     def _find_unchanged(self) -> set[Term]:
         own, found = self._notation.system.own, set[Term]()

@@ -16,23 +16,13 @@ from msgspec import Struct
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep
 from tlaverify.induction.graph.cells import INIT, deduplicate, join_steps
 from tlaverify.induction.graph.graph import Role
+from tlaverify.induction.problem.formulas import is_existential, is_universal
 from tlaverify.induction.tactics.notation import Notation
 from tlaverify.induction.tactics.sets import SetNames
 from tlaverify.induction.tactics.variants import list_variant_symbols, read_generated
-from tlaverify.kernel.binders import bind, exists, forall, lambda_, open_bind, placeholder
+from tlaverify.kernel.binders import exists, forall, lambda_, open_bind, placeholder
 from tlaverify.kernel.rewrite import map_children, substitute
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Bound,
-    Symbol,
-    Term,
-    builtin,
-    conjunction,
-    is_builtin,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Bound, Symbol, Term, builtin, conjunction, is_builtin, ref
 from tlaverify.models.systems.unfold import all_conjuncts
 
 
@@ -73,14 +63,14 @@ class Forms:
     def _name_body(self, name: str) -> Form:
         original = self._notation.builder.graph.rows[name].formula
         levels, body = [], self._names.hide(original)
-        while isinstance(head := self._notation.unfold(body), Bind) and head.binder is Binder.FORALL:
+        while is_universal(head := self._notation.unfold(body)):
             own, body = open_bind(head)
             levels.append(own)
         bounds = tuple(chain.from_iterable(levels))
         call = self._define(f"{name}At", bounds, body)
         restated: Term = call
         for own in reversed(levels):
-            restated = bind(Binder.FORALL, own, restated)
+            restated = forall(own, restated)
         return Form(
             bounds, call, self._add_equivalence(name, restated, self._by_definitions([original, call], name))
         )
@@ -154,7 +144,7 @@ class Forms:
         if is_builtin(head, "/\\"):
             named = map_children(head, lambda part: self._name_existentials(name, part, outer, found, taken))
             return term if named == head else named
-        if not isinstance(head, Bind) or head.binder is not Binder.EXISTS:
+        if not is_existential(head):
             return term
         bounds, body = open_bind(head, partial(self.make_constant, taken))
         scope = (*outer, *bounds)
@@ -162,7 +152,7 @@ class Forms:
         found.append(Form(bounds, call))
         own, _ = open_bind(head)
         renaming = {old.symbol: ref(new.symbol) for old, new in zip(bounds, own, strict=True)}
-        return bind(Binder.EXISTS, own, substitute(call, renaming))
+        return exists(own, substitute(call, renaming))
 
     def make_constant(self, taken: set[str], variable: Symbol) -> Symbol:
         """A name such as ``p0``.  The printer never gives that ending to a bound variable."""

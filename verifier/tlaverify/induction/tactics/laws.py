@@ -20,6 +20,7 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.induction.problem.finiteness import CARDINALITY
+from tlaverify.induction.problem.formulas import is_quantified
 from tlaverify.induction.problem.sites import Site, select_needed
 from tlaverify.induction.tactics.sets import is_size
 from tlaverify.induction.tactics.supersets import Domains, find_base
@@ -255,7 +256,7 @@ class LawChoice:
         """State each predicate over a sequence for the appended element, whose index no trigger has."""
         for site in self._terms.goal:
             term = site.term
-            if not isinstance(term, Bind) or term.binder not in (Binder.EXISTS, Binder.FORALL):
+            if not is_quantified(term):
                 continue
             indices = term.bounds[0].domain
             if is_builtin(indices, "DOMAIN"):

@@ -18,6 +18,7 @@ from tlaverify.induction.graph.minimise import find_needed_assumptions
 from tlaverify.induction.graph.trials import CellTrials, is_cut_short
 from tlaverify.induction.graph.writer import write_fact
 from tlaverify.induction.problem.finiteness import find_cardinality
+from tlaverify.induction.problem.formulas import list_bounds
 from tlaverify.induction.problem.fresh_names import is_keyword
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import reached_subterms, symbols_in
@@ -26,7 +27,6 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
-    Bind,
     Bound,
     Kind,
     Lambda,
@@ -78,8 +78,7 @@ class Notation:
         self._scope.adopt(old.list_with_libraries(old.above))
         system, rows = self.system, (row.formula for row in builder.graph.rows.values())
         terms = reached_subterms([system.init, system.next, *system.assumed, *rows], system.definitions)
-        binders = (term for term in terms if isinstance(term, Bind))
-        self._bound.update(bound.symbol.name for term in binders for bound in term.bounds)
+        self._bound.update(bound.symbol.name for bound in list_bounds(terms))
 
     def take_name(self, preferred: str) -> str:
         name = self.pick_name(re.sub(r"\W", "", preferred))
@@ -113,8 +112,8 @@ class Notation:
 
         texts  those in whose scope the parameters stand; None if that may be any of the specification.
         """
-        binders = (term for text in texts or () for term in subterms(text) if isinstance(term, Bind))
-        taken = {*self._bound} if texts is None else {b.symbol.name for t in binders for b in t.bounds}
+        bounds = list_bounds(term for text in texts or () for term in subterms(text))
+        taken = {*self._bound} if texts is None else {bound.symbol.name for bound in bounds}
         groups, params = (taken, self._scope.taken, self._reserved, self.builder.outline.above), []
         for argument in arguments:
             name = free_name(

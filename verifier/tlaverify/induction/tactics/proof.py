@@ -31,10 +31,10 @@ from tlaverify.induction.tactics.laws import Breadth, LawChoice, Terms
 from tlaverify.induction.tactics.sets import is_size
 from tlaverify.induction.tactics.steps import LemmaSteps
 from tlaverify.induction.tactics.theory import Theory
-from tlaverify.kernel.binders import bind
+from tlaverify.kernel.binders import forall
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Binder, Bound, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import Bound, Symbol, Term, builtin, is_builtin, ref
 
 _INCLUSION: Final = (Effort("first", 0.5, ("typed-def",)),)
 
@@ -230,7 +230,7 @@ class StructuredProof:
         if any(map(self._claim.instantiator.is_number, form.bounds)):
             # Only a single quantifier without domains gets the call as its trigger.
             guarded = form.instantiate({bound.symbol: ref(bound.symbol) for bound in form.bounds})
-            flat = bind(Binder.FORALL, (Bound(bound.symbol, None) for bound in form.bounds), guarded)
+            flat = forall((Bound(bound.symbol, None) for bound in form.bounds), guarded)
             states = (builtin("'", flat) if is_builtin(instance, "'") else flat for instance in instances)
             proof = ByProof(tuple(self.lemma.add_facts(states, proof)))
         return self.lemma.add_instances(dict.fromkeys(instances, proof))

@@ -12,13 +12,12 @@ from collections.abc import Container, Iterable, Sequence
 from typing import Final, TypeGuard
 
 from tlaverify.induction.problem.finiteness import CARDINALITY, IS_FINITE
+from tlaverify.induction.problem.formulas import is_filter
 from tlaverify.induction.tactics.notation import Notation, find_module_name
 from tlaverify.kernel.binders import abstract_subterms, instantiate
 from tlaverify.kernel.rewrite import map_children, replace_terms, subterms
 from tlaverify.kernel.term import (
     Apply,
-    Bind,
-    Binder,
     Kind,
     Num,
     Str,
@@ -62,7 +61,7 @@ class SetNames:
     def _open_membership(self, member: Term, family: Term) -> Term | None:
         r"""``votes \in Majority`` as a condition on the size of votes, if the family is defined by one."""
         family = self._notation.unfold(family)
-        if not isinstance(family, Bind) or family.binder is not Binder.FILTER:
+        if not is_filter(family):
             return None
         domain = family.bounds[0].domain
         if not is_builtin(domain, "SUBSET") or CARDINALITY not in self._notation.list_symbols([family]):

@@ -157,7 +157,7 @@ class _Case(ShrinkingLeaf[_Citation]):
 
     def propose_removals(self) -> Iterator[list[_Citation]]:
         """Few proofs need the instances for all elements of a set, and these are the longest."""
-        general = [c for c in self.kept if _is_universal(self._formulas[c])]
+        general = [c for c in self.kept if _is_general(self._formulas[c])]
         for group in (general, [citation for citation in self.kept if citation not in general]):
             yield from bisect(group[::-1], lambda: self.kept)
 
@@ -176,8 +176,8 @@ class _Case(ShrinkingLeaf[_Citation]):
         return drop_citations(self._proof, self.obligation, idle)
 
 
-def _is_universal(formula: Term) -> bool:
-    return _is_universal(formula.args[1]) if is_builtin(formula, "=>") else isinstance(formula, Bind)
+def _is_general(formula: Term) -> bool:
+    return _is_general(formula.args[1]) if is_builtin(formula, "=>") else isinstance(formula, Bind)
 
 
 def _join_proofs(proofs: Collection[ByProof]) -> ByProof:

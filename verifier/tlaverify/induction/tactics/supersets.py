@@ -6,7 +6,7 @@ r"""Guess a finite superset of a counted set from the types, and prove that it i
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from functools import cached_property, partial, reduce
+from functools import cached_property
 from itertools import chain, permutations
 from typing import Final, TypeAlias
 
@@ -18,6 +18,7 @@ from tlaverify.induction.problem.finiteness import (
     find_finite_sets,
     list_finiteness_premises,
 )
+from tlaverify.induction.problem.formulas import is_filter, is_image, state_empty, unite
 from tlaverify.induction.problem.type_structure import read_fields
 from tlaverify.induction.tactics.notation import Notation
 from tlaverify.induction.tactics.sets import SetNames, is_size
@@ -188,7 +189,7 @@ def find_base(domain: Term, notation: Notation) -> Term:
     term = notation.unfold(domain)
     if is_builtin_of(term, ("\\", "'")):
         return find_base(term.args[0], notation)
-    if isinstance(term, Bind) and term.binder is Binder.FILTER and term.bounds[0].domain:
+    if is_filter(term) and term.bounds[0].domain:
         return find_base(term.bounds[0].domain, notation)
     return term
 
@@ -218,12 +219,12 @@ def _state_size(members: Term, shown: Term, notation: Notation) -> Iterator[Term
         yield builtin("=", Apply(CARDINALITY, (members,)), count(shown))
     elif is_builtin(shown, "\\cup"):
         total = builtin("+", *map(count, shown.args))
-        are_disjoint = builtin("=", builtin("\\cap", *shown.args), builtin("{}"))
+        are_disjoint = state_empty(builtin("\\cap", *shown.args))
         yield builtin("<=", count(members), total)
         yield builtin("=>", are_disjoint, builtin("=", count(members), total))
     elif is_builtin(shown, "\\X") and len(shown.args) == 2:
         yield builtin("=", count(members), builtin("*", *map(count, shown.args)))
-    elif isinstance(shown, Bind) and shown.binder is Binder.MAP and len(shown.bounds) == 1:
+    elif is_image(shown) and len(shown.bounds) == 1:
         yield builtin("<=", count(members), count(next(children(shown))))
 
 
@@ -243,6 +244,4 @@ def _pin_fields(records: Term, pinned: Mapping[Term, Term]) -> Term | None:
 
 
 def _unite(parts: Sequence[Term | None]) -> Term | None:
-    if not parts or not all(parts):
-        return None
-    return reduce(partial(builtin, "\\cup"), dict.fromkeys(filter(None, parts)))
+    return unite(dict.fromkeys(filter(None, parts))) if all(parts) else None

@@ -9,6 +9,7 @@ from typing import TypeGuard
 from msgspec import Struct
 
 from tlaverify.check.proofs.draft import ByProof
+from tlaverify.induction.problem.formulas import is_existential, is_function
 from tlaverify.induction.tactics.notation import Notation, find_module_name
 from tlaverify.induction.tactics.sets import VARIANTS
 from tlaverify.kernel.binders import bind, forall, fresh, open_bind
@@ -61,7 +62,7 @@ class GeneratedType(Struct, frozen=True):
 
 def read_generated(formula: Term, notation: Notation) -> GeneratedType | None:
     sets, universes = [], []
-    while isinstance(formula, Bind) and formula.binder is Binder.EXISTS:
+    while is_existential(formula):
         bounds, formula = open_bind(formula)
         for bound in bounds:
             family = bound.domain and notation.unfold(bound.domain)
@@ -78,7 +79,7 @@ def read_generated(formula: Term, notation: Notation) -> GeneratedType | None:
 
 
 def is_explicit_function(term: Term) -> TypeGuard[Bind]:
-    return isinstance(term, Bind) and term.binder is Binder.FUNCTION and len(term.bounds) == 1
+    return is_function(term) and len(term.bounds) == 1
 
 
 def _list_entries(

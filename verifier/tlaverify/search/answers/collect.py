@@ -24,7 +24,7 @@ from tlaverify.induction.graph.outline import THEOREMS, InductionLemmas, Outline
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.writer import list_words
 from tlaverify.induction.graph.written import WrittenGraph, WrittenRow
-from tlaverify.induction.problem.clauses import NUMBERS
+from tlaverify.induction.problem.formulas import NUMBERS
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import canonical, subterms
 from tlaverify.kernel.structs import replace

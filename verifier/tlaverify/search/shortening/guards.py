@@ -19,7 +19,7 @@ from tlaverify.induction.graph.graph import print_formula
 from tlaverify.induction.graph.outline import Outline
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.written import WrittenGraph
-from tlaverify.induction.problem.clauses import split_clause
+from tlaverify.induction.problem.formulas import split_clause
 from tlaverify.kernel.binders import exists, forall, open_bind, placeholder
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import conjuncts, substitute

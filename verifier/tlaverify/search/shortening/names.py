@@ -7,7 +7,7 @@ from collections.abc import Container, Iterator
 from itertools import combinations
 from typing import Final
 
-from tlaverify.induction.problem.clauses import split_clause
+from tlaverify.induction.problem.formulas import split_clause
 from tlaverify.induction.problem.fresh_names import pick_unused_name, take_first_words, to_camel_case
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.mentions import variables_in

@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from tlaverify.induction.problem.clauses import NUMBERS, split_clause
+from tlaverify.induction.problem.formulas import NUMBERS, split_clause
 from tlaverify.kernel.binders import bind, fresh, open_bind
 from tlaverify.kernel.rewrite import map_children, substitute, subterms
 from tlaverify.kernel.term import (

@@ -15,6 +15,7 @@ from functools import lru_cache
 from typing import Final
 
 from tlaverify.induction.problem.dependencies import get_dependencies
+from tlaverify.induction.problem.formulas import is_constant
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.kernel.binders import forall, fresh
 from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
@@ -101,7 +102,7 @@ def _find_costly_helpers(system: TransitionSystem) -> frozenset[Symbol]:
 
     def is_nonlinear(term: Term) -> bool:
         sides = term.args if is_builtin_of(term, ("*", "\\div")) else ()
-        return sum(bool(side.free or variables_in(side, system.definitions)) for side in sides) == 2
+        return sum(not is_constant(side, system.definitions) for side in sides) == 2
 
     used = (system.own[s] for s in symbols_in(system.next, system.own) if s in system.own)
     return frozenset(definition.symbol for definition in used if is_costly(definition))

@@ -21,11 +21,12 @@ from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.problem.choices import ChoiceOperator, find_choices
 from tlaverify.induction.problem.finiteness import find_cardinality, is_known_finite
 from tlaverify.induction.problem.folds import FOLD_LEFT, FoldCall, find_folds
+from tlaverify.induction.problem.formulas import is_filter
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.sites import Site, find_sites
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.rewrite import canonical
-from tlaverify.kernel.term import Apply, Bind, Binder, Term
+from tlaverify.kernel.term import Apply, Bind, Term
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.walks import Walks
@@ -51,7 +52,7 @@ def find_uses(formula: Term, system: TransitionSystem) -> dict[Site, Use]:
         if not isinstance(term, Apply) or term.op != find_cardinality(system):
             return None
         counted = unfold_head(term.args[0], system.definitions)
-        if not isinstance(counted, Bind) or counted.binder is not Binder.FILTER:
+        if not is_filter(counted):
             return None
         domain = counted.bounds[0].domain
         is_fixed = domain and not variables_in(domain, system.definitions) and is_known_finite(domain, system)

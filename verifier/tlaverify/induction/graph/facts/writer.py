@@ -13,6 +13,7 @@ from tlaverify.check.proofs.rename import words_in
 from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.induction.graph.cells import join_steps
 from tlaverify.induction.graph.outline import write_instance
+from tlaverify.induction.problem.formulas import is_call
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.sites import Site
 from tlaverify.kernel.mentions import symbols_in, variables_in
@@ -89,9 +90,7 @@ class FactWriter:
         avoid = frozenset(self.names.values())
         text = show(substitute(term, self._declared), ONE_LINE, avoid=avoid, names=self._scope_names)
         text = text.replace(_MARK, "")
-        is_closed = " " not in text or (
-            isinstance(term, Apply) and term.op.kind is Kind.DEFINED and term.op.name.isidentifier()
-        )
+        is_closed = " " not in text or (is_call(term) and term.op.name.isidentifier())
         return text if is_closed else f"({text})"
 
     def name_symbol(self, symbol: Symbol) -> str:

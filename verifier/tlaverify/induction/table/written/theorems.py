@@ -25,6 +25,7 @@ from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import AND, INIT, CellKey, CellPlan, deduplicate
 from tlaverify.induction.graph.trials import CellTrials, list_obligations
 from tlaverify.induction.graph.writer import write_fact
+from tlaverify.induction.problem.formulas import is_universal
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.table.conjuncts import split_candidate
 from tlaverify.induction.table.fixed_cells import FixedCells
@@ -34,18 +35,7 @@ from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import canonical, conjuncts
 from tlaverify.kernel.sequent import Obligation, Sequent
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import (
-    Bind,
-    Binder,
-    Bound,
-    Kind,
-    Level,
-    Symbol,
-    Term,
-    builtin,
-    conjunction,
-    is_builtin,
-)
+from tlaverify.kernel.term import Bind, Bound, Kind, Level, Symbol, Term, builtin, conjunction, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, called, show
@@ -238,7 +228,7 @@ class UserTheorems:
             return
         bounds: list[Bound] = []
         hypotheses: list[Term] = []
-        while is_builtin(formula, "=>") or (isinstance(formula, Bind) and formula.binder is Binder.FORALL):
+        while is_builtin(formula, "=>") or (is_universal(formula)):
             if isinstance(formula, Bind):
                 own, formula = open_bind(formula)
                 bounds += own

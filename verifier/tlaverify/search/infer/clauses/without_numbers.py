@@ -7,7 +7,7 @@ is trusted.
 
 from collections.abc import Callable
 
-from tlaverify.induction.problem.clauses import NUMBERS
+from tlaverify.induction.problem.formulas import NUMBERS
 from tlaverify.induction.problem.types import INDICES
 from tlaverify.kernel.binders import forall, map_body, open_bind
 from tlaverify.kernel.rewrite import conjuncts, substitute
