@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from tlaverify.induction.problem.additions import Additions
-from tlaverify.induction.problem.problem import Problem
-from tlaverify.induction.question.goals import SafetyGoal, choose_typing, make_goal, make_problem
+from tlaverify.induction.problem.problem import Problem, SafetyGoal, make_goal, make_problem
 from tlaverify.induction.question.subject import find_check
+from tlaverify.induction.question.types import choose_typing
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.models.systems.read import read_system
 

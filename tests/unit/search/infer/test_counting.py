@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from tlaverify.frontends.cli.start import run
-from tlaverify.induction.problem.counting import eliminate_counting
+from tlaverify.induction.problem.finiteness import eliminate_counting
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import show
 from tlaverify.language.semantics.scope import Defined

@@ -6,8 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from itertools import combinations
 from typing import Final
 
-from tlaverify.induction.problem.counting import list_counted_sets
-from tlaverify.induction.problem.finiteness import IS_FINITE
+from tlaverify.induction.problem.finiteness import IS_FINITE, list_counted_sets
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.formulas import is_declared, state_empty
 from tlaverify.induction.problem.problem import Problem

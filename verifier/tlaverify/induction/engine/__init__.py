@@ -3,5 +3,4 @@
 turns      runs searches in bounded turns, and ends them when the budget is spent
 checker    proves obligations, each at most once with the same effort
 effort     how hard the solvers try
-minimiser  removes the citations that a proof does not need
 """

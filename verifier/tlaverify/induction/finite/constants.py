@@ -16,7 +16,7 @@ from tlaverify.encodings.finite.circuit import Assignment
 from tlaverify.encodings.finite.ground import Limits, Precision
 from tlaverify.induction.finite.problem import TOO_LARGE, FixedSystem, evaluate_claim
 from tlaverify.induction.finite.steps import Core, NoAnswer, StepSolver
-from tlaverify.induction.problem.counting import list_counted_sets
+from tlaverify.induction.problem.finiteness import list_counted_sets
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.hypotheses import module_assumption
 from tlaverify.kernel.mentions import reached_subterms, symbols_in

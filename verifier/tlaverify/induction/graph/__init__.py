@@ -13,6 +13,6 @@ Nothing here is trusted: the text that the writer returns is checked and certifi
     prover        ``prove_cells``, which tries the plans of each cell
     writer        the module for a graph and an outline
     trials        the obligations of a text, and their results
-    minimise      the assumptions that a step needs
+    minimise      the citations that a step needs
     facts/        the auxiliary theorems that cells cite
 """

@@ -18,7 +18,7 @@ from tlaverify.induction.graph.facts.operators import OPERATORS, find_uses
 from tlaverify.induction.graph.scope import AT_MOST_ONE
 from tlaverify.induction.graph.sizes import mentions_sizes
 from tlaverify.induction.problem.choices import find_choices
-from tlaverify.induction.problem.counting import eliminate_counting
+from tlaverify.induction.problem.finiteness import eliminate_counting
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, conjunction, is_builtin

@@ -1,14 +1,18 @@
-"""Find the assumptions and definitions that a proved step does not need."""
+"""Remove the citations that proofs do not need, such as the assumptions and definitions of a proved step.
+
+Source: Junker, "QuickXplain: preferred explanations and relaxations for over-constrained problems" (2004).
+"""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
-from typing import Final
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from math import inf
+from typing import Final, Generic, TypeVar
 
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.encodings.encode import STRATEGIES
 from tlaverify.induction.engine.effort import Effort
-from tlaverify.induction.engine.minimiser import ShrinkingLeaf, minimise
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Obligation
@@ -23,6 +27,53 @@ _MAX_WORK_OF_ASSUMPTIONS: Final = 1.5
 """The nominal seconds for finding the assumptions of a cell.  This is one turn of a search."""
 _QUERY_WORK: Final = 0.02
 """The nominal seconds for encoding a query.  A row of a large system has dozens."""
+T = TypeVar("T")
+
+
+class ShrinkingLeaf(ABC, Generic[T]):
+    """A proved obligation with citations of type T.  ``work`` has the nominal seconds of its trials."""
+
+    def __init__(self, obligation: Obligation, effort: Effort) -> None:
+        self.obligation, self.effort, self.work = obligation, effort, 0.0
+
+    @abstractmethod
+    def propose_removals(self) -> Iterator[list[T]]:
+        """The citations to try without.  Each trial ends before the next is proposed."""
+
+    @abstractmethod
+    def without(self, citations: Collection[T]) -> Obligation:
+        """The obligation of a trial."""
+
+    @abstractmethod
+    def accept(self, citations: Collection[T], result: Result) -> None:
+        """Remove the citations, because the trial without them has succeeded."""
+
+
+def minimise(
+    leaves: Sequence[ShrinkingLeaf[T]],
+    check: Callable[[Sequence[Obligation], Effort], Sequence[Result]],
+    max_work: float,
+    max_work_of_leaf: float = inf,
+) -> bool:
+    """Shorten the leaves in rounds, so that the workers share the trials and the leaves share the budget.
+
+    The limits are in nominal seconds.  Returns False if ``max_work`` has ended the trials.
+    """
+    removals = {leaf: leaf.propose_removals() for leaf in leaves}
+    while sum(leaf.work for leaf in leaves) < max_work:
+        batches: dict[Effort, list[tuple[ShrinkingLeaf[T], list[T]]]] = {}
+        for leaf in leaves:
+            if leaf.work < max_work_of_leaf and (citations := next(removals[leaf], None)):
+                batches.setdefault(leaf.effort, []).append((leaf, citations))
+        if not batches:
+            return True
+        for effort, batch in batches.items():
+            results = check([leaf.without(citations) for leaf, citations in batch], effort)
+            for (leaf, citations), result in zip(batch, results, strict=True):
+                leaf.work += result.work
+                if result.proved:
+                    leaf.accept(citations, result)
+    return False
 
 
 def find_needed_assumptions(

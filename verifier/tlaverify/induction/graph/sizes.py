@@ -9,7 +9,7 @@ from typing import Final
 from tlaverify.induction.graph.cells import INIT, CellKey
 from tlaverify.induction.graph.facts.operators import OPERATORS, find_uses, needs_theorems
 from tlaverify.induction.problem.choices import ChoiceOperator
-from tlaverify.induction.problem.counting import list_counted_sets
+from tlaverify.induction.problem.finiteness import list_counted_sets
 from tlaverify.induction.problem.folds import FoldCall
 from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.rewrite import subterms

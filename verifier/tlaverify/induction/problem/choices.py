@@ -8,8 +8,7 @@ from functools import lru_cache
 from msgspec import Struct
 
 from tlaverify.induction.problem.formulas import is_choose, is_filter, is_quantified, state_nonempty
-from tlaverify.induction.problem.sites import Site, find_sites
-from tlaverify.induction.problem.walk import walk
+from tlaverify.induction.problem.sites import Site, find_sites, walk
 from tlaverify.kernel.binders import bind, exists, forall, fresh, instantiate, lambda_, open_bind
 from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.rewrite import beta, conjuncts, expand_call, subterms

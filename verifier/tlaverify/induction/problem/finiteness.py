@@ -1,16 +1,17 @@
-"""Tell which sets are known to be finite, and so can be counted."""
+"""Counted sets: which are known to be finite, and how to do without a count."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
 from itertools import chain
 from typing import Final
 
-from tlaverify.induction.problem.formulas import is_image
+from tlaverify.induction.problem.formulas import is_filter, is_image, is_quantified
 from tlaverify.kernel.binders import bind, forall, fresh, instantiate
-from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
+from tlaverify.kernel.rewrite import map_parts, subterms
+from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
     Apply,
     Binder,
@@ -89,3 +90,70 @@ def list_finiteness_premises(shown: Term, wanted: Term, finite: Callable[[Term],
     if is_builtin_of(shown, ("\\cup", "\\X", "SUBSET")):
         return tuple(map(finite, shown.args))
     return ()
+
+
+def eliminate_counting(formula: Term, definitions: Mapping[Symbol, Definition]) -> Term | None:
+    r"""Restate "at most one element" without cardinalities, which are hard for the search and the solvers.
+
+    Cardinality({p \in Proc : pc[p] = "cs"}) <= 1
+    becomes   \A x, y \in Proc : pc[x] = "cs" /\ pc[y] = "cs" => x = y
+
+    The new formula implies the old one; for finite sets they are equivalent.  None if there is no such
+    comparison in a positive position.
+    """
+    found = _rewrite(formula, definitions)
+    return None if found == formula else found
+
+
+def counts_state(formula: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+    """Whether the formula mentions the cardinality of a set in the state."""
+    return any(variables_in(s, definitions) for s in list_counted_sets(formula, definitions))
+
+
+def list_counted_sets(formula: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
+    """The sets whose cardinality the formula mentions, directly or through definitions."""
+    terms = reached_subterms([formula], definitions)
+    return (term.args[0] for term in terms if isinstance(term, Apply) and term.op == CARDINALITY)
+
+
+def _rewrite(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+    if CARDINALITY not in symbols_in(term, definitions):
+        return term
+    found = unfold_head(term, definitions)
+    if is_quantified(found):
+        out = map_parts(found, lambda body: _rewrite(body, definitions))
+        return term if out == found else out
+    if not isinstance(found, Apply):
+        return term
+    args = found.args
+    if is_builtin_of(found, ("/\\", "\\/")):
+        new = tuple(_rewrite(a, definitions) for a in args)
+    elif is_builtin(found, "=>"):
+        new = (args[0], _rewrite(args[1], definitions))
+    else:
+        counted = _find_counted_set(found)
+        return term if counted is None else _state_uniqueness(counted, unfold_head(counted, definitions))
+    return term if new == args else builtin(found.op.name, *new)
+
+
+def _find_counted_set(term: Apply) -> Term | None:
+    """The set S if the comparison means that S has at most one element."""
+    if len(term.args) != 2:
+        return None
+    left, right = term.args
+    if not isinstance(left, Apply) or left.op != CARDINALITY:
+        return None
+    few = {"<=": Num(1), "<": Num(2), "\\in": builtin("..", Num(0), Num(1))}.get(term.op.name)
+    listed = term.op.name == "\\in" and right == builtin("{}", Num(0), Num(1))
+    return left.args[0] if listed or (few is not None and right == few) else None
+
+
+def _state_uniqueness(s: Term, inside: Term) -> Term:
+    """The formula "any two elements of s are equal".  ``inside`` is the definition of s, if it has a name."""
+    s = inside if is_filter(inside) else s
+    one, two = fresh("x"), fresh("y")
+    claim = builtin("=", ref(one), ref(two))
+    if is_filter(s) and len(s.bounds) == 1 and s.bounds[0].domain:
+        both = builtin("/\\", *(instantiate(s, (ref(x),)) for x in (one, two)))
+        s, claim = s.bounds[0].domain, builtin("=>", both, claim)
+    return forall([Bound(one, s), Bound(two, s)], claim)

@@ -9,10 +9,13 @@ from msgspec import Struct, field
 
 from tlaverify.induction.problem.additions import IMPLIED, Additions
 from tlaverify.induction.problem.dependencies import get_dependencies
+from tlaverify.induction.problem.finiteness import eliminate_counting
 from tlaverify.induction.problem.types import Typing
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Symbol, Term, conjunction
+from tlaverify.kernel.term import Apply, Symbol, Term, conjunction, ref
+from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.language.semantics.scope import Defined
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.systems.system import TransitionSystem
 
@@ -28,7 +31,7 @@ class Problem(Struct, frozen=True):
     """Find an inductive invariant of the system that implies ``goal``.
 
     name    the goal's name in the module; empty if it has none.
-    plain   a formula without cardinalities that implies the goal (``counting``); None if there is none.
+    plain   a formula without cardinalities that implies the goal; None if ``eliminate_counting`` finds none.
     steps   actions that all steps must satisfy, too: ``[High!Next]_v`` for a refinement.
     typing  the type invariant.
     additions  the assumptions and hints that are not in the module's text.
@@ -101,3 +104,39 @@ def widen_indices(problem: Problem) -> Problem:
 
 class NotSearched(DiagnosticError):
     """The specification was read, but the search for an invariant cannot begin."""
+
+
+class SafetyGoal(Struct, frozen=True):
+    """A state predicate to prove, and its name in the module; the name is empty if it has none.
+
+    steps, conjectures  as in ``Problem``.
+    """
+
+    term: Term
+    name: str
+    steps: tuple[Term, ...] = ()
+    conjectures: tuple[Term, ...] = ()
+
+
+def make_problem(
+    system: TransitionSystem, goal: SafetyGoal, typing: Typing, additions: Additions | None = None
+) -> Problem:
+    plain = eliminate_counting(goal.term, system.definitions)
+    additions = additions or Additions(system.module.name)
+    return Problem(
+        system,
+        goal=goal.term,
+        name=goal.name,
+        typing=typing,
+        additions=additions,
+        plain=plain,
+        steps=goal.steps,
+        conjectures=goal.conjectures,
+    )
+
+
+def make_goal(module: ModuleInfo, formula: Term) -> SafetyGoal:
+    """Make the goal for a state predicate. A LOCAL definition gives no name, as a proof cannot use it."""
+    entry = module.exports.get(formula.op.name) if isinstance(formula, Apply) else None
+    named = isinstance(entry, Defined) and ref(entry.definition.symbol) == formula
+    return SafetyGoal(formula, formula.op.name if named and isinstance(formula, Apply) else "")

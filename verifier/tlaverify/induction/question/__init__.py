@@ -1,5 +1,5 @@
 """What the user asks about.
 
-``subject`` reads the ``Question``.  ``context`` adds the assumptions and certifies proofs, and ``goals``
-makes a ``Problem``.  ``types`` has the candidates for types.  ``pacing`` explores the model.
+``subject`` reads the ``Question``.  ``context`` adds the assumptions and certifies proofs, and makes a
+``Problem``.  ``types`` chooses the types.  ``pacing`` explores the model.
 """

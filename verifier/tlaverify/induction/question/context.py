@@ -20,10 +20,10 @@ from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.problem.additions import IMPLIED, Additions, add_assumptions, open_module
 from tlaverify.induction.problem.finiteness import IS_FINITE, may_count_processes
-from tlaverify.induction.problem.problem import Problem
+from tlaverify.induction.problem.problem import Problem, SafetyGoal, make_goal, make_problem
 from tlaverify.induction.problem.types import Typing
-from tlaverify.induction.question.goals import SafetyGoal, choose_typing, make_goal, make_problem
 from tlaverify.induction.question.subject import Question, Subject
+from tlaverify.induction.question.types import choose_typing
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Obligation

@@ -14,17 +14,22 @@ from functools import cached_property
 from msgspec import Struct, field
 
 from tlaverify.induction.assumptions.annotations import TypeAnnotations, list_strings
+from tlaverify.induction.assumptions.consistency import require_instance
 from tlaverify.induction.assumptions.shapes import find_domain, list_assigned, list_typed, read_shape
-from tlaverify.induction.assumptions.types_from_states import read_typing
-from tlaverify.induction.problem.dependencies import get_dependencies
+from tlaverify.induction.assumptions.types_from_states import mentions_strings, read_typing
+from tlaverify.induction.problem.additions import Additions
+from tlaverify.induction.problem.dependencies import get_dependencies, list_frozen_facts
 from tlaverify.induction.problem.formulas import is_constant
-from tlaverify.induction.problem.types import INDICES, Typing, build_typing, widen
+from tlaverify.induction.problem.problem import NotSearched
+from tlaverify.induction.problem.types import INDICES, Typing, build_typing, find_typing, widen
 from tlaverify.induction.question.subject import Subject, list_state_predicates
-from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.rewrite import map_children, subterms
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Num, Str, Symbol, Term, builtin, conjunction, is_builtin, ref
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.models.modelcheck.warnings import stub_problem
+from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts
 
@@ -192,3 +197,37 @@ def _state_type(variable: Symbol, type_: Term | None) -> Term | None:
 
 def _has_infinite_subsets(type_: Term) -> bool:
     return any(is_builtin(part, "SUBSET") and builtin("Int") in subterms(part) for part in subterms(type_))
+
+
+def choose_typing(
+    system: TransitionSystem, name: str = "", additions: Additions | None = None, partial: bool = False
+) -> Typing:
+    """The type invariant, with the facts about frozen variables.
+
+    name     the definition to use; if empty, ``find_typing`` or ``read_typing`` finds one.
+    partial  whether variables may have no type (``Typing.missing``).  Some proofs need none.
+
+    Raises NotSearched if a variable has no type, or NotExplored if there are no states to take it from.
+    """
+    found = find_typing(system, name)
+    given = () if found is None else found.types.values()
+    if not name and (len(given) < len(system.variables) or any(map(mentions_strings, given))):
+        found = read_typing(system, found.types if found else None) or found
+    untyped = [v.name for v in system.variables if found is None or v not in found.types]
+    if found is None or untyped:
+        said = f"{name} gives no types" if name else "no definition gives the types of the variables"
+        if found is not None:
+            said = f"no set was found for the values of {' and '.join(untyped)}"
+        hints = ("write TypeOK == /\\ x \\in S ... and name it with --types",)
+        place = system.module.source.place(system.module.node.span)
+        error: DiagnosticError = NotSearched(error_at("invariant", said, place, hints=hints).diagnostics)
+        try:
+            require_instance(system, () if additions is None else tuple(additions.assumed))
+        except NotExplored as refused:
+            if refused.fault:  # a proof must not hide it
+                raise
+            error = refused  # the table needs no states
+        if name or not partial:
+            raise error
+        found = replace(found or Typing({}, builtin("TRUE")), missing=error)
+    return found.with_facts(list_frozen_facts(system))

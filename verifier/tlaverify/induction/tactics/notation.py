@@ -10,11 +10,10 @@ from tlaverify.check.proofs.draft import ByProof, Draft, leaves, replaced
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.session.outcome.results import covers
 from tlaverify.induction.engine.effort import FIRST_PASSES, Effort
-from tlaverify.induction.engine.minimiser import ShrinkingLeaf, minimise
 from tlaverify.induction.graph.attempts import LONGER, UNTYPED
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import CellPlan
-from tlaverify.induction.graph.minimise import find_needed_assumptions
+from tlaverify.induction.graph.minimise import ShrinkingLeaf, find_needed_assumptions, minimise
 from tlaverify.induction.graph.trials import CellTrials, is_cut_short
 from tlaverify.induction.graph.writer import write_fact
 from tlaverify.induction.problem.finiteness import find_cardinality

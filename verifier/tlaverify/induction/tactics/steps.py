@@ -10,9 +10,8 @@ from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, OpenLeaf, St
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.rename import numbered
 from tlaverify.induction.engine.effort import Effort
-from tlaverify.induction.engine.minimiser import ShrinkingLeaf
 from tlaverify.induction.graph.cells import deduplicate, end_with_qed
-from tlaverify.induction.graph.minimise import drop_citations
+from tlaverify.induction.graph.minimise import ShrinkingLeaf, drop_citations
 from tlaverify.induction.graph.trials import is_cut_short
 from tlaverify.induction.tactics.notation import BRIEF_EFFORTS, Notation
 from tlaverify.kernel.rewrite import conjuncts

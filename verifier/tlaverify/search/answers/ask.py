@@ -13,9 +13,8 @@ from tlaverify.check.session.vacuity.consistency import possibly_vacuous
 from tlaverify.induction.assumptions.constants import Strength
 from tlaverify.induction.engine.turns import BudgetSpent
 from tlaverify.induction.finite.problem import TOO_LARGE
-from tlaverify.induction.problem.problem import ModelStates, NotSearched, Problem
+from tlaverify.induction.problem.problem import ModelStates, NotSearched, Problem, SafetyGoal, make_goal
 from tlaverify.induction.question.context import QuestionContext
-from tlaverify.induction.question.goals import SafetyGoal, make_goal
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, builtin

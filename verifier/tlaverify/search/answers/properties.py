@@ -14,9 +14,8 @@ from tlaverify.induction.assumptions.model_assumptions import locate_instantiate
 from tlaverify.induction.engine.turns import BudgetSpent, Cost, note_progress, pause
 from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.problem.finiteness import IS_FINITE
-from tlaverify.induction.problem.problem import NotSearched, Problem
+from tlaverify.induction.problem.problem import NotSearched, Problem, SafetyGoal
 from tlaverify.induction.question.context import NO_GOAL, QuestionContext
-from tlaverify.induction.question.goals import SafetyGoal
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.structs import replace

@@ -16,9 +16,8 @@ from tlaverify.induction.graph.prover import CellProver
 from tlaverify.induction.graph.scope import AT_MOST_ONE
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.problem.fresh_names import pick_unused_name
-from tlaverify.induction.problem.problem import Problem
+from tlaverify.induction.problem.problem import Problem, make_goal
 from tlaverify.induction.problem.types import build_typing
-from tlaverify.induction.question.goals import make_goal
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import canonical
 from tlaverify.kernel.structs import replace

@@ -15,11 +15,10 @@ from typing import Final, NamedTuple
 from tlaverify.induction.engine.turns import get_seconds_spent
 from tlaverify.induction.evidence.instances import gather_evidence
 from tlaverify.induction.finite.problem import TOO_LARGE
-from tlaverify.induction.problem.problem import Problem
+from tlaverify.induction.problem.problem import Problem, SafetyGoal, make_problem
 from tlaverify.induction.problem.types import Typing
 from tlaverify.induction.question.context import NO_GOAL
-from tlaverify.induction.question.goals import SafetyGoal, choose_typing, make_problem
-from tlaverify.induction.question.types import TypeCandidates, TypeChoice, TypeFact
+from tlaverify.induction.question.types import TypeCandidates, TypeChoice, TypeFact, choose_typing
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import mentions_next, symbols_in, variables_in
 from tlaverify.kernel.term import Kind, Symbol, Term, builtin, conjunction, ref

@@ -8,7 +8,7 @@ from typing import Final
 
 from tlaverify.explain.citations.additions import Addition, definitions_around, with_additions
 from tlaverify.induction.engine.effort import Effort
-from tlaverify.induction.engine.minimiser import ShrinkingLeaf, minimise
+from tlaverify.induction.graph.minimise import ShrinkingLeaf, minimise
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Hypothesis, Obligation

@@ -12,7 +12,7 @@ from typing import Final, NamedTuple
 
 from msgspec import Struct
 
-from tlaverify.induction.problem.walk import walk
+from tlaverify.induction.problem.sites import walk
 from tlaverify.kernel.binders import fresh_like
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.operators import CONNECTIVES, RELATIONS

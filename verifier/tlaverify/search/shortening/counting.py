@@ -19,7 +19,7 @@ from tlaverify.induction.graph.outline import Outline
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.writer import replace_leaves, write_proof
 from tlaverify.induction.graph.written import WrittenGraph
-from tlaverify.induction.problem.counting import counts_state
+from tlaverify.induction.problem.finiteness import counts_state
 from tlaverify.kernel.mentions import mentions_next, symbols_in
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace

@@ -14,11 +14,10 @@ from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.induction.engine.effort import ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
-from tlaverify.induction.engine.minimiser import ShrinkingLeaf, minimise
 from tlaverify.induction.graph.cells import NEXT, CellKey, CellProof
 from tlaverify.induction.graph.facts.helpers import is_large
 from tlaverify.induction.graph.graph import ConjunctGraph, Role, Row
-from tlaverify.induction.graph.minimise import drop_citations, reach_symbols
+from tlaverify.induction.graph.minimise import ShrinkingLeaf, drop_citations, minimise, reach_symbols
 from tlaverify.induction.graph.outline import Outline
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.writer import STUTTERING, replace_leaves

@@ -13,8 +13,8 @@ from contextlib import suppress
 from itertools import combinations_with_replacement
 from typing import Final
 
+from tlaverify.induction.problem.sites import walk
 from tlaverify.induction.problem.type_structure import Template, TypeStructure, read_fields
-from tlaverify.induction.problem.walk import walk
 from tlaverify.kernel.mentions import mentions_next, reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.operators import RELATIONS
 from tlaverify.kernel.rewrite import expand_call, map_children, replace_terms, subterms

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
+from tlaverify.induction.problem.sites import walk
 from tlaverify.induction.problem.type_structure import Template, TypeStructure
-from tlaverify.induction.problem.walk import walk
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.operators import NUMBERS
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, is_builtin, is_builtin_of

@@ -18,7 +18,7 @@ from typing import Final, Generic, TypeVar
 from tlaverify.induction.engine.turns import get_seconds_spent, is_overdue
 from tlaverify.induction.evidence.splicing import Spliced
 from tlaverify.induction.finite.problem import TOO_LARGE
-from tlaverify.induction.problem.counting import list_counted_sets
+from tlaverify.induction.problem.finiteness import list_counted_sets
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Term

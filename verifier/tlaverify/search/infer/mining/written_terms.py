@@ -9,8 +9,8 @@ from collections.abc import Iterator, Sequence
 from itertools import starmap
 from typing import Final
 
-from tlaverify.induction.problem.counting import list_counted_sets
-from tlaverify.induction.problem.walk import Domains, walk
+from tlaverify.induction.problem.finiteness import list_counted_sets
+from tlaverify.induction.problem.sites import Domains, walk
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import substitute, subterms
 from tlaverify.kernel.term import Apply, Bind, Bound, Level, Term, builtin, is_builtin, is_builtin_of, ref

@@ -13,7 +13,7 @@ from typing import Final, TypeAlias
 
 from tlaverify.induction.engine.turns import Cost, pause
 from tlaverify.induction.graph.facts.operators import find_uses
-from tlaverify.induction.problem.counting import list_counted_sets
+from tlaverify.induction.problem.finiteness import list_counted_sets
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Bind, Level, conjunction
