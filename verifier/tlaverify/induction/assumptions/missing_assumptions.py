@@ -12,18 +12,7 @@ from tlaverify.induction.problem.formulas import is_declared, state_empty
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import conjuncts, subterms
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Kind,
-    Num,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Bind, Num, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.constants.sorts import sorts_of
 from tlaverify.models.systems.system import TransitionSystem
@@ -97,12 +86,10 @@ def _find_initial_constants(problem: Problem) -> Iterator[tuple[Term, Term]]:
     """The constants that are initial values of variables, each with the variable's type."""
     definitions = problem.system.definitions
     for part in conjuncts(unfold_head(problem.system.init, definitions)):
-        if is_builtin(part, "="):
-            variable, value = part.args
-            if isinstance(variable, Apply) and is_declared(value):
-                type_ = problem.typing.types.get(variable.op)
-                if type_ is not None and not value.args and type_ != builtin("SUBSET", value):
-                    yield value, type_
+        if is_builtin(part, "=") and isinstance(variable := part.args[0], Apply):
+            value, type_ = part.args[1], problem.typing.types.get(variable.op)
+            if is_declared(value) and not value.args and type_ and type_ != builtin("SUBSET", value):
+                yield value, type_
 
 
 def _find_outsiders(term: Term, system: TransitionSystem) -> Iterator[tuple[Term, Term]]:
@@ -110,7 +97,7 @@ def _find_outsiders(term: Term, system: TransitionSystem) -> Iterator[tuple[Term
     if not is_builtin(term, "\\cup") or term.free:
         return
     parts = list(_split_union(term, system))
-    declared = [p for p in parts if isinstance(p, Apply) and (p.op.kind is Kind.CONSTANT or p in _NUMBERS)]
+    declared = [p for p in parts if is_declared(p) or p in _NUMBERS]
     for part in parts:
         if is_builtin(part, "{}"):
             pairs = ((element, s) for element in part.args for s in declared)

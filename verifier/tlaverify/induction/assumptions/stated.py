@@ -13,22 +13,10 @@ from collections.abc import Iterator
 from typing import Final
 
 from tlaverify.induction.assumptions.model_assumptions import holds_in_model
-from tlaverify.induction.problem.formulas import is_declared
+from tlaverify.induction.problem.formulas import is_declared, list_constants
 from tlaverify.kernel.mentions import reached, reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import children
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Kind,
-    Num,
-    Str,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Bind, Num, Str, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.models.evaluate.values import Model
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
@@ -63,7 +51,7 @@ class StatedConstants:
 
     def list_constants(self, term: Term) -> list[Symbol]:
         """The declared constants that the term mentions, also through definitions."""
-        return [symbol for symbol in symbols_in(term, self._system.own) if symbol.kind is Kind.CONSTANT]
+        return list_constants(term, self._system.own)
 
     def _speaks_about(self, part: Term, constant: Symbol, guess: Term) -> bool:
         if self._separates_label(part):  # but ``Mode # "off"`` allows more than one mode

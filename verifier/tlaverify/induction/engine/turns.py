@@ -284,6 +284,5 @@ def get_share_left() -> float:
 def get_seconds_spent() -> float:
     """The nominal seconds that the running job has spent; outside a job, those of the whole thread."""
     coroutine = getcurrent()
-    return (
-        coroutine.scheduler.measure_work(coroutine) if isinstance(coroutine, _Coroutine) else METER.spent
-    ) / SECOND
+    work = coroutine.scheduler.measure_work(coroutine) if isinstance(coroutine, _Coroutine) else METER.spent
+    return work / SECOND

@@ -13,13 +13,12 @@ from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.spelling import assumption_text
 from tlaverify.induction.graph.cells import AuxiliaryUnits
 from tlaverify.induction.graph.graph import print_formula
-from tlaverify.induction.problem.formulas import is_universal
+from tlaverify.induction.problem.formulas import is_universal, list_constants
 from tlaverify.induction.problem.fresh_names import pick_unused_name, take_first_words, to_camel_case
 from tlaverify.kernel.binders import forall, open_bind
-from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import canonical, conjuncts, map_children, subterms
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Kind, Term, conjunction, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Apply, Term, conjunction, is_builtin, is_builtin_of
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.models.systems.system import TransitionSystem
 
@@ -168,9 +167,7 @@ class Outline(Struct):
 
 def name_assumption(formula: Term) -> str:
     r"""``NType`` for ``N \in Nat``, and ``KeysFinite`` for ``IsFiniteSet(Keys)``."""
-    constants = take_first_words(
-        (to_camel_case(s.name) for s in symbols_in(formula) if s.kind is Kind.CONSTANT), 2
-    )
+    constants = take_first_words((to_camel_case(s.name) for s in list_constants(formula, {})), 2)
     operator = formula.op.name if isinstance(formula, Apply) and constants else ""
     return "".join(constants) + _KINDS.get(operator, "Assumption")
 

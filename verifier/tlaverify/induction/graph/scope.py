@@ -30,7 +30,7 @@ from tlaverify.induction.graph.outline import (
 from tlaverify.induction.graph.sizes import mentions_sizes
 from tlaverify.induction.problem.finiteness import find_cardinality
 from tlaverify.induction.problem.folds import find_folds
-from tlaverify.induction.problem.formulas import is_call, is_choose
+from tlaverify.induction.problem.formulas import is_call, is_choose, list_constants
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.binders import instantiate
@@ -151,7 +151,7 @@ class ProofScope:
     def add_family_fact(self, preferred: str, fact: Term) -> str:
         """Add a theorem about a family of sets, and return its name."""
         # The encoder compares only a few finite sets, so unrelated ones must not take their places.
-        own = {s for s in _list_symbols(fact, self._system) if s.kind is Kind.CONSTANT}
+        own = set(list_constants(fact, self._system.definitions))
         related = [formula for formula in self.optional if not own.isdisjoint(symbols_in(formula))]
         assumed = self.list_assumed(self._graph.premises_of_facts.get(fact, related))
         proof = ByProof(

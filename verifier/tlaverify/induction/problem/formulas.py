@@ -7,7 +7,7 @@ from functools import partial, reduce
 from typing import Final, TypeGuard
 
 from tlaverify.kernel.binders import open_bind
-from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin
@@ -60,6 +60,11 @@ def is_call(term: object) -> TypeGuard[Apply]:
 def is_constant(term: Term, definitions: Mapping[Symbol, Definition]) -> bool:
     """Whether the term mentions neither variables nor parameters."""
     return not term.free and not variables_in(term, definitions)
+
+
+def list_constants(term: Term, definitions: Mapping[Symbol, Definition]) -> list[Symbol]:
+    """The declared constants that the term mentions, also through definitions."""
+    return [symbol for symbol in symbols_in(term, definitions) if symbol.kind is Kind.CONSTANT]
 
 
 def unfold_conjuncts(formula: Term, definitions: Mapping[Symbol, Definition]) -> list[Term]:

@@ -15,13 +15,13 @@ from tlaverify.induction.graph.graph import ProofGraph
 from tlaverify.induction.graph.prover import CellProver
 from tlaverify.induction.problem.families import guess_family_facts, guess_family_operator_facts
 from tlaverify.induction.problem.finiteness import IS_FINITE
-from tlaverify.induction.problem.formulas import is_quantified
+from tlaverify.induction.problem.formulas import is_existential, is_quantified
 from tlaverify.induction.table.fixed_cells import FixedCells
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.rounds import Round
 from tlaverify.induction.table.written.theorems import UserTheorems
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.term import Binder, Term, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Term, is_builtin, is_builtin_of
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
@@ -110,7 +110,7 @@ def _needs_witness(formula: Term, positive: bool, system: TransitionSystem) -> b
     """Whether a solver needs a Skolem function to assert the formula, or its negation."""
     formula, needs = unfold_head(formula, system.own), partial(_needs_witness, system=system)
     if is_quantified(formula):
-        return (formula.binder is Binder.EXISTS) is positive or needs(formula.body, positive)
+        return is_existential(formula) is positive or needs(formula.body, positive)
     if is_builtin(formula, "~"):
         return needs(formula.args[0], not positive)
     if is_builtin(formula, "=>"):

@@ -20,7 +20,7 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.induction.problem.finiteness import CARDINALITY
-from tlaverify.induction.problem.formulas import is_quantified
+from tlaverify.induction.problem.formulas import is_existential, is_quantified
 from tlaverify.induction.problem.sites import Site, select_needed
 from tlaverify.induction.tactics.sets import is_size
 from tlaverify.induction.tactics.supersets import Domains, find_base
@@ -28,18 +28,7 @@ from tlaverify.induction.tactics.theory import Theory
 from tlaverify.kernel.binders import forall, fresh, fresh_like, instantiate
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import children, map_children, substitute, subterms
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Bound,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Bind, Bound, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 
 _MAX_COMPARED: Final = 8
 """So many sets are all compared with each other.  Each pair gives the solver a new element."""
@@ -268,7 +257,7 @@ class LawChoice:
             appends = any(is_builtin_of(other.term, ("Append", "\\o")) for other in self._terms.action)
             if len(term.bounds) == 1 and appends and mentions_next(last, {}):
                 inside, holds = builtin("\\in", last, indices), instantiate(term, [last])
-                sides = (holds, term) if term.binder is Binder.EXISTS else (term, holds)
+                sides = (holds, term) if is_existential(term) else (term, holds)
                 self.equations[site.close(builtin("=>", inside, builtin("=>", *sides)))] = None
 
 

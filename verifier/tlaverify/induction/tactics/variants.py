@@ -70,10 +70,9 @@ def read_generated(formula: Term, notation: Notation) -> GeneratedType | None:
                 return None
             sets.append(bound)
             universes.append(family.args[0])
+    system = notation.system
     for variable, value in permutations(formula.args if sets and is_builtin(formula, "=") else (), 2):
-        if variable in set(map(ref, notation.system.variables)) and not variables_in(
-            value, notation.system.own
-        ):
+        if variable in set(map(ref, system.variables)) and not variables_in(value, system.own):
             return GeneratedType(tuple(sets), tuple(universes), variable, value)
     return None
 

@@ -15,7 +15,7 @@ from functools import lru_cache
 from typing import Final
 
 from tlaverify.induction.problem.dependencies import get_dependencies
-from tlaverify.induction.problem.formulas import is_constant
+from tlaverify.induction.problem.formulas import is_choose, is_constant
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.kernel.binders import forall, fresh
 from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
@@ -25,7 +25,6 @@ from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
     Apply,
     Bind,
-    Binder,
     Bound,
     Let,
     Level,
@@ -138,7 +137,7 @@ def _is_helper(symbol: Symbol, system: TransitionSystem) -> bool:
     if any(parameter.arity for parameter in definition.params) or is_formula(body):
         return False
     if isinstance(body, Bind):
-        return body.binder is Binder.CHOOSE
+        return is_choose(body)
     callers = (d for s, d in system.own.items() if s.arity and s.level <= Level.STATE)
     return is_builtin(body, "CASE") or any(symbol in symbols_in(caller.body) for caller in callers)
 
