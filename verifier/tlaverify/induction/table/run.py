@@ -46,6 +46,7 @@ from tlaverify.induction.table.reading import list_left_out, list_properties, re
 from tlaverify.induction.table.rounds import Round, load_round, save_round
 from tlaverify.induction.table.start import starts_from_candidate
 from tlaverify.induction.table.table import (
+    Answered,
     AnswerScope,
     CellStatus,
     CheckedCandidate,
@@ -54,6 +55,7 @@ from tlaverify.induction.table.table import (
     InvarianceClaim,
     LiveCells,
     ModelOutcome,
+    Unanswered,
 )
 from tlaverify.induction.table.view import CellView, select_cells
 from tlaverify.induction.table.written.proof_file import ProofFile
@@ -372,7 +374,10 @@ class _Run:
             )
             for c in self._candidate.conjuncts
         )
-        proof = self._write_file() if is_answered and is_proved and not in_model.violated else None
+        ending: Answered | Unanswered = Unanswered(self._objection, interrupted)
+        if is_answered:
+            proof = self._write_file() if is_proved and not in_model.violated else None
+            ending = Answered(proof, self._vacuous)
         return InductionTable(
             question,
             subject,
@@ -381,11 +386,7 @@ class _Run:
             record=self._record_question(),
             columns=self._view.columns,
             rows=rows,
-            is_answered=is_answered,
-            proof=proof,
-            vacuous=self._vacuous if is_answered else "",
-            objection=self._objection,
-            interrupted=interrupted,
+            ending=ending,
             in_model=in_model,
             draft=self._write_file() if options.wants_proof and not is_proved else None,
             mended=self._view.list_mended(),

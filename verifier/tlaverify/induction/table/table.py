@@ -189,14 +189,28 @@ class AnswerScope(Struct, frozen=True):
     left_out: tuple[tuple[str, str], ...]
 
 
+class Answered(Struct, frozen=True):
+    """No cell is open or false, and the certificate holds for those that are proved.
+
+    proof    the text of the proof module; None unless every cell is proved and the model has no violation.
+    vacuous  the evidence that the specification has no behaviour; empty if there is none.
+    """
+
+    proof: str | None
+    vacuous: str
+
+
+class Unanswered(Struct, frozen=True):
+    """A cell is open or false, Ctrl-C has ended the run, or there is an objection to the decided cells."""
+
+    objection: str
+    interrupted: bool
+
+
 class InductionTable(Struct, frozen=True):
     """The answers for a candidate invariant.
 
     record    all that decides what the answer means, for comparing it with another run.
-    is_answered  whether no cell is open or false, and the certificate holds for those that are proved.
-    proof     the text of the proof module; None unless every cell is proved and the model has no violation.
-    vacuous   if it is answered, the evidence that the specification has no behaviour; empty if there is none.
-    objection  why the decided cells are no answer; empty if there is none.
     in_model  the result of exploring the TLC model.
     draft     the text of the proof module with a LEMMA for each unproved cell, if a proof was wanted.
     mended    the cells that have lost the last round's counterexample; None in a first round.
@@ -210,16 +224,24 @@ class InductionTable(Struct, frozen=True):
     record: tuple[QuestionPart, ...]
     columns: tuple[Column, ...]
     rows: tuple[ConjunctRow, ...]
-    is_answered: bool
-    proof: str | None
-    vacuous: str
-    objection: str
-    interrupted: bool
+    ending: Answered | Unanswered
     in_model: ModelOutcome
     draft: str | None
     mended: tuple[str, ...] | None
     warnings: tuple[Diagnostic, ...]
     asked: int
+
+    @property
+    def proof(self) -> str | None:
+        return self.ending.proof if isinstance(self.ending, Answered) else None
+
+    @property
+    def objection(self) -> str:
+        return self.ending.objection if isinstance(self.ending, Unanswered) else ""
+
+    @property
+    def interrupted(self) -> bool:
+        return isinstance(self.ending, Unanswered) and self.ending.interrupted
 
     @property
     def false_names(self) -> list[str]:
@@ -255,13 +277,13 @@ class InductionTable(Struct, frozen=True):
             return Inductiveness.INTERRUPTED
         if self.false_names or self.in_model.violated:
             return Inductiveness.FALSE
-        if not self.is_answered:
+        if isinstance(self.ending, Unanswered):
             refuted = any(self.select_cells(CellStatus.COUNTEREXAMPLE))
             return Inductiveness.NOT_INDUCTIVE if refuted else Inductiveness.UNKNOWN
         if self.candidate.step_only:
             return Inductiveness.STEP_ONLY
         if self.in_model.failure:
             return Inductiveness.MODEL_NOT_CHECKED
-        if self.vacuous:
+        if self.ending.vacuous:
             return Inductiveness.VACUOUS
         return Inductiveness.HOLDS if self.scope.only_model else Inductiveness.INDUCTIVE

@@ -17,10 +17,12 @@ from tlaverify.induction.question.subject import split_lemma
 from tlaverify.induction.table.table import (
     NOT_REACHED,
     NOT_TRIED,
+    Answered,
     Cell,
     CellStatus,
     InductionTable,
     Inductiveness,
+    Unanswered,
 )
 from tlaverify.kernel.structs import replace
 from tlaverify.report.document import Suggestion
@@ -56,18 +58,19 @@ def summary(table: InductionTable) -> str:
     """The conclusion in one sentence, with the numbers of cells."""
     scope = table.scope
     sizes = describe_sizes(scope.fixed_sizes, scope.guesses) if table.proof else describe_constants(table)
+    vacuous = table.ending.vacuous if isinstance(table.ending, Answered) else ""
     conclusion = {
         Inductiveness.INDUCTIVE: f"the invariant is inductive {sizes}",
         Inductiveness.HOLDS: _describe_holding(table),
         Inductiveness.STEP_ONLY: "every step preserves the invariant, but no initial state was checked",
-        Inductiveness.VACUOUS: f"the invariant is inductive, but {table.vacuous}",
+        Inductiveness.VACUOUS: f"the invariant is inductive, but {vacuous}",
         Inductiveness.MODEL_NOT_CHECKED: "the invariant is inductive, but the model is not checked",
         Inductiveness.FALSE: _falsehood(table),
         Inductiveness.NOT_INDUCTIVE: "the invariant is not inductive",
         Inductiveness.UNKNOWN: _describe_doubt(table),
         Inductiveness.INTERRUPTED: "interrupted",
     }[table.conclusion]
-    if table.is_answered and table.in_model.leaves_assertions:
+    if isinstance(table.ending, Answered) and table.in_model.leaves_assertions:
         conclusion += "; the calls of Assert are not proved"
     doubt = MAY_BE_VACUOUS if table.passes and doubts_vacuity(table.warnings) else ""
     return f"{conclusion} ({_count_cells(table)}){doubt}"
@@ -76,7 +79,7 @@ def summary(table: InductionTable) -> str:
 def _count_cells(table: InductionTable) -> str:
     cells = table.cells
     counts = Counter(map(_describe_status, cells))
-    holds_only = table.scope.only_model or (table.is_answered and not counts["proved"])
+    holds_only = table.scope.only_model or (isinstance(table.ending, Answered) and not counts["proved"])
     first = _COUNTED[CellStatus.HOLDS if holds_only else CellStatus.PROVED]
     others = (word for word in (*_COUNTED.values(), NOT_TRIED, NOT_REACHED) if word != first and counts[word])
     head = f"{counts[first]} of {len(cells)} cells {first}"
@@ -203,7 +206,7 @@ def next_step(table: InductionTable) -> Suggestion:
         return Suggestion("write the proof module", command(table, "--write"))
     if conclusion is Inductiveness.HOLDS:
         return Suggestion("go on to a proof", _command_for_all_constants(table))
-    is_open = not table.is_answered and not table.interrupted
+    is_open = isinstance(table.ending, Unanswered) and not table.interrupted
     if is_open and scope.initialisers and not scope.constants.is_given:
         return Suggestion("assume the module's constants", command(table, "--cinit", scope.initialisers[0]))
     if conclusion is Inductiveness.STEP_ONLY:
