@@ -13,21 +13,10 @@ from collections.abc import Iterator
 from typing import Final
 
 from tlaverify.induction.assumptions.model_assumptions import holds_in_model
+from tlaverify.induction.problem.formulas import is_declared, list_constants
 from tlaverify.kernel.mentions import reached, reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import children
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Kind,
-    Num,
-    Str,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Bind, Num, Str, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.models.evaluate.values import Model
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
@@ -62,7 +51,7 @@ class StatedConstants:
 
     def list_constants(self, term: Term) -> list[Symbol]:
         """The declared constants that the term mentions, also through definitions."""
-        return [symbol for symbol in symbols_in(term, self._system.own) if symbol.kind is Kind.CONSTANT]
+        return list_constants(term, self._system.own)
 
     def _speaks_about(self, part: Term, constant: Symbol, guess: Term) -> bool:
         if self._separates_label(part):  # but ``Mode # "off"`` allows more than one mode
@@ -137,8 +126,7 @@ def _reads_elements(term: Term, constant: Term) -> bool:
 
 def _list_named_values(term: Term) -> Iterator[Term]:
     """The literals, standard sets and constants in the term, apart from selectors as in ``e[1]``."""
-    is_constant = isinstance(term, Apply) and term.op.kind is Kind.CONSTANT
-    if is_constant or isinstance(term, Num | Str) or is_builtin_of(term, _STANDARD_SETS):
+    if is_declared(term) or isinstance(term, Num | Str) or is_builtin_of(term, _STANDARD_SETS):
         yield term
     is_selection = is_builtin(term, "APPLY") and isinstance(term.args[1], Num | Str)
     for child in [*children(term)][: 1 if is_selection else None]:

@@ -10,11 +10,6 @@ from typing import Final
 from tlaverify.check.proofs.draft import ByProof, Draft
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.wrap import WIDTH
-from tlaverify.induction.graph.assumption_units import (
-    name_assumption,
-    write_added_assumption,
-    write_unnamed_assumption,
-)
 from tlaverify.induction.graph.cells import AuxiliaryUnits, CellPlan, deduplicate
 from tlaverify.induction.graph.facts.helpers import (
     find_large_helpers,
@@ -22,32 +17,26 @@ from tlaverify.induction.graph.facts.helpers import (
     state_defining_equation,
 )
 from tlaverify.induction.graph.facts.laws import read_laws
-from tlaverify.induction.graph.facts.operators import OPERATORS
+from tlaverify.induction.graph.facts.operators import OPERATORS, OperatorTheorems
 from tlaverify.induction.graph.facts.selections import SELECT_SEQ, write_selection_units
 from tlaverify.induction.graph.graph import ProofGraph
-from tlaverify.induction.graph.operator_theorems import OperatorTheorems
-from tlaverify.induction.graph.outline import Outline, SystemText
+from tlaverify.induction.graph.outline import (
+    Outline,
+    SystemText,
+    name_assumption,
+    write_added_assumption,
+    write_unnamed_assumption,
+)
 from tlaverify.induction.graph.sizes import mentions_sizes
 from tlaverify.induction.problem.finiteness import find_cardinality
 from tlaverify.induction.problem.folds import find_folds
+from tlaverify.induction.problem.formulas import is_call, is_choose, list_constants
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.binders import instantiate
 from tlaverify.kernel.mentions import reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import children
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Kind,
-    Level,
-    Symbol,
-    Term,
-    conjunction,
-    is_builtin,
-    negation,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, conjunction, is_builtin, negation, ref
 from tlaverify.language.semantics.clashes import COPY
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.naming import NamesAt
@@ -109,15 +98,12 @@ class ProofScope:
     ) -> ByProof:
         """The proof of a step about the terms.  It expands the definitions unless the plan hides them."""
         families = self.find_families(terms) if plan.quorums else []
-        facts = [
-            self.add_family_fact(*pair)
-            for family in families
-            for pair in self._graph.families[family].items()
-        ]
+        about_families = (pair for family in families for pair in self._graph.families[family].items())
+        facts = [self.add_family_fact(*pair) for pair in about_families]
         facts += self.list_assumed(plan.assumptions)
         facts += (self.add_set_fact(fact) for fact in plan.facts if fact != OPERATORS)
         # Without a needless pragma, the cell is the same in the proofs of all goals.
-        has_enabled = any(s.name == "ENABLED" for term in terms for s in _list_symbols(term, self._system))
+        has_enabled = any(s.name == "ENABLED" for s in self._collect_symbols(terms))
         facts += (pragma for pragma in self._pragmas if has_enabled or not terms or pragma != "ExpandENABLED")
 
         hidden = self._list_hidden_definitions(families)
@@ -165,7 +151,7 @@ class ProofScope:
     def add_family_fact(self, preferred: str, fact: Term) -> str:
         """Add a theorem about a family of sets, and return its name."""
         # The encoder compares only a few finite sets, so unrelated ones must not take their places.
-        own = {s for s in _list_symbols(fact, self._system) if s.kind is Kind.CONSTANT}
+        own = set(list_constants(fact, self._system.definitions))
         related = [formula for formula in self.optional if not own.isdisjoint(symbols_in(formula))]
         assumed = self.list_assumed(self._graph.premises_of_facts.get(fact, related))
         proof = ByProof(
@@ -229,12 +215,11 @@ class ProofScope:
             elif isinstance(formula, Term) and formula not in self.optional:
                 name = pick_unused_name(name_assumption(formula), self.taken)
                 self.taken.add(name)
+                text = self.print_block(formula)
                 if origin is None:
-                    units[name] = write_unnamed_assumption(
-                        name, formula, self.print_block(formula), self._system.module
-                    )
+                    units[name] = write_unnamed_assumption(name, formula, text, self._system.module)
                     continue
-                units[name] = write_added_assumption(name, self.print_block(formula), origin)
+                units[name] = write_added_assumption(name, text, origin)
                 if origin != "--assume":
                     self.optional[formula] = name
         return [*citable, *units]
@@ -253,7 +238,7 @@ class ProofScope:
             if definition is None or symbol.arity or symbol.level is not Level.CONSTANT:
                 continue
             body = definition.body
-            if not isinstance(body, Bind) or body.binder is not Binder.CHOOSE or body.bounds[0].domain:
+            if not is_choose(body) or body.bounds[0].domain:
                 continue
             inside = negation(body.body)
             if not is_builtin(inside, "\\in") or inside.args[0] != ref(body.bounds[0].symbol):
@@ -296,9 +281,10 @@ class ProofScope:
 
     @cached_property
     def _symbols(self) -> list[Symbol]:
-        return list(
-            dict.fromkeys(s for formula in self._formulas for s in _list_symbols(formula, self._system))
-        )
+        return self._collect_symbols(self._formulas)
+
+    def _collect_symbols(self, terms: Iterable[Term]) -> list[Symbol]:
+        return list(dict.fromkeys(s for term in terms for s in _list_symbols(term, self._system)))
 
     @cached_property
     def _local_recursions(self) -> list[Symbol]:
@@ -313,7 +299,7 @@ class ProofScope:
     @cached_property
     def _pragmas(self) -> tuple[str, ...]:
         """ExpandENABLED if the invariant says what is enabled, and ExpandCdot if actions are composed."""
-        stated = (s for row in self._graph.rows.values() for s in _list_symbols(row.formula, self._system))
+        stated = self._collect_symbols(row.formula for row in self._graph.rows.values())
         enabled = ("ExpandENABLED",) if any(s.name == "ENABLED" for s in stated) else ()
         composed = ("ExpandCdot",) if any(s.name == "\\cdot" for s in self._symbols) else ()
         return enabled + composed
@@ -334,26 +320,24 @@ class ProofScope:
 
     def _open_specification(self) -> tuple[Term, tuple[str, ...]]:
         system = self._system
-        specification = system.specification
         fair = symbols_in(conjunction(system.fairness), system.definitions)
-        used = symbols_in(specification, system.definitions)
+        used = symbols_in(system.specification, system.definitions)
         temporal = [s for s in used if s.kind is Kind.DEFINED and s.level is Level.TEMPORAL and s not in fair]
-        if len(unfolded := self.name_symbols(temporal)) < len(
-            temporal
-        ):  # LOCAL definitions cannot be unfolded
-            specification, unfolded = system.formula, ()
-        return specification, unfolded
+        unfolded = self.name_symbols(temporal)
+        if len(unfolded) < len(temporal):  # LOCAL definitions cannot be unfolded
+            return system.formula, ()
+        return system.specification, unfolded
 
     def print_specification(self, names: Collection[str]) -> str:
         """The specification as the premise of an implication.  Its bound variables avoid these names."""
         formula = self._specified
         text = show(formula, ONE_LINE, avoid=frozenset(names), names=self._names)
-        named = isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED
+        named = is_call(formula)
         return text if named or is_builtin(formula, "/\\") else f"({text})"
 
     def list_definitions(self, terms: Iterable[Term]) -> tuple[str, ...]:
         """The names of the definitions that the terms use."""
-        return self.name_definitions(dict.fromkeys(s for t in terms for s in _list_symbols(t, self._system)))
+        return self.name_definitions(self._collect_symbols(terms))
 
     def name_definitions(self, used: Iterable[Symbol]) -> tuple[str, ...]:
         """The names of those symbols that a step expands."""
@@ -371,7 +355,7 @@ class ProofScope:
 
     def print_operand(self, formula: Term) -> str:
         """The formula in one line, in parentheses unless it applies a definition."""
-        named = isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED
+        named = is_call(formula)
         return self.print_line(formula) if named else f"({self.print_line(formula)})"
 
 

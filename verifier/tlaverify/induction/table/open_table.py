@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Collection, Sequence
 from contextlib import suppress
 from functools import cached_property, partial
 from typing import TYPE_CHECKING
@@ -15,14 +15,16 @@ from tlaverify.induction.graph.graph import ProofGraph
 from tlaverify.induction.graph.prover import CellProver
 from tlaverify.induction.problem.families import guess_family_facts, guess_family_operator_facts
 from tlaverify.induction.problem.finiteness import IS_FINITE
+from tlaverify.induction.problem.formulas import is_existential, is_quantified
 from tlaverify.induction.table.fixed_cells import FixedCells
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.rounds import Round
 from tlaverify.induction.table.written.theorems import UserTheorems
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.term import Bind, Binder, Term, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Term, is_builtin, is_builtin_of
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 
 if TYPE_CHECKING:
@@ -71,8 +73,8 @@ class OpenTable(Struct, dict=True):
     @cached_property
     def universal(self) -> list[str]:
         r"""The conjuncts whose instances create no witness, as ``\A x : \E y : P`` would."""
-        unfold = partial(unfold_head, definitions=self.graph.system.own)
-        return [n for n, row in self.graph.rows.items() if not _needs_witness(row.formula, True, unfold)]
+        system = self.graph.system
+        return [n for n, row in self.graph.rows.items() if not _needs_witness(row.formula, True, system)]
 
     @cached_property
     def finite(self) -> list[str]:
@@ -104,14 +106,11 @@ class OpenTable(Struct, dict=True):
         return StructuredSearch(self.builder, self.prover.trials, self.fixed, self.typed)
 
 
-def _needs_witness(formula: Term, positive: bool, unfold: Callable[[Term], Term]) -> bool:
-    """Whether a solver needs a Skolem function to assert the formula, or its negation.
-
-    unfold  expands the definitions at the top of a term.
-    """
-    formula, needs = unfold(formula), partial(_needs_witness, unfold=unfold)
-    if isinstance(formula, Bind) and formula.binder in (Binder.FORALL, Binder.EXISTS):
-        return (formula.binder is Binder.EXISTS) is positive or needs(formula.body, positive)
+def _needs_witness(formula: Term, positive: bool, system: TransitionSystem) -> bool:
+    """Whether a solver needs a Skolem function to assert the formula, or its negation."""
+    formula, needs = unfold_head(formula, system.own), partial(_needs_witness, system=system)
+    if is_quantified(formula):
+        return is_existential(formula) is positive or needs(formula.body, positive)
     if is_builtin(formula, "~"):
         return needs(formula.args[0], not positive)
     if is_builtin(formula, "=>"):

@@ -66,7 +66,7 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, builtin, conjunction
 from tlaverify.kernel.verdict import Cause
 from tlaverify.language.semantics.naming import NamesAt
-from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.language.semantics.printing import show
 from tlaverify.models.modelcheck.decision import ModelAnswer, contradiction
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.constants.sizes import list_fixed_sizes
@@ -412,14 +412,15 @@ class _Run:
         subject, constants = self._context.subject, self._fixed.decider.constants
         assumptions = list(self._problem.list_assumptions(self._list_unused_assumptions()))
         unsaid = guess_assumptions(self._problem) if with_unsaid else ()
+        write = self._builder.scope.print_line
         return AnswerScope(
-            assumptions=tuple((name, self._show(formula)) for name, formula in assumptions),
+            assumptions=tuple((name, write(formula)) for name, formula in assumptions),
             guesses=list_guesses(assumptions),
             fixed_sizes=list_fixed_sizes(self._system, (formula for _, formula in assumptions)),
             constants=constants if self._graph.list_open_cells() or constants.is_given else FixedConstants(),
             only_model=self._options.fixed_constants,
             initialisers=() if subject.initialiser else list_initialisers(self._system),
-            unsaid=tuple(map(self._show, unsaid)),
+            unsaid=tuple(map(write, unsaid)),
             left_out=tuple(list_left_out(self._context.question, subject)),
         )
 
@@ -480,9 +481,6 @@ class _Run:
     def _list_assumed(self) -> list[Term]:
         return [formula for _, formula in self._problem.list_assumptions(self._list_unused_assumptions())]
 
-    def _list_omitted(self) -> dict[CellKey, str]:
-        return {key: self._view.name_lemma(key) for key in self._graph.list_open_cells()}
-
     def _write_file(self) -> str:
         question, folder = self._context.question, self._trials.path.parent
         given = (
@@ -493,17 +491,9 @@ class _Run:
             ("--config", question.configuration and os.path.relpath(question.configuration, folder)),
         )
         flags = [*(str(word) for pair in given if pair[1] for word in pair), *question.overrides.flags()]
-        command = (
-            "verify",
-            "inductive",
-            os.path.relpath(question.file, folder),
-            *flags,
-            "--write",
-            self._trials.path.name,
-        )
-        return self._module.write_file(
-            self._list_omitted(), Recipe(command, question=digest_question(self._record_question()))
-        )
+        file = os.path.relpath(question.file, folder)
+        command = ("verify", "inductive", file, *flags, "--write", self._trials.path.name)
+        return self._module.write_file(Recipe(command, question=digest_question(self._record_question())))
 
     def _list_unproved_theorems(self) -> Iterator[Diagnostic]:
         for name, state in self.cells.theorems.unproved.items():
@@ -511,11 +501,9 @@ class _Run:
 
     def _check_proof(self) -> tuple[str, float]:
         """An objection to the proof, if there is one, and the nominal seconds of its hardest step."""
-        text = self._module.write_needed(self._list_omitted()).text()
-        omitted = self._list_omitted().items()
-        granted = [
-            f"{self._builder.outline.name}!{name}" for key, name in omitted if self._fixed.suffices(key)
-        ]
+        text, name = self._module.write_needed().text(), self._builder.outline.name
+        omitted = self._module.name_open_cells().items()
+        granted = [f"{name}!{lemma}" for key, lemma in omitted if self._fixed.suffices(key)]
         snapshot = self._trials.read(text)
         obligations = [o for t in snapshot.theorems.values() if t.id not in granted for o in t.obligations]
         results = self._trials.check(obligations, ALL_PASSES)
@@ -535,7 +523,4 @@ class _Run:
 
     def _show_conjunct(self, conjunct: Conjunct) -> str:
         body = unfold_head(conjunct.formula, self._system.own) if conjunct.defined else conjunct.formula
-        return self._show(body, _FORMULA_WIDTH)
-
-    def _show(self, formula: Term, width: int = ONE_LINE) -> str:
-        return show(formula, width, names=NamesAt(self._system.module.scope))
+        return show(body, _FORMULA_WIDTH, names=NamesAt(self._system.module.scope))

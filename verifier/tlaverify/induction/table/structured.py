@@ -13,9 +13,7 @@ from tlaverify.induction.graph.cells import INIT, CellKey, CellPlan
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.table.fixed_cells import FixedCells
 from tlaverify.induction.tactics.claim import CellClaim
-from tlaverify.induction.tactics.proof import StructuredProof, Tactic
-from tlaverify.induction.tactics.recursion import prove_by_stability
-from tlaverify.induction.tactics.search import (
+from tlaverify.induction.tactics.proof import (
     ALL_LAWS,
     COUNTING,
     FRAME,
@@ -24,7 +22,10 @@ from tlaverify.induction.tactics.search import (
     MONOTONY,
     SAME_QUORUM,
     TWO_QUORUMS,
+    StructuredProof,
+    Tactic,
 )
+from tlaverify.induction.tactics.recursion import prove_by_stability
 from tlaverify.induction.tactics.theory import Theory
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.structs import replace
@@ -45,7 +46,7 @@ class StructuredSearch:
     def __init__(
         self, builder: CellBuilder, trials: CellTrials, fixed: FixedCells, typed: Sequence[str]
     ) -> None:
-        self._graph, self._fixed, self._typed = builder.graph, fixed, typed
+        self._graph, self._sizes, self._fixed, self._typed = builder.graph, builder.sizes, fixed, typed
         self._theory: Final = Theory(builder, trials, fixed.decider.constants.instances, set())
         self._proofs: Final[dict[CellClaim, StructuredProof]] = {}
         self._consequences: Final[dict[str, CellPlan | None]] = {}
@@ -91,11 +92,7 @@ class StructuredSearch:
             yield from self._prove(replace(claim, premises=tuple(near)), tactics, by_cases=True)
         yield from self._prove(claim, (SAME_QUORUM, TWO_QUORUMS, ALL_LAWS))
         # Two thresholds may be equal for the fixed constants, so that the core lacks a conjunct.
-        if (
-            self._theory.notation.builder.sizes.matter
-            and len(self._graph.rows) <= _CHEAP_ROWS
-            and key.column != INIT
-        ):
+        if self._sizes.matter and len(self._graph.rows) <= _CHEAP_ROWS and key.column != INIT:
             yield from self._prove(
                 replace(claim, premises=tuple(self._graph.rows)), (GENERAL_LAWS, TWO_QUORUMS, ALL_LAWS)
             )

@@ -20,6 +20,7 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.induction.problem.finiteness import CARDINALITY
+from tlaverify.induction.problem.formulas import is_existential, is_quantified
 from tlaverify.induction.problem.sites import Site, select_needed
 from tlaverify.induction.tactics.sets import is_size
 from tlaverify.induction.tactics.supersets import Domains, find_base
@@ -27,18 +28,7 @@ from tlaverify.induction.tactics.theory import Theory
 from tlaverify.kernel.binders import forall, fresh, fresh_like, instantiate
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import children, map_children, substitute, subterms
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Bound,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Bind, Bound, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 
 _MAX_COMPARED: Final = 8
 """So many sets are all compared with each other.  Each pair gives the solver a new element."""
@@ -220,21 +210,15 @@ class LawChoice:
         for members in constants:
             self._describe(members)
         for members, constant in product([*counted, *constants], constants):
-            if (
-                members != constant
-                and self._may_meet(members, constant)
-                and (is_few or self._is_small(constant, members))
-            ):
+            may_be_part = members != constant and self._may_meet(members, constant)
+            if may_be_part and (is_few or self._is_small(constant, members)):
                 self._state_size("Included", members, constant)
         for first, second in combinations(counted, 2):
             whole = self._wholes[first] or self._wholes[second]
             are_rivals = _have_one_shape(first.term, second.term) and self._have_one_source(first, second)
             if whole and (is_few or are_rivals) and self._may_meet(first, second):
-                faulty = [
-                    c
-                    for c in constants
-                    if c != whole and self._may_meet(c, whole) and self._is_small(c, whole)
-                ]
+                parts = (c for c in constants if c != whole and self._may_meet(c, whole))
+                faulty = [part for part in parts if self._is_small(part, whole)]
                 if not faulty or not _have_one_shape(first.term, second.term):  # one may leave out the faulty
                     faulty.append(Site(builtin("{}"), ()))
                 for other in faulty:
@@ -261,7 +245,7 @@ class LawChoice:
         """State each predicate over a sequence for the appended element, whose index no trigger has."""
         for site in self._terms.goal:
             term = site.term
-            if not isinstance(term, Bind) or term.binder not in (Binder.EXISTS, Binder.FORALL):
+            if not is_quantified(term):
                 continue
             indices = term.bounds[0].domain
             if is_builtin(indices, "DOMAIN"):
@@ -273,7 +257,7 @@ class LawChoice:
             appends = any(is_builtin_of(other.term, ("Append", "\\o")) for other in self._terms.action)
             if len(term.bounds) == 1 and appends and mentions_next(last, {}):
                 inside, holds = builtin("\\in", last, indices), instantiate(term, [last])
-                sides = (holds, term) if term.binder is Binder.EXISTS else (term, holds)
+                sides = (holds, term) if is_existential(term) else (term, holds)
                 self.equations[site.close(builtin("=>", inside, builtin("=>", *sides)))] = None
 
 

@@ -8,15 +8,16 @@ from typing import Final, TypeVar
 
 from tlaverify.check.proofs.draft import ByProof, Draft, leaves, replaced
 from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.check.session.outcome.results import covers
 from tlaverify.induction.engine.effort import FIRST_PASSES, Effort
-from tlaverify.induction.engine.minimiser import ShrinkingLeaf, minimise
 from tlaverify.induction.graph.attempts import LONGER, UNTYPED
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import CellPlan
-from tlaverify.induction.graph.minimise import find_needed_assumptions
+from tlaverify.induction.graph.minimise import ShrinkingLeaf, find_needed_assumptions, minimise
 from tlaverify.induction.graph.trials import CellTrials, is_cut_short
 from tlaverify.induction.graph.writer import write_fact
 from tlaverify.induction.problem.finiteness import find_cardinality
+from tlaverify.induction.problem.formulas import list_bounds
 from tlaverify.induction.problem.fresh_names import is_keyword
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import reached_subterms, symbols_in
@@ -25,7 +26,6 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
-    Bind,
     Bound,
     Kind,
     Lambda,
@@ -77,8 +77,7 @@ class Notation:
         self._scope.adopt(old.list_with_libraries(old.above))
         system, rows = self.system, (row.formula for row in builder.graph.rows.values())
         terms = reached_subterms([system.init, system.next, *system.assumed, *rows], system.definitions)
-        binders = (term for term in terms if isinstance(term, Bind))
-        self._bound.update(bound.symbol.name for term in binders for bound in term.bounds)
+        self._bound.update(bound.symbol.name for bound in list_bounds(terms))
 
     def take_name(self, preferred: str) -> str:
         name = self.pick_name(re.sub(r"\W", "", preferred))
@@ -112,8 +111,8 @@ class Notation:
 
         texts  those in whose scope the parameters stand; None if that may be any of the specification.
         """
-        binders = (term for text in texts or () for term in subterms(text) if isinstance(term, Bind))
-        taken = {*self._bound} if texts is None else {b.symbol.name for t in binders for b in t.bounds}
+        bounds = list_bounds(term for text in texts or () for term in subterms(text))
+        taken = {*self._bound} if texts is None else {bound.symbol.name for bound in bounds}
         groups, params = (taken, self._scope.taken, self._reserved, self.builder.outline.above), []
         for argument in arguments:
             name = free_name(
@@ -196,11 +195,7 @@ class Notation:
             key: unit if key == name else replace(unit, proof=None) for key, unit in outline.above.items()
         }
         module = write_fact(self.builder.graph, replace(outline, above=stated), name)
-        snapshot = self._trials.read(module.text())
-        if snapshot.diagnostics:
-            return []
-        theorems = (t for t in snapshot.theorems.values() if t.id == f"{outline.name}!{name}")
-        return [obligation for theorem in theorems for obligation in theorem.obligations]
+        return [o for o in self._trials.read_obligations(module) if covers(f"{outline.name}!{name}", o.step)]
 
     def check(
         self, obligation: Obligation, efforts: Sequence[Effort] = BRIEF_EFFORTS
@@ -269,11 +264,8 @@ class Notation:
 def _choose_word(argument: Term) -> str:
     """``view`` for ``m.view``, for ``view[r] + 1`` and for the constant ``view0`` of a proof."""
     for term in subterms(argument):
-        if (
-            is_builtin(term, "APPLY")
-            and isinstance(field := term.args[1], Str)
-            and field.value.isidentifier()
-        ):
+        field = term.args[1] if is_builtin(term, "APPLY") else None
+        if isinstance(field, Str) and field.value.isidentifier():
             return field.value
         if isinstance(term, Apply) and term.op.kind is not Kind.BUILTIN and not term.args:
             return re.sub(r"0\d*$|\W.*", "", term.op.name) or "x"

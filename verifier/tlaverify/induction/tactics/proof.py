@@ -19,17 +19,22 @@ from msgspec import Struct
 
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.induction.engine.effort import Effort
-from tlaverify.induction.graph.cells import CellPlan, deduplicate
+from tlaverify.induction.engine.turns import suspend_checkpoints
+from tlaverify.induction.graph.attempts import LONGER, UNTYPED
+from tlaverify.induction.graph.builder import CellBuilder
+from tlaverify.induction.graph.cells import NEXT, CellKey, CellPlan, deduplicate
+from tlaverify.induction.graph.graph import Role
+from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.tactics.claim import CellClaim, GoalCase, InstanceReach, StructuredClaim
 from tlaverify.induction.tactics.forms import Form
 from tlaverify.induction.tactics.laws import Breadth, LawChoice, Terms
 from tlaverify.induction.tactics.sets import is_size
 from tlaverify.induction.tactics.steps import LemmaSteps
 from tlaverify.induction.tactics.theory import Theory
-from tlaverify.kernel.binders import bind
+from tlaverify.kernel.binders import forall
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Binder, Bound, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import Bound, Symbol, Term, builtin, is_builtin, ref
 
 _INCLUSION: Final = (Effort("first", 0.5, ("typed-def",)),)
 
@@ -52,6 +57,24 @@ class Tactic(Struct, frozen=True):
     is_early: bool = False
     is_apart: bool = False
     is_general: bool = False
+
+
+_QUICK: Final = (Effort("first", 1.5, ("typed-def",)),)
+_PATIENT: Final = (*_QUICK, UNTYPED, LONGER)
+
+FRAME: Final = Tactic(InstanceReach.OWN, Breadth.GROWTH, _QUICK, hides_numbering=True)
+INSTANCES: Final = Tactic(InstanceReach.CONSTANTS, Breadth.GROWTH, _QUICK, hides_numbering=True)
+COUNTING: Final = tuple(
+    Tactic(InstanceReach.CONSTANTS, b, _QUICK) for b in (Breadth.GROWTH, Breadth.CHANGES, Breadth.QUORUMS)
+)
+MONOTONY: Final = Tactic(InstanceReach.OWN, Breadth.GROWTH, _QUICK, is_apart=True)
+SAME_QUORUM: Final = Tactic(
+    InstanceReach.ALL, Breadth.GROWTH, _PATIENT, hides_numbering=True, hides_quorums=True
+)
+TWO_QUORUMS: Final = Tactic(InstanceReach.ALL, Breadth.QUORUMS, _PATIENT, hides_numbering=True)
+ALL_LAWS: Final = Tactic(InstanceReach.CONSTANTS, Breadth.COVERS, _PATIENT)
+GENERAL_LAWS: Final = Tactic(InstanceReach.ALL, Breadth.CHANGES, _QUICK, is_general=True)
+_FOR_GUESSES: Final = (COUNTING[1], GENERAL_LAWS, COUNTING[2], replace(TWO_QUORUMS, efforts=_QUICK))
 
 
 class StructuredProof:
@@ -137,14 +160,11 @@ class StructuredProof:
         return False
 
     def _suits(self, case: GoalCase, tactic: Tactic) -> bool:
+        claim = self._claim
         if tactic.hides_quorums:
-            return bool(
-                self._claim.find_quorum_predicates(self._claim.choose_instances(case, tactic.reach)[1])
-            )
+            return bool(claim.find_quorum_predicates(claim.choose_instances(case, tactic.reach)[1]))
         if tactic.is_apart:
-            return self.is_large and any(
-                is_size(site.term) for site in self._claim.instantiator.list_sites([self._claim.goal])
-            )
+            return self.is_large and any(is_size(s.term) for s in claim.instantiator.list_sites([claim.goal]))
         return True
 
     def _try(self, case: GoalCase, tactic: Tactic) -> bool:
@@ -196,9 +216,9 @@ class StructuredProof:
         named = {f: [s.name for s in symbols_in(f) if s in theory.names.symbols] for f in choice.equations}
         facts += self.lemma.add_instances({f: ByProof((), tuple(names)) for f, names in named.items()})
 
-        folded = theory.folded | (
-            self._claim.find_quorum_predicates(stated) if tactic.hides_quorums else set()
-        )
+        folded = theory.folded
+        if tactic.hides_quorums:
+            folded |= self._claim.find_quorum_predicates(stated)
         if tactic.hides_numbering:
             folded |= theory.numbering
         plain = self._cite_context([*goal, *stated, *choice.laws, *choice.equations], folded)
@@ -210,7 +230,7 @@ class StructuredProof:
         if any(map(self._claim.instantiator.is_number, form.bounds)):
             # Only a single quantifier without domains gets the call as its trigger.
             guarded = form.instantiate({bound.symbol: ref(bound.symbol) for bound in form.bounds})
-            flat = bind(Binder.FORALL, (Bound(bound.symbol, None) for bound in form.bounds), guarded)
+            flat = forall((Bound(bound.symbol, None) for bound in form.bounds), guarded)
             states = (builtin("'", flat) if is_builtin(instance, "'") else flat for instance in instances)
             proof = ByProof(tuple(self.lemma.add_facts(states, proof)))
         return self.lemma.add_instances(dict.fromkeys(instances, proof))
@@ -235,3 +255,36 @@ class StructuredProof:
         )
         facts = (*self._given, *self._theory.variant_lemmas, *plain.facts)
         return ByProof(facts, deduplicate((*self._claim.types, *plain.definitions)))
+
+
+class StructuredLemmas:
+    """Writes structured proofs for the graphs that a search proposes.  They share one theory.
+
+    reserved  as in ``Notation``.
+    """
+
+    def __init__(self, builder: CellBuilder, trials: CellTrials, reserved: set[str]) -> None:
+        self._theory: Final = Theory(builder, trials, (), reserved)
+        self._plans: Final[dict[CellClaim, CellPlan | None]] = {}
+
+    def prove(self, builder: CellBuilder, key: CellKey, plan: CellPlan) -> CellPlan | None:
+        """A ``StructuredWriter``."""
+        if key.column != NEXT:
+            claim = CellClaim(key.conjunct, plan.premises, key.column)
+        elif plan.implied or builder.names_its_action(key):
+            claim = CellClaim(key.conjunct, plan.primed if plan.implied else plan.premises)
+        elif len(builder.graph.system.actions) == 1:
+            claim = CellClaim(key.conjunct, plan.premises, 1)
+        else:
+            return None
+        if claim not in self._plans:
+            with suspend_checkpoints():  # or another search may move the theory to its own graph
+                self._theory.notation.move_to(builder)
+                proof = StructuredProof(self._theory, claim, builder.graph.select(Role.TYPES))
+                self._plans[claim] = proof.make_plan() if proof.prove(_FOR_GUESSES) else None
+        if (found := self._plans[claim]) is None:
+            return None
+        if key.column == NEXT and claim.column is not None:
+            assert isinstance(found.draft, ByProof)
+            return replace(found, draft=ByProof(found.draft.facts, builder.outline.system.above_actions))
+        return replace(found, implied=plan.implied)

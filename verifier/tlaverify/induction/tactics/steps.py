@@ -10,9 +10,8 @@ from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, OpenLeaf, St
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.rename import numbered
 from tlaverify.induction.engine.effort import Effort
-from tlaverify.induction.engine.minimiser import ShrinkingLeaf
-from tlaverify.induction.graph.cells import deduplicate
-from tlaverify.induction.graph.minimise import drop_citations
+from tlaverify.induction.graph.cells import deduplicate, end_with_qed
+from tlaverify.induction.graph.minimise import ShrinkingLeaf, drop_citations
 from tlaverify.induction.graph.trials import is_cut_short
 from tlaverify.induction.tactics.notation import BRIEF_EFFORTS, Notation
 from tlaverify.kernel.rewrite import conjuncts
@@ -92,7 +91,7 @@ class LemmaSteps:
 
     def write(self, qed: Draft | None) -> None:
         """Put the lemma into the outline, after all that it cites."""
-        proof = StepsProof((*self.steps, DraftStep("", "QED", qed)))
+        proof = end_with_qed(*self.steps, qed=qed)
         self._notation.builder.outline.above.pop(self.name, None)
         self._notation.add_units([ModuleUnit("LEMMA", self.name, self.statement, proof)])
 
@@ -157,7 +156,7 @@ class _Case(ShrinkingLeaf[_Citation]):
 
     def propose_removals(self) -> Iterator[list[_Citation]]:
         """Few proofs need the instances for all elements of a set, and these are the longest."""
-        general = [c for c in self.kept if _is_universal(self._formulas[c])]
+        general = [c for c in self.kept if _is_general(self._formulas[c])]
         for group in (general, [citation for citation in self.kept if citation not in general]):
             yield from bisect(group[::-1], lambda: self.kept)
 
@@ -176,8 +175,8 @@ class _Case(ShrinkingLeaf[_Citation]):
         return drop_citations(self._proof, self.obligation, idle)
 
 
-def _is_universal(formula: Term) -> bool:
-    return _is_universal(formula.args[1]) if is_builtin(formula, "=>") else isinstance(formula, Bind)
+def _is_general(formula: Term) -> bool:
+    return _is_general(formula.args[1]) if is_builtin(formula, "=>") else isinstance(formula, Bind)
 
 
 def _join_proofs(proofs: Collection[ByProof]) -> ByProof:

@@ -6,17 +6,19 @@ r"""Guess a finite superset of a counted set from the types, and prove that it i
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from functools import cached_property, partial, reduce
+from functools import cached_property
 from itertools import chain, permutations
 from typing import Final, TypeAlias
 
-from tlaverify.check.proofs.draft import OBVIOUS, ByProof, DraftStep, StepsProof
+from tlaverify.check.proofs.draft import OBVIOUS, ByProof, DraftStep
+from tlaverify.induction.graph.cells import end_with_qed
 from tlaverify.induction.problem.finiteness import (
     CARDINALITY,
     IS_FINITE,
     find_finite_sets,
     list_finiteness_premises,
 )
+from tlaverify.induction.problem.formulas import is_filter, is_image, state_empty, unite
 from tlaverify.induction.problem.type_structure import read_fields
 from tlaverify.induction.tactics.notation import Notation
 from tlaverify.induction.tactics.sets import SetNames, is_size
@@ -170,11 +172,11 @@ class Supersets:
                     labels.append(f"<1>{len(steps)}")
             return replace(cited, facts=tuple(labels) or cited.facts)
 
-        last = DraftStep("", "QED", prove(_say_finite(members)))
+        last = prove(_say_finite(members))
         statement = notation.print(forall(bounds, claim))
         is_named = isinstance(members, Apply) and members.op.kind is not Kind.BUILTIN
         name = notation.print(members).partition("(")[0] if is_named else "Set"
-        proof = StepsProof((*steps, last)) if steps else cited
+        proof = end_with_qed(*steps, qed=last) if steps else cited
         return notation.add_lemma(f"{name}Size", statement, proof, "Integers", "FiniteSets")
 
     @cached_property
@@ -187,7 +189,7 @@ def find_base(domain: Term, notation: Notation) -> Term:
     term = notation.unfold(domain)
     if is_builtin_of(term, ("\\", "'")):
         return find_base(term.args[0], notation)
-    if isinstance(term, Bind) and term.binder is Binder.FILTER and term.bounds[0].domain:
+    if is_filter(term) and term.bounds[0].domain:
         return find_base(term.bounds[0].domain, notation)
     return term
 
@@ -217,12 +219,12 @@ def _state_size(members: Term, shown: Term, notation: Notation) -> Iterator[Term
         yield builtin("=", Apply(CARDINALITY, (members,)), count(shown))
     elif is_builtin(shown, "\\cup"):
         total = builtin("+", *map(count, shown.args))
-        are_disjoint = builtin("=", builtin("\\cap", *shown.args), builtin("{}"))
+        are_disjoint = state_empty(builtin("\\cap", *shown.args))
         yield builtin("<=", count(members), total)
         yield builtin("=>", are_disjoint, builtin("=", count(members), total))
     elif is_builtin(shown, "\\X") and len(shown.args) == 2:
         yield builtin("=", count(members), builtin("*", *map(count, shown.args)))
-    elif isinstance(shown, Bind) and shown.binder is Binder.MAP and len(shown.bounds) == 1:
+    elif is_image(shown) and len(shown.bounds) == 1:
         yield builtin("<=", count(members), count(next(children(shown))))
 
 
@@ -242,6 +244,4 @@ def _pin_fields(records: Term, pinned: Mapping[Term, Term]) -> Term | None:
 
 
 def _unite(parts: Sequence[Term | None]) -> Term | None:
-    if not parts or not all(parts):
-        return None
-    return reduce(partial(builtin, "\\cup"), dict.fromkeys(filter(None, parts)))
+    return unite(dict.fromkeys(filter(None, parts))) if all(parts) else None

@@ -9,6 +9,7 @@ from typing import TypeGuard
 from msgspec import Struct
 
 from tlaverify.check.proofs.draft import ByProof
+from tlaverify.induction.problem.formulas import is_existential, is_function
 from tlaverify.induction.tactics.notation import Notation, find_module_name
 from tlaverify.induction.tactics.sets import VARIANTS
 from tlaverify.kernel.binders import bind, forall, fresh, open_bind
@@ -61,7 +62,7 @@ class GeneratedType(Struct, frozen=True):
 
 def read_generated(formula: Term, notation: Notation) -> GeneratedType | None:
     sets, universes = [], []
-    while isinstance(formula, Bind) and formula.binder is Binder.EXISTS:
+    while is_existential(formula):
         bounds, formula = open_bind(formula)
         for bound in bounds:
             family = bound.domain and notation.unfold(bound.domain)
@@ -69,16 +70,15 @@ def read_generated(formula: Term, notation: Notation) -> GeneratedType | None:
                 return None
             sets.append(bound)
             universes.append(family.args[0])
+    system = notation.system
     for variable, value in permutations(formula.args if sets and is_builtin(formula, "=") else (), 2):
-        if variable in set(map(ref, notation.system.variables)) and not variables_in(
-            value, notation.system.own
-        ):
+        if variable in set(map(ref, system.variables)) and not variables_in(value, system.own):
             return GeneratedType(tuple(sets), tuple(universes), variable, value)
     return None
 
 
 def is_explicit_function(term: Term) -> TypeGuard[Bind]:
-    return isinstance(term, Bind) and term.binder is Binder.FUNCTION and len(term.bounds) == 1
+    return is_function(term) and len(term.bounds) == 1
 
 
 def _list_entries(

@@ -20,12 +20,11 @@ from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.check.proofs.rename import cite_as, words_in
 from tlaverify.induction.graph.cells import CellProof, deduplicate
 from tlaverify.induction.graph.graph import Conjunct, Role, print_formula
-from tlaverify.induction.graph.nesting import nest_quantifiers
-from tlaverify.induction.graph.outline import THEOREMS, InductionLemmas, Outline, StepLemma
+from tlaverify.induction.graph.outline import THEOREMS, InductionLemmas, Outline, StepLemma, nest_quantifiers
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.writer import list_words
 from tlaverify.induction.graph.written import WrittenGraph, WrittenRow
-from tlaverify.induction.problem.clauses import NUMBERS
+from tlaverify.induction.problem.formulas import NUMBERS
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import canonical, subterms
 from tlaverify.kernel.structs import replace

@@ -16,9 +16,8 @@ from tlaverify.induction.graph.prover import CellProver
 from tlaverify.induction.graph.scope import AT_MOST_ONE
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.problem.fresh_names import pick_unused_name
-from tlaverify.induction.problem.problem import Problem
+from tlaverify.induction.problem.problem import Problem, make_goal
 from tlaverify.induction.problem.types import build_typing
-from tlaverify.induction.question.goals import make_goal
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import canonical
 from tlaverify.kernel.structs import replace
@@ -32,7 +31,7 @@ from tlaverify.search.shortening.names import name_lemma
 from tlaverify.search.shortening.simplify import simplify_lemma
 
 if TYPE_CHECKING:
-    from tlaverify.induction.tactics.search import StructuredLemmas
+    from tlaverify.induction.tactics.proof import StructuredLemmas
 
 _FIRST_NUMBER: Final = 1_000_000
 """Above the index of any atom, so that the identities of other lemmas differ from those."""
@@ -274,7 +273,7 @@ class GraphView:
         return {name: row for name, row in self.whole.graph.rows.items() if self._sees(name)}
 
     def _write_structured_proof(self, builder: CellBuilder, key: CellKey, plan: CellPlan) -> CellPlan | None:
-        from tlaverify.induction.tactics.search import StructuredLemmas  # imported late: few models need it
+        from tlaverify.induction.tactics.proof import StructuredLemmas
 
         self._structured = self._structured or StructuredLemmas(builder, self.prover.trials, self.whole.taken)
         return self._structured.prove(builder, key, plan)

@@ -15,6 +15,7 @@ from functools import lru_cache
 from typing import Final
 
 from tlaverify.induction.problem.dependencies import get_dependencies
+from tlaverify.induction.problem.formulas import is_choose, is_constant
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.kernel.binders import forall, fresh
 from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
@@ -24,7 +25,6 @@ from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
     Apply,
     Bind,
-    Binder,
     Bound,
     Let,
     Level,
@@ -101,7 +101,7 @@ def _find_costly_helpers(system: TransitionSystem) -> frozenset[Symbol]:
 
     def is_nonlinear(term: Term) -> bool:
         sides = term.args if is_builtin_of(term, ("*", "\\div")) else ()
-        return sum(bool(side.free or variables_in(side, system.definitions)) for side in sides) == 2
+        return sum(not is_constant(side, system.definitions) for side in sides) == 2
 
     used = (system.own[s] for s in symbols_in(system.next, system.own) if s in system.own)
     return frozenset(definition.symbol for definition in used if is_costly(definition))
@@ -137,7 +137,7 @@ def _is_helper(symbol: Symbol, system: TransitionSystem) -> bool:
     if any(parameter.arity for parameter in definition.params) or is_formula(body):
         return False
     if isinstance(body, Bind):
-        return body.binder is Binder.CHOOSE
+        return is_choose(body)
     callers = (d for s, d in system.own.items() if s.arity and s.level <= Level.STATE)
     return is_builtin(body, "CASE") or any(symbol in symbols_in(caller.body) for caller in callers)
 
