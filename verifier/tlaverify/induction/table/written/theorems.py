@@ -228,7 +228,7 @@ class UserTheorems:
             return
         bounds: list[Bound] = []
         hypotheses: list[Term] = []
-        while is_builtin(formula, "=>") or (is_universal(formula)):
+        while is_builtin(formula, "=>") or is_universal(formula):
             if isinstance(formula, Bind):
                 own, formula = open_bind(formula)
                 bounds += own
