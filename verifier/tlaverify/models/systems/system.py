@@ -10,6 +10,7 @@ from itertools import groupby
 from msgspec import Struct
 
 from tlaverify.kernel.binders import exists
+from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Bound, Symbol, Term, builtin, ref
 from tlaverify.language.semantics.load import library_modules
@@ -110,3 +111,11 @@ class TransitionSystem(Struct, frozen=True, eq=False, dict=True, weakref=True):
         """Whether a stuttering step leaves every variable unchanged.  The subscript should guarantee that."""
         named = set(components(self.subscript, self.definitions))
         return all(ref(v) in named for v in self.variables)
+
+    def find_variables(self, *terms: Term) -> set[Symbol]:
+        """The variables that the terms mention, directly or through definitions."""
+        return {variable for term in terms for variable in variables_in(term, self.definitions)}
+
+    def has_variables_of(self, term: Term) -> bool:
+        """False if the term mentions a variable that this part of a larger system lacks."""
+        return self.find_variables(term).issubset(self.variables)
