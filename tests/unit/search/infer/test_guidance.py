@@ -18,8 +18,8 @@ from tlaverify.models.states.bounds import StateBounds
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.symmetry import representatives, symmetric_values
 from tlaverify.search.infer.clauses.lemma import Lemma, Literal
-from tlaverify.search.infer.grammar.conjuncts import propose_guards
-from tlaverify.search.infer.grammar.from_types import propose_from_types
+from tlaverify.search.infer.grammar.from_text import propose_guards
+from tlaverify.search.infer.grammar.from_types import TypedSystem, propose_from_types
 from tlaverify.search.infer.grammar.units import AbstractTypes
 from tlaverify.search.infer.samples.atoms import Atom
 from tlaverify.search.infer.samples.sample import Sample
@@ -67,7 +67,7 @@ def test_each_step_is_symmetric_to_exactly_one_representative(problem: Problem) 
 
 def test_an_index_is_no_term(problem: Problem) -> None:
     units = AbstractTypes(problem)
-    every = list(propose_from_types(problem.system, problem.typing.types))
+    every = list(propose_from_types(TypedSystem(problem.system, problem.typing.types)))
     mixed = [show(f.term) for f in every if not units.agree(f)]
     assert mixed and all("term" in text and ("sent" in text or "done" in text) for text in mixed)
     indexed = [show(f.term) for f in units.mark_indices(every) if INDICES in [b.domain for b in f.parameters]]
@@ -75,7 +75,7 @@ def test_an_index_is_no_term(problem: Problem) -> None:
 
 
 def test_each_conjunct_under_a_quantifier_is_an_atom(problem: Problem) -> None:
-    found = [show(f.term) for f in propose_guards(problem.system, problem.typing.types)]
+    found = [show(f.term) for f in propose_guards(TypedSystem(problem.system, problem.typing.types))]
     assert r"\A n \in Node : term[n] <= term[a]" in found
     assert not any("/\\" in text for text in found)
 

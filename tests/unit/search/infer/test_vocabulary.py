@@ -10,9 +10,12 @@ from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.values import Model
 from tlaverify.models.systems.read import read_system
 from tlaverify.search.infer.clauses.lemma import Guard
-from tlaverify.search.infer.grammar.from_types import propose_from_text
-from tlaverify.search.infer.grammar.numbers import propose_computed_numbers
-from tlaverify.search.infer.grammar.sequences import propose_from_sequences
+from tlaverify.search.infer.grammar.from_text import (
+    propose_computed_numbers,
+    propose_from_text,
+    propose_variants,
+)
+from tlaverify.search.infer.grammar.from_types import TypedSystem, propose_from_sequences
 
 MODULE = r"""---- MODULE M ----
 EXTENDS FiniteSets, Naturals
@@ -33,9 +36,9 @@ def test_a_part_of_the_state_is_asked_what_a_parameter_is_asked(tmp_path: Path) 
     system = read_system(load_module(tmp_path / "M.tla").main, "Spec")
     typing = find_typing(system, "")
     assert typing is not None
-    plain = [show(f.term) for f in propose_from_text(system, [system.next], typing.types)]
+    plain = [show(f.term) for f in propose_from_text(TypedSystem(system, typing.types), [system.next])]
     assert not any("Majority" in text for text in plain), "a constant formula tells no states apart"
-    found = list(propose_from_text(system, [system.next], typing.types, variants=True))
+    found = list(propose_variants(TypedSystem(system, typing.types), [system.next]))
     (asked,) = [f for f in found if show(f.term).endswith("\\in Majority") and "voters[" in show(f.term)]
     assert [show(b.domain) for b in asked.parameters if b.domain is not None] == ["Node"]
 
@@ -59,9 +62,10 @@ def test_sums_lengths_and_elements_of_sequences_are_compared_with_the_state(tmp_
     system = read_system(load_module(tmp_path / "Q.tla").main, "Spec")
     typing = find_typing(system, "")
     assert typing is not None
-    numbers = {show(f.term) for f in propose_computed_numbers(system, [system.next], typing.types)}
+    typed = TypedSystem(system, typing.types)
+    numbers = {show(f.term) for f in propose_computed_numbers(typed, [system.next])}
     assert {"due <= now + Delay", "now <= Len(queue)"} <= numbers
-    elements = {show(f.term) for f in propose_from_sequences(system, typing.types)}
+    elements = {show(f.term) for f in propose_from_sequences(typed)}
     assert any(text.endswith("] = latest") and "1..Len(queue)" in text for text in elements)
 
 
@@ -88,7 +92,7 @@ def test_what_is_asked_of_a_message_is_asked_of_any_number(tmp_path: Path) -> No
     system = read_system(load_module(tmp_path / "P.tla").main, "Spec")
     typing = find_typing(system, "")
     assert typing is not None
-    found = propose_from_text(system, [system.next], typing.types)
+    found = propose_from_text(TypedSystem(system, typing.types), [system.next])
     (asked,) = [f for f in found if "o.bal <" in show(f.term)]
     assert {show(b.domain) for b in asked.parameters if b.domain is not None} == {"Node", "Nat"}
 

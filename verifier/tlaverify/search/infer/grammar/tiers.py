@@ -6,35 +6,48 @@ n \in alive,  <<n, v>> \in votes       give   \E n \in q : n \in alive /\ <<n, v
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import combinations, product
 from typing import Final
 
 from tlaverify.induction.problem.type_structure import Template
 from tlaverify.kernel.binders import bind, fresh, placeholder
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Term, builtin, is_builtin, ref
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
+from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.samples.atoms import Atom
 
 _MAX_PARAMETERS: Final = 3
 """The number of an atom's ground instances grows exponentially with its parameters."""
 
 
-def is_bounded(term: Term, infinite: Callable[[Term], bool]) -> bool:
+def is_bounded(term: Term, definitions: Mapping[Symbol, Definition]) -> bool:
     r"""Whether each variable with an infinite domain occurs on the left of a conjunct ``e \in S``.
 
     A small instance has only some elements of an infinite set, so it cannot evaluate other quantifiers.
     """
     if not isinstance(term, Bind):
         return True
-    wide = {
-        b.symbol for b in term.bounds if b.domain is not None and not b.domain.free and infinite(b.domain)
-    }
+    sorts = ((b.symbol, b.domain) for b in term.bounds if b.domain and not b.domain.free)
+    wide = {s for s, sort in sorts if is_builtin_of(unfold_head(sort, definitions), ("Nat", "Int", "Seq"))}
     if term.binder is Binder.EXISTS:
         for part in term.body.args if is_builtin(term.body, "/\\") else (term.body,):
             if is_builtin(part, "\\in"):
                 wide -= part.args[0].free
-    return not wide and is_bounded(term.body, infinite)
+    return not wide and is_bounded(term.body, definitions)
 
 
 def quantify_atoms(atoms: Sequence[Atom]) -> Iterator[Template]:

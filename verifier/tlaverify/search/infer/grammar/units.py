@@ -19,12 +19,13 @@ from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 
 
-class _Unifier(Sorts):
+class TermUnits(Sorts):
     """Sorts in which each unit is a sort of its own; ``index`` is the unit of indices and lengths."""
 
-    def __init__(self, system: TransitionSystem) -> None:
+    def __init__(self, system: TransitionSystem, texts: Iterable[Term] = ()) -> None:
         super().__init__(system.definitions)
         self.index = Sort("integer")
+        self.analyse(texts)
 
     def _builtin(self, term: Apply, env: Env) -> Sort:
         name = term.op.name
@@ -46,14 +47,6 @@ class _Unifier(Sorts):
         self._sort(formula.term, sorts)
         return sorts
 
-
-class TermUnits(_Unifier):
-    """The units of single terms, for a system that may have no types."""
-
-    def __init__(self, system: TransitionSystem, goals: Iterable[Term]) -> None:
-        super().__init__(system)
-        self.analyse((system.init, system.next, *goals))
-
     def infer_unit(self, term: Term, scope: Iterable[Bound]) -> Sort | None:
         """The unit of a number, which is that of its first summand.  None if it fits every unit."""
         if is_builtin(term, "+"):
@@ -74,8 +67,8 @@ class AbstractTypes:
 
     def __init__(self, problem: Problem) -> None:
         self._problem: Final = problem
-        self._known: Final = _Unifier(problem.system)
-        self._known.analyse(builtin("\\in", ref(v), t) for v, t in problem.typing.types.items())
+        types = (builtin("\\in", ref(v), t) for v, t in problem.typing.types.items())
+        self._known: Final = TermUnits(problem.system, types)
         self._known.analyse((problem.system.next, problem.searched))
 
     def agree(self, formula: Template) -> bool:
@@ -104,7 +97,7 @@ class AbstractTypes:
             yield Template(formula.term, bounds)
             yield from (Template(substitute(formula.term, {i: Num(0)}), bounds) for i in indices)
 
-    def _copy(self) -> tuple[_Unifier, list[Sort]]:
+    def _copy(self) -> tuple[TermUnits, list[Sort]]:
         """Return a private copy of the unifier, and the numeric sorts in it."""
         copies: dict[Sort, Sort] = {}
 
@@ -115,7 +108,7 @@ class AbstractTypes:
                 new.fields = {name: copy_sort(field) for name, field in sort.representative.fields.items()}
             return copies[sort.representative]
 
-        unifier = _Unifier(self._problem.system)
+        unifier = TermUnits(self._problem.system)
         unifier.index = copy_sort(self._known.index)
         for variable in self._problem.system.variables:
             unifier.of(variable).unify(copy_sort(self._known.of(variable)))

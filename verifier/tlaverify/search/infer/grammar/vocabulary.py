@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
+from functools import cache
 from typing import Any, Final
 
 from tlaverify.induction.problem.type_structure import Template
@@ -14,7 +15,6 @@ from tlaverify.models.states.explore import State
 from tlaverify.models.states.problems import UNDEFINED, NotExplored
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.samples.atoms import Atom, normalise
-from tlaverify.search.infer.samples.columns import Columns
 from tlaverify.search.infer.samples.sample import Sample
 
 _ALONE: Final = 99
@@ -42,12 +42,12 @@ class AtomTable:
         self._max_instances: Final = max_instances
         self.atoms: Final[list[Atom]] = []
         self.samples: Final = list(samples)
-        self._trials: Final = [_make_columns(s, t) for s, t in zip(samples, trials, strict=True)]
+        self._trials: Final = [s.make_columns(t) for s, t in zip(samples, trials, strict=True)]
         self._ground = [0] * len(samples)
         system = samples[0].instance.system
         self._numbers: Final = builtin("Int" if system.module.scope.lookup("Int") else "Nat")
         self._definitions: Final = system.definitions
-        self._conditions: Final[dict[Term, list[Term]]] = {}
+        self._list_conditions: Final = cache(self._find_conditions)
         self._seen: Final[set[Any]] = set()
         self._by_formula: Final[dict[tuple[Term, tuple[Term, ...]], Atom]] = {}
 
@@ -110,7 +110,7 @@ class AtomTable:
         sample.extend(self.atoms)
         self.samples.append(sample)
         self._ground.append(len(sample.ground))
-        self._trials.append(_make_columns(sample, trials))
+        self._trials.append(sample.make_columns(trials))
 
     def _fits(self, atom: Atom) -> bool:
         """Whether the atom has few enough ground instances."""
@@ -138,11 +138,9 @@ class AtomTable:
             return atom if 0 < len(needed) <= _MAX_CONDITIONS and self._is_new(atom) else None
         return None
 
-    def _list_conditions(self, term: Term) -> list[Term]:
+    def _find_conditions(self, term: Term) -> list[Term]:
         r"""What the parts of a term need to have values, innermost first: ``x \in DOMAIN f`` for ``f[x]``."""
         term = unfold_head(term, self._definitions)
-        if term in self._conditions:
-            return self._conditions[term]
         found: list[Term] = []
         if isinstance(term, Bind) and all(b.domain is not None for b in term.bounds):
             bounds, body = open_bind(term)
@@ -156,8 +154,7 @@ class AtomTable:
                 found.append(builtin("~", builtin("=", term.args[0], builtin("<<>>"))))
             elif is_builtin_of(term, ("<", "<=", "+", "-", "*")):
                 found += (builtin("\\in", operand, self._numbers) for operand in term.args)
-        self._conditions[term] = list(dict.fromkeys(found))
-        return self._conditions[term]
+        return list(dict.fromkeys(found))
 
     def _is_new(self, atom: Atom) -> bool:
         """Raises one of UNDEFINED."""
@@ -170,7 +167,3 @@ class AtomTable:
             return False
         self._seen.add(same)
         return True
-
-
-def _make_columns(sample: Sample, states: Sequence[State]) -> Columns:
-    return Columns(sample.instance, states, sample.list_elements)
