@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from functools import cached_property
-from itertools import permutations, product
+from itertools import groupby, permutations, product
 from typing import Any, Final, NamedTuple
 
 from msgspec import Struct
@@ -13,7 +13,7 @@ from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Symbol, Term, builtin, ref
 from tlaverify.search.infer.samples.atoms import Atom
 from tlaverify.search.infer.samples.columns import make_tuple_getter
-from tlaverify.search.infer.samples.sample import Sample, list_ones
+from tlaverify.search.infer.samples.sample import Sample
 
 _SURCHARGE: Final = 0.5
 """A guard, a quantifier or an atom of a later tier makes a lemma harder, but less than a literal does."""
@@ -86,14 +86,15 @@ class Lemma:
     def __eq__(self, other: object) -> bool:
         return isinstance(other, Lemma) and self.key == other.key
 
+    def __lt__(self, other: Lemma) -> bool:
+        return self.weight < other.weight
+
     def _compute_key(self) -> tuple[Any, ...]:
         uses = [(v, (x.atom.index, i, x.positive)) for x in self.literals for i, v in enumerate(x.variables)]
         # only variables that stand in the same places can be exchanged
         names = [f"{s!r} {sorted(p for v, p in uses if v == n)}" for n, s in enumerate(self.sorts)]
-        order = sorted(range(len(names)), key=lambda i: names[i])
-        blocks: dict[str, list[int]] = {}
-        for i in order:
-            blocks.setdefault(names[i], []).append(i)
+        order = sorted(range(len(names)), key=names.__getitem__)
+        blocks = [list(block) for _, block in groupby(order, names.__getitem__)]
 
         def rename(arrangement: tuple[tuple[int, ...], ...]) -> tuple[Any, ...]:
             to = {old: new for new, old in enumerate(v for block in arrangement for v in block)}
@@ -102,10 +103,10 @@ class Lemma:
             guards = ((relation, *(sorted(both) if relation == "#" else both)) for relation, both in sides)
             return tuple(sorted(literals)), tuple(sorted(guards))
 
-        best = min(map(rename, product(*(permutations(b) for b in blocks.values()))))
+        best = min(map(rename, product(*map(permutations, blocks))))
         return (tuple(repr(self.sorts[i]) for i in order), *best)
 
-    @property
+    @cached_property
     def weight(self) -> tuple[float, int, str]:
         """A measure of complexity; simpler lemmas have a smaller weight."""
         literals = 0.0
@@ -183,19 +184,7 @@ class Lemma:
 
     def holds_in(self, sample: Sample) -> bool:
         """Whether the lemma is true in all states of the sample."""
-        used = {v for x in self.literals for v in x.variables}
-        if len(used) == len(self.sorts) and sample not in self._instances:
-            # Most candidates are false, and never need all instances.
-            return self.find_violation(sample) is None
-        for true, false in self.list_instances(sample):
-            states = sample.all
-            for bit in list_ones(true | false):
-                states &= sample.columns[bit] if true >> bit & 1 else ~sample.columns[bit]
-                if not states:
-                    break
-            if states:
-                return False
-        return True
+        return self.find_violation(sample) is None
 
 
 class TypeLemma(Lemma):

@@ -1,4 +1,4 @@
-"""Lemmas as TLA+ formulas."""
+"""Lemmas as TLA+ formulas, and in plain English: ``a Proc whose pc is "done" is in served``."""
 
 from __future__ import annotations
 
@@ -6,12 +6,15 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import Final
 
+from tlaverify.explain.layout import enumerated
 from tlaverify.kernel.binders import bind, forall, fresh, fresh_like, instantiate
 from tlaverify.kernel.rewrite import conjuncts, map_children
 from tlaverify.kernel.term import (
     Apply,
     Bind,
     Bound,
+    Kind,
+    Str,
     Symbol,
     Term,
     builtin,
@@ -19,10 +22,11 @@ from tlaverify.kernel.term import (
     disjunction,
     free_name,
     is_builtin,
+    is_builtin_of,
     ref,
 )
 from tlaverify.language.semantics.printing import show
-from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
+from tlaverify.search.infer.clauses.lemma import Lemma, Literal, TypeLemma
 
 _MADE: Final = re.compile(r"[axyz]\d+(\W\d+)?\Z")
 """The names of variables that generated quantifiers bind."""
@@ -110,3 +114,56 @@ def _choose_letter(sort: Term) -> str:
     if isinstance(sort, Apply) and (is_builtin(sort, "..") or sort.op.name in ("Nat", "Int")):
         return "i"
     return next((c for c in show(sort) if c.isalpha()), "x").lower()
+
+
+def write_sentence(lemma: Lemma) -> str:
+    """Translate the lemma into English, without a full stop. Returns "" if it is too complex.
+
+    Only lemmas with one variable, or with two variables of the same sort, are translated.
+    """
+    given = [x for x in lemma.literals if x.positive]
+    shown = [x for x in lemma.literals if not x.positive]
+    sorts = [show(s) for s in lemma.sorts]
+    is_pair = len(sorts) == 2 and sorts[0] == sorts[1] and [g.relation for g in lemma.guards] == ["#"]
+    if is_pair and len(given) == 2 and not shown and given[0].atom is given[1].atom:
+        what = _write_predicate(given[0])
+        return f"at most one {sorts[0]} {what}" if what else ""
+    if len(sorts) != 1 or lemma.guards:
+        return ""
+    conditions, results = [*map(_write_predicate, given)], [*map(_write_predicate, shown)]
+    if not all((*conditions, *results)):
+        return ""
+    if not given:
+        return f"each {sorts[0]} {' or '.join(results)}"
+    if not shown:
+        *most, last = conditions
+        return f"no {sorts[0]} that {' and '.join(most)} {last}" if most else f"no {sorts[0]} {last}"
+    return f"each {sorts[0]} that {' and '.join(conditions)} {' or '.join(results)}"
+
+
+def _write_predicate(literal: Literal) -> str:
+    """Translate a unary atom into a verb phrase such as ``is in owner``, or return ""."""
+    atom = literal.atom
+    if len(atom.parameters) != 1:
+        return ""
+    self, term = ref(atom.parameters[0]), atom.term
+    if is_builtin(term, "APPLY") and term.args[1] == self and _is_plain(term.args[0]):
+        return f"has {show(term.args[0])}"
+    if not is_builtin_of(term, ("=", "\\in")):
+        return ""
+    left, right = term.args
+    if left == self and _is_plain(right):
+        return f"is {show(right)}" if is_builtin(term, "=") else f"is in {show(right)}"
+    if not is_builtin(left, "APPLY") or left.args[1] != self or not _is_plain(left.args[0]):
+        return ""
+    if is_builtin(term, "\\in") and is_builtin(right, "{}") and all(isinstance(v, Str) for v in right.args):
+        return f"has {show(left.args[0])} {enumerated([show(v) for v in right.args], 'or')}"
+    if is_builtin(term, "=") and self.op not in right.free:
+        return f"has {show(left.args[0])} {show(right)}"
+    return ""
+
+
+def _is_plain(term: Term) -> bool:
+    """Whether the term is a name of the module."""
+    kinds = Kind.VARIABLE, Kind.CONSTANT, Kind.DEFINED
+    return isinstance(term, Apply) and term.op.kind in kinds and not term.args

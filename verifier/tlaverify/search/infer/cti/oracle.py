@@ -23,7 +23,7 @@ from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.finite.steps import Core, decode_state
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.problem import Problem
-from tlaverify.kernel.mentions import mentions_next, variables_in
+from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Symbol, Term, conjunction
 from tlaverify.models.evaluate.show import explicit
@@ -109,14 +109,12 @@ class CtiOracle:
             a.closed: self._step.execute(representatives(sample.instance, a, classes), before, fill)
             for a in system.actions
         }
-        actions: dict[Term | None, Lit] = {a: g.possible for a, g in self._ground_actions({}).items()}
-        actions[None] = self._step.circuit.or_(actions.values())
+        self._actions: Final = self._ground_actions({})
         self._step.solver.require(*(-self._step.ground(fact).fails for fact in problem.typing.facts))
         self._literals: Final[dict[tuple[int, bool], Lit]] = {}
         self._assume: Final[dict[Lemma, Lit]] = {}
         self._fails: Final[dict[Lemma, Lit]] = {}
         self._inexpressible: Final[set[Lemma]] = set()
-        self._possible: Final = actions
         self._escapes: Final[dict[Term, GroundAction]] = {}
         self._typed: Sample | None = None
         self.first_size: Final = self.size
@@ -132,7 +130,7 @@ class CtiOracle:
     def _aim_at(self, problem: Problem) -> None:
         """Ground the goal. Without a value it may be true before a step, and it must not lose its value."""
         goal, pair = problem.searched, self._step
-        self._stated = conjunction((goal, *problem.steps))
+        self._stated = [goal, *problem.steps]
         before, after = pair.ground(goal), pair.ground(goal, after=True)
         self._goal = [-before.fails]
         broken = (pair.ground_action(action).fails for action in problem.steps)
@@ -166,30 +164,27 @@ class CtiOracle:
             try:
                 self._escapes.update(self._ground_actions(self._types))
             except TOO_LARGE:  # the prover decides
-                self._escapes.update({a: GroundAction(self._possible[a]) for a in self._cases})
+                self._escapes.update(self._actions)
             self._step.grounder.allow(self._steps)
         return self._escapes
 
-    def _encode_escapes(self, variable: Symbol) -> dict[Term, Lit]:
-        """For each action, the literal that says that it assigns a value outside the variable's type."""
-        return {action: own.escapes.get(variable, FALSE) for action, own in self._ground_escapes().items()}
+    def _encode_steps(self, target: Lemma | None) -> dict[Term, Lit]:
+        """For each action, the literal that says that the states are one of its steps.
+
+        If the target is a type, the step must assign a value outside it.
+        """
+        if isinstance(target, TypeLemma):
+            return {a: own.escapes.get(target.variable, FALSE) for a, own in self._ground_escapes().items()}
+        actions = self._ground_escapes() if self.escaping else self._actions
+        return {action: own.possible for action, own in actions.items()}
 
     def _encode_violation(self, target: Lemma | None, action: Term | None) -> list[Lit]:
         """The literals that say that a step of the action falsifies the target."""
-
-        def encode_step(cases: Mapping[Term, Lit]) -> Lit:
-            return cases[action] if action else self._step.circuit.or_(cases.values())
-
+        steps = self._encode_steps(target)
+        step = steps[action] if action else self._step.circuit.or_(steps.values())
         if isinstance(target, TypeLemma):
-            return [encode_step(self._encode_escapes(target.variable))]
-        fails = self._goal_fails if target is None else self._fails[target]
-        return [fails, encode_step(self._list_possible()) if self.escaping else self._possible[action]]
-
-    def _list_possible(self) -> dict[Term, Lit]:
-        """For each action, the literal that says that the states are one of its steps."""
-        if self.escaping:
-            return {action: own.possible for action, own in self._ground_escapes().items()}
-        return {action: self._possible[action] for action in self._cases}
+            return [step]
+        return [self._goal_fails if target is None else self._fails[target], step]
 
     def implies(self, lemma: Lemma, other: Lemma) -> bool:
         """Whether one installed lemma implies another in all states of this instance."""
@@ -197,16 +192,10 @@ class CtiOracle:
 
     def resolves(self, cti: CTI, lemmas: Iterable[Lemma]) -> bool:
         """Whether the lemmas exclude all CTIs that have this CTI's target and action."""
-        action = self.find_escaping_action(cti) or self._find_action(cti)
-        return self.check(lemmas, cti.target, action) is Consecution.HOLDS
+        return self.check(lemmas, cti.target, self._find_action(cti)) is Consecution.HOLDS
 
     def _find_action(self, cti: CTI) -> Term | None:
-        return next((action for action, lit in self._list_possible().items() if cti.model.holds(lit)), None)
-
-    def find_escaping_action(self, cti: CTI) -> Term | None:
-        """The action of a CTI for a type; None for other CTIs."""
-        cases = self._encode_escapes(cti.target.variable) if isinstance(cti.target, TypeLemma) else {}
-        return next((action for action, lit in cases.items() if cti.model.holds(lit)), None)
+        return next((a for a, lit in self._encode_steps(cti.target).items() if cti.model.holds(lit)), None)
 
     def check(
         self, lemmas: Iterable[Lemma], target: Lemma | None, action: Term | None = None, goal: bool = True
@@ -265,8 +254,8 @@ class CtiOracle:
         Returns None if the disjunct of the next-state relation cannot be identified.
         """
         if isinstance(cti.target, TypeLemma):
-            action = self.find_escaping_action(cti)
-            return -self._encode_escapes(cti.target.variable)[action] if action else None
+            action = self._find_action(cti)
+            return -self._encode_steps(cti.target)[action] if action else None
         guards: list[Lit] = []
         changes: list[Lit] = []
         try:
@@ -283,19 +272,18 @@ class CtiOracle:
     def slice(self, cti: CTI) -> frozenset[Symbol]:
         """The variables that decide whether the CTI's step falsifies its target (Schultz et al., 2024)."""
         system = self.sample.instance.system
-        if isinstance(cti.target, TypeLemma) and (action := self.find_escaping_action(cti)):
-            dependencies = get_dependencies(system)
+        dependencies = get_dependencies(system)
+        if isinstance(cti.target, TypeLemma) and (action := self._find_action(cti)):
             return frozenset(dependencies.find_sources(cti.target.variable) | dependencies.guards[action])
-        stated = [self._stated] if cti.target is None else [x.atom.term for x in cti.target.literals]
-        own = {v for term in stated for v in variables_in(term, system.definitions)}
+        stated = self._stated if cti.target is None else [x.atom.term for x in cti.target.literals]
+        own = system.find_variables(*stated)
         try:
             parts = [term for term, _ in self._list_conjuncts(cti) if not changes_only_others(term, own)]
         except (Unclear, NotExplored):  # an expression has no value
             if (action := self._find_action(cti)) is None:
                 return frozenset(system.variables)
-            dependencies = get_dependencies(system)
             return frozenset(own.union(dependencies.guards[action], *map(dependencies.find_sources, own)))
-        return frozenset(own.union(*(variables_in(term, system.definitions) for term in parts)))
+        return frozenset(own | system.find_variables(*parts))
 
     def _list_conjuncts(self, cti: CTI) -> list[tuple[Term, Values]]:
         instance = self.sample.instance
@@ -376,7 +364,7 @@ class CtiOracle:
         if self._typed is None:
             states, bounds = self.draw_random_states(_RANDOM_STATES), self.sample.bounds
             self._typed = Sample(self.sample.instance, states, False, bounds, self.sample.longest)
-        self._typed.extend(atom for atom, _ in self.sample.ground)
+        self._typed.extend(self.sample.atoms)
         return self._typed
 
     def draw_random_states(self, count: int) -> list[State]:
@@ -391,16 +379,13 @@ class CtiOracle:
 
     def find_breaking_action(self, cti: CTI, formula: Term) -> str:
         """Name an action that falsifies the formula in the CTI's step; "" if none is found."""
-        instance, state = self.sample.instance, cti.before
-        if escaping := self.find_escaping_action(cti):
-            return next(a.name for a in instance.system.actions if a.closed == escaping)
-        try:
-            holds = instance.predicate(formula)
-            for action, after in instance.steps(state):
-                if not instance.call(holds, after):
-                    return instance.system.actions[action].name
-        except NotExplored:  # an expression has no value
-            pass
+        instance = self.sample.instance
+        if not isinstance(cti.target, TypeLemma):
+            with suppress(NotExplored):  # an expression has no value
+                holds = instance.predicate(formula)
+                for action, after in instance.steps(cti.before):
+                    if not instance.call(holds, after):
+                        return instance.system.actions[action].name
         taken = self._find_action(cti)
         return next((a.name for a in instance.system.actions if a.closed == taken), "")
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from typing import Final
 
 from tlaverify.encodings.finite.ground import Limits, Precision
@@ -49,27 +49,25 @@ def build_refusal(problem: Problem, sample: Sample, steps: int) -> NotSearched:
 
     steps  the largest number of ground formulas.
     """
-    system = problem.system
-    nothing = ("there are too many", system.place, "")
-    what, place, hint = next(_blame_action(problem, sample, steps), nothing)
-    marks = () if place is None else (Annotation(place),)
-    message = f"the steps of a small instance cannot be searched: {what}"
-    return NotSearched([Diagnostic("not-searched", message, marks, hints=(hint,) if hint else ())])
-
-
-def _blame_action(problem: Problem, sample: Sample, steps: int) -> Iterator[tuple[str, Place | None, str]]:
     system, types = problem.system, problem.typing.types
-    typed = system.module.scope.lookup(problem.typing.name) if problem.typing.name else None
-    where = typed.definition.place if isinstance(typed, Defined) else system.place
     for variable, type_ in types.items():
         try:
             pick_states(sample, {variable: type_}, steps)
         except TOO_LARGE:
-            yield f"{variable.name} \\in {show(type_)} has too many values", where, _NARROWER
-            return
+            typed = system.module.scope.lookup(problem.typing.name) if problem.typing.name else None
+            place = typed.definition.place if isinstance(typed, Defined) else system.place
+            return _refuse(f"{variable.name} \\in {show(type_)} has too many values", place, _NARROWER)
     whole = pick_states(sample, types, steps)
     for action in system.actions:
         try:
             whole.ground_action(action.closed)
         except TOO_LARGE:
-            yield f"{action.name} has too many cases, or may range over an infinite set", action.place, ""
+            what = f"{action.name} has too many cases, or may range over an infinite set"
+            return _refuse(what, action.place)
+    return _refuse("there are too many", system.place)
+
+
+def _refuse(what: str, place: Place | None, *hints: str) -> NotSearched:
+    marks = () if place is None else (Annotation(place),)
+    message = f"the steps of a small instance cannot be searched: {what}"
+    return NotSearched([Diagnostic("not-searched", message, marks, hints=hints)])

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Mapping
-from typing import Any, Final
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping
+from contextlib import suppress
+from typing import Any
 
 from tlaverify.kernel.binders import instantiate, placeholder
 from tlaverify.kernel.mentions import variables_in
@@ -21,66 +22,6 @@ class Unclear(Exception):
     """The evaluator found no disjunct that the step satisfies."""
 
 
-class _StepEvaluator:
-    """Evaluates parts of an action for one step."""
-
-    def __init__(self, instance: Instance, before: State, after: State) -> None:
-        self._instance, self._states = instance, (before, after)
-        self._definitions: Final = instance.system.definitions
-
-    def list_parts(self, formula: Term, values: Values) -> Iterator[tuple[Term, Values]]:
-        term: Term = unfold_head(formula, self._definitions)
-        if is_builtin(term, "/\\"):
-            for conjunct in term.args:
-                yield from self.list_parts(conjunct, values)
-        elif is_builtin(term, "\\/"):
-            part = next((p for p in term.args if self._holds(p, values)), None)
-            if part is None:
-                raise Unclear
-            yield from self.list_parts(part, values)
-        elif is_builtin(term, "IF"):
-            condition, yes, no = term.args
-            if not self._holds(condition, values):
-                condition, yes = builtin("~", condition), no
-            yield condition, values
-            yield from self.list_parts(yes, values)
-        elif isinstance(term, Bind) and term.binder is Binder.EXISTS and term.bounds[0].domain is not None:
-            yield from self._find_witness(term, term.bounds[0].domain, values)
-        else:
-            yield term, values
-
-    def _find_witness(self, term: Bind, domain: Term, values: Values) -> Iterator[tuple[Term, Values]]:
-        taken = {s.name for s in values}
-        symbol = placeholder(free_name(term.bounds[0].symbol.name, taken.__contains__, "$"))
-        inner = instantiate(term, (ref(symbol),))
-        for value in self._list_elements(domain, values):
-            given = {**values, symbol: value}
-            if self._holds(inner, given):
-                if variables_in(domain, self._definitions):
-                    yield builtin("\\in", ref(symbol), domain), given
-                yield from self.list_parts(inner, given)
-                return
-        raise Unclear
-
-    def _holds(self, term: Term, values: Values) -> bool:
-        own = {s: v for s, v in values.items() if s in term.free}
-        try:
-            return bool(self._call(self._instance.predicate(term, tuple(own)), own))
-        except UNDEFINED:
-            return False
-
-    def _list_elements(self, domain: Term, values: Values) -> list[Any]:
-        own = {s: v for s, v in values.items() if s in domain.free}
-        try:
-            return list(self._call(self._instance.members(domain, tuple(own)), own))
-        except UNDEFINED:
-            raise Unclear from None
-
-    def _call(self, function: Any, own: Values) -> Any:
-        stepwise = function.__code__.co_argcount > len(own) + 1
-        return function(*self._states[: 1 + stepwise], *own.values())
-
-
 def list_parts_of_step(
     instance: Instance, before: State, after: State, action: Term
 ) -> list[tuple[Term, Values]]:
@@ -89,7 +30,48 @@ def list_parts_of_step(
     Of a disjunction there is only the first disjunct that holds, and of ``\E x \in S : P`` only P, for the
     first x for which it holds.  Raises Unclear.
     """
-    return list(_StepEvaluator(instance, before, after).list_parts(action, {}))
+    definitions = instance.system.definitions
+
+    def evaluate(compile_: Callable[..., Any], term: Term, values: Values) -> Any:
+        """None if the term has no value."""
+        own = {s: v for s, v in values.items() if s in term.free}
+        with suppress(*UNDEFINED):
+            function = compile_(term, tuple(own))
+            count = function.__code__.co_argcount - len(own)
+            return function(*(before, after)[:count], *own.values())
+        return None
+
+    def list_parts(formula: Term, values: Values) -> Iterator[tuple[Term, Values]]:
+        term = unfold_head(formula, definitions)
+        if is_builtin(term, "/\\"):
+            for conjunct in term.args:
+                yield from list_parts(conjunct, values)
+        elif is_builtin(term, "\\/"):
+            yield from list_parts(*find_true((part, values) for part in term.args))
+        elif is_builtin(term, "IF"):
+            condition, yes, no = term.args
+            if not evaluate(instance.predicate, condition, values):
+                condition, yes = builtin("~", condition), no
+            yield condition, values
+            yield from list_parts(yes, values)
+        elif isinstance(term, Bind) and term.binder is Binder.EXISTS and (domain := term.bounds[0].domain):
+            taken = {s.name for s in values}
+            symbol = placeholder(free_name(term.bounds[0].symbol.name, taken.__contains__, "$"))
+            inner, elements = instantiate(term, (ref(symbol),)), evaluate(instance.members, domain, values)
+            _, given = find_true((inner, {**values, symbol: element}) for element in elements or ())
+            if variables_in(domain, definitions):
+                yield builtin("\\in", ref(symbol), domain), given
+            yield from list_parts(inner, given)
+        else:
+            yield term, values
+
+    def find_true(cases: Iterable[tuple[Term, Values]]) -> tuple[Term, Values]:
+        for case in cases:
+            if evaluate(instance.predicate, *case):
+                return case
+        raise Unclear
+
+    return list(list_parts(action, {}))
 
 
 def changes_only_others(conjunct: Term, variables: Container[Symbol]) -> bool:

@@ -7,6 +7,8 @@ from dataclasses import dataclass, field
 
 from msgspec import Struct
 
+from tlaverify.induction.problem.dependencies import get_dependencies
+from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.term import Symbol
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.search.infer.cti.oracle import CTI, Consecution, CtiOracle
@@ -29,6 +31,7 @@ class SynthesisState:
     misread  the indices of atoms that the circuits evaluate wrongly.
     """
 
+    problem: Problem
     oracles: list[CtiOracle]
     held: list[Sample]
     grammar: Grammar
@@ -55,9 +58,19 @@ class SynthesisState:
         self.generaliser = Generaliser(self.samples, self.model)
         self.written = [x for x in self.written if self.generaliser.holds(x)]
 
-    def select_written(self, cti: CTI) -> list[Lemma]:
-        """Return the written candidates that exclude the CTI."""
-        return cti.list_violated(x for x in self.written if x not in self.banned)
+    def select_excluding(self, cti: CTI, candidates: Iterable[Lemma | None]) -> list[Lemma]:
+        """Return the distinct candidates that exclude the CTI and are not banned."""
+        return cti.list_violated(x for x in dict.fromkeys(candidates) if x and x not in self.banned)
+
+    def list_open_types(self, *targets: Lemma | None) -> list[TypeLemma]:
+        """The open types of the targets' variables, and of the variables from which these are computed."""
+        system, found = self.problem.system, list[TypeLemma]()
+        goal = [self.problem.searched, *self.problem.steps]
+        for target in targets if self.types else ():
+            stated = goal if target is None else [x.atom.term for x in target.literals]
+            needed = get_dependencies(system).reach(system.find_variables(*stated))
+            found += [lemma for v, lemma in self.types.items() if v in needed and lemma not in found]
+        return found
 
     def is_inductive(self, lemma: Lemma) -> bool | None:
         """Whether the lemma is inductive relative to ``lemmas``; None if a circuit cannot express it."""
@@ -75,7 +88,7 @@ class SynthesisState:
     def select_usable(self, sample: Sample, tier: int, variables: frozenset[Symbol]) -> int:
         """The bits of the ground atoms up to ``tier`` that mention only these variables."""
         allowed = sample.select_bits(lambda atom: atom.tier <= tier and atom.index not in self.misread)
-        return allowed & sample.select_bits(lambda atom: sample.get_variables(atom) <= variables)
+        return allowed & sample.select_bits(lambda atom: sample.atoms[atom] <= variables)
 
 
 class Learner(Struct, frozen=True, kw_only=True):
@@ -88,14 +101,14 @@ class Learner(Struct, frozen=True, kw_only=True):
 
     def propose_candidates(self, cti: CTI, state: SynthesisState) -> list[Lemma]:
         """Return lemmas that exclude the CTI and hold in all samples, the best first."""
-        written = state.select_written(cti)
+        written = state.select_excluding(cti, state.written)
         inductive = [x for x in written if state.is_inductive(x)]
         return inductive or self.propose_clauses(cti, state, written) or written
 
     def propose_clauses(self, cti: CTI, state: SynthesisState, written: list[Lemma]) -> list[Lemma]:
         """Return the preferred candidates if none of the ``written`` ones is inductive."""
         relevant = cti.oracle.slice(cti) if written else frozenset()
-        return [x for x in written if cti.oracle.sample.get_variables(x.literals[0].atom) & relevant]
+        return [x for x in written if cti.oracle.sample.atoms[x.literals[0].atom] & relevant]
 
     def abandon(self, lemma: Lemma, cti: CTI, state: SynthesisState) -> None:
         """Give up a lemma, because no candidate excludes its CTI."""

@@ -5,8 +5,8 @@ A ``Reason`` explains why a lemma is needed: what would become false without it,
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import Final, TypeAlias
+from collections.abc import Mapping, Sequence
+from typing import Final
 
 from msgspec import Struct, field
 
@@ -53,11 +53,7 @@ class LemmaProposal(Struct, frozen=True):
         return weakest
 
 
-TypesOf: TypeAlias = Callable[[Lemma | None], Iterable[Lemma]]
-"""Returns the types that a lemma or the goal depends on, if they need lemmas themselves."""
-
-
-def select_lemmas(state: SynthesisState, lemmas: Sequence[Lemma], types_of: TypesOf) -> LemmaProposal:
+def select_lemmas(state: SynthesisState, lemmas: Sequence[Lemma]) -> LemmaProposal:
     """A small subset of the lemmas that is inductive together with the goal in all instances.
 
     The proved lemmas need no support, so they are preferred.
@@ -67,11 +63,13 @@ def select_lemmas(state: SynthesisState, lemmas: Sequence[Lemma], types_of: Type
     todo: list[Lemma | None] = [None]
     have: list[Lemma] = []
     for target in todo:  # grows during the iteration
-        new = sorted((x for x in lemmas if x not in have), key=lambda x: x.weight, reverse=True)
-        old = sorted((x for x in have if x not in proved), key=lambda x: x.weight, reverse=True)
+        new = sorted((x for x in lemmas if x not in have), reverse=True)
+        old = sorted((x for x in have if x not in proved), reverse=True)
         needs[target] = _minimise_premises(oracles, [x for x in (*new, *old, *proved) if x != target], target)
         have += [x for x in needs[target] if x not in have]
-        todo += [x for x in (*needs[target], *types_of(target)) if x not in todo and x not in proved]
+        todo += [
+            x for x in (*needs[target], *state.list_open_types(target)) if x not in todo and x not in proved
+        ]
     return LemmaProposal(tuple(have), needs)
 
 
@@ -88,9 +86,7 @@ def split_by_action(oracles: Sequence[CtiOracle], graph: LemmaProposal) -> Lemma
     return replace(graph, by_action={t: tuple(needs(t, a) for a in actions) for t in graph.needs})
 
 
-def list_needed(
-    state: SynthesisState, found_for: Mapping[Lemma, Lemma | None], types_of: TypesOf
-) -> list[Lemma]:
+def list_needed(state: SynthesisState, found_for: Mapping[Lemma, Lemma | None]) -> list[Lemma]:
     """The lemmas on which the goal depends, while some lemmas are not yet inductive.
 
     The others are dropped.  Most of them were found before a better lemma.
@@ -104,10 +100,10 @@ def list_needed(
         if target in open_ or (isinstance(target, TypeLemma) and has_cti(oracles, assumed, target)):
             needs = [x for x in lemmas if found_for.get(x) == target]  # its premises are not yet all known
         else:
-            others = sorted((x for x in lemmas if x != target), key=lambda x: x.weight, reverse=True)
+            others = sorted((x for x in lemmas if x != target), reverse=True)
             others.sort(key=lambda x: (x in todo, x not in open_))
             needs = list(_minimise_premises(oracles, [*others, *proved], target))
-        todo += [x for x in (*needs, *types_of(target)) if x not in todo and x not in proved]
+        todo += [x for x in (*needs, *state.list_open_types(target)) if x not in todo and x not in proved]
     return [x for x in lemmas if x in todo]
 
 
@@ -125,7 +121,7 @@ def _minimise_premises(
             union |= found
         return union
 
-    return tuple(sorted(minimal(lemmas, find_core), key=lambda x: x.weight))
+    return tuple(sorted(minimal(lemmas, find_core)))
 
 
 def has_cti(oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma], target: Lemma | None) -> bool:
@@ -140,7 +136,7 @@ def keep_inductive(state: SynthesisState, lemmas: Sequence[Lemma]) -> list[Lemma
     return houdini(expressible, lambda kept: [x for x in kept if has_cti(oracles, [*proved, *kept], x)])
 
 
-def shrink_proposal(state: SynthesisState, graph: LemmaProposal, types_of: TypesOf) -> LemmaProposal:
+def shrink_proposal(state: SynthesisState, graph: LemmaProposal) -> LemmaProposal:
     """Drop lemmas while the rest has an inductive subset that suffices. Each lemma costs the prover a step.
 
     The support of each node of ``graph`` is minimal, but a chain of lemmas may still be needless as a whole.
@@ -148,15 +144,14 @@ def shrink_proposal(state: SynthesisState, graph: LemmaProposal, types_of: Types
     lemmas = own = [x for x in graph.lemmas if x not in state.proved]
     if len(own) > _MAX_MINIMISED:
         return graph
-    heaviest_first = sorted(own, key=lambda lemma: lemma.weight, reverse=True)
-    for lemma in heaviest_first:
+    for lemma in sorted(own, reverse=True):  # the heaviest first
         rest = [x for x in lemmas if x != lemma]
         if len(rest) < len(lemmas) and not has_cti(state.oracles, [*state.proved, *rest], None):
             rest = keep_inductive(state, rest)
-            roots = dict.fromkeys([None, *(t for x in (None, *rest) for t in types_of(x))])
+            roots = [None, *state.list_open_types(None, *rest)]
             if not any(has_cti(state.oracles, [*state.proved, *rest], root) for root in roots):
                 lemmas = rest
-    return graph if lemmas == own else select_lemmas(state, lemmas, types_of)
+    return graph if lemmas == own else select_lemmas(state, lemmas)
 
 
 class Reason(Struct, frozen=True):

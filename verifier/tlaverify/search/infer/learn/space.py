@@ -12,7 +12,7 @@ from tlaverify.induction.problem.problem import Problem
 from tlaverify.models.states.explore import State
 from tlaverify.search.infer.cti.oracle import CtiOracle
 from tlaverify.search.infer.cti.refusal import build_refusal
-from tlaverify.search.infer.grammar.grammar import Grammar, GrammarContext
+from tlaverify.search.infer.grammar.grammar import Grammar
 from tlaverify.search.infer.grammar.vocabulary import AtomTable
 from tlaverify.search.infer.learn.strategy import InferenceStrategy
 from tlaverify.search.infer.samples.instances import Instances
@@ -31,19 +31,12 @@ class SynthesisSpace:
     def __init__(self, problem: Problem, strategy: InferenceStrategy) -> None:
         self.strategy: Final = strategy
         self._instances = Instances(problem, strategy.sizes.states, strategy.sizes.sequences)
-        self._oracles: Final[dict[Sample, CtiOracle]] = {}
+        self.oracles: Final[dict[Sample, CtiOracle]] = {}
         self._exceeded: Final[dict[Sample, int]] = {}
         self.deferred: Final[dict[Sample, None]] = {}
         """The searched samples whose circuits are built only to test an invariant."""
         self._refusal: Exception | None = None
         self._grammar: Grammar | None = None
-
-    @property
-    def has_circuit(self) -> bool:
-        return bool(self._oracles)
-
-    def has_oracle(self, sample: Sample) -> bool:
-        return sample in self._oracles
 
     def get_instances(self, problem: Problem) -> Instances:
         """The instances, for the goal of this problem."""
@@ -53,12 +46,12 @@ class SynthesisSpace:
 
     def get_oracle(self, problem: Problem, sample: Sample, limit: int) -> CtiOracle:
         """Raises one of TOO_LARGE if the circuit needs more than ``limit`` ground formulas."""
-        if sample not in self._oracles:
+        if sample not in self.oracles:
             if limit <= self._exceeded.get(sample, 0):
                 raise TooLarge
             self._exceeded[sample] = limit
-            self._oracles[sample] = CtiOracle(problem, sample, limit, self.strategy.sizes.wider_steps)
-        return self._oracles[sample].copy_for_goal(problem)
+            self.oracles[sample] = CtiOracle(problem, sample, limit, self.strategy.sizes.wider_steps)
+        return self.oracles[sample].copy_for_goal(problem)
 
     def get_first_oracles(self, instances: Instances) -> list[CtiOracle]:
         """The oracles for the searched samples with small circuits. Raises NotSearched if there are none."""
@@ -89,9 +82,7 @@ class SynthesisSpace:
             held = [*self.deferred, *sizes.take_samples(sizes.held, instances)]
             trials = [draw_trial_states(o) if rules.first else [] for o in oracles]
             table = AtomTable([*searched, *held], trials + [[] for _ in held], rules.max_instances)
-            self._grammar = Grammar(
-                rules, GrammarContext(instances.problem, searched[0].instance, table), on_stage
-            )
+            self._grammar = Grammar(rules, instances.problem, table, on_stage)
         for oracle in oracles:
             self.join(oracle)
         return self._grammar

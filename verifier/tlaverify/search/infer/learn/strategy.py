@@ -13,15 +13,13 @@ from msgspec import Struct
 from tlaverify.induction.problem.families import find_families
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.models.states.constants import small_instances
+from tlaverify.search.infer.grammar.from_types import TypedSystem
 from tlaverify.search.infer.grammar.grammar import GrammarRules
-from tlaverify.search.infer.grammar.sequences import propose_from_sequences
 from tlaverify.search.infer.learn.learner import Learner
-from tlaverify.search.infer.learn.set_cover import SetCover
-from tlaverify.search.infer.learn.sorcar import Sorcar
+from tlaverify.search.infer.learn.set_cover import SetCover, Sorcar
 from tlaverify.search.infer.learn.unsat_cores import UnsatCores
 from tlaverify.search.infer.samples.instances import SEARCH_STATES, Instances
 from tlaverify.search.infer.samples.sample import Sample
-from tlaverify.search.infer.samples.sizes import SERIES
 
 _LEARNERS: Final[Mapping[str, type[Learner]]] = {
     "written": Learner,
@@ -29,14 +27,8 @@ _LEARNERS: Final[Mapping[str, type[Learner]]] = {
     "unsat-cores": UnsatCores,
     "sorcar": Sorcar,
 }
-_SAMPLES: Final[Mapping[str, Callable[[Instances, SizePlan], Iterable[Sample]]]] = {
-    "small": lambda instances, _: instances.sample_first(),
-    "largest-complete": lambda instances, _: instances.sample_largest_complete(),
-    "first-deep": lambda instances, plan: instances.sample_deep(plan.deep)[:1],
-    "other-deep": lambda instances, plan: instances.sample_deep(plan.deep)[1:],
-}
 _REQUIREMENTS: Final[Mapping[str, Callable[[Problem], bool]]] = {
-    "sequences": lambda problem: any(propose_from_sequences(problem.system, problem.typing.types)),
+    "sequences": lambda problem: bool(TypedSystem(problem.system, problem.typing.types).select_parts("Seq")),
     "quorums": lambda problem: bool(find_families(small_instances(problem.system, 2)[0])),
 }
 
@@ -55,9 +47,12 @@ class SizePlan(Struct, frozen=True):
 
     def take_samples(self, which: str, instances: Instances) -> Iterable[Sample]:
         """Sample the instances that ``search``, ``held`` or ``tests`` names. Raises Violated, NotExplored."""
-        if which in SERIES:
-            return instances.sample_series(which)
-        return _SAMPLES[which](instances, self)
+        if which in ("first-deep", "other-deep"):
+            deep = instances.sample_deep(self.deep)
+            return deep[:1] if which == "first-deep" else deep[1:]
+        if which == "largest-complete":
+            return instances.sample_largest_complete()
+        return instances.sample_first() if which == "small" else instances.sample_series(which)
 
 
 class InferenceStrategy(Struct, frozen=True):

@@ -11,17 +11,13 @@ from typing import Final
 
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.induction.finite.problem import TOO_LARGE
-from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.problem import Problem
-from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import checkpoint
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import conjunction
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.cti.oracle import CTI, Consecution, CtiOracle
-from tlaverify.search.infer.grammar.windows import guess_windows
 from tlaverify.search.infer.learn.generalise import widen_labels
 from tlaverify.search.infer.learn.learner import SynthesisState
 from tlaverify.search.infer.learn.proof_graph import (
@@ -91,13 +87,9 @@ class Synthesis:
         self.instances = self._space.get_instances(problem)
         self.oracles = self._space.get_first_oracles(self.instances)
         grammar = self._space.get_grammar(self.instances, self.oracles, on_stage)
-        samples = grammar.table.samples
-        conjectures = list(guess_windows(problem))
-        written = list_written_lemmas(problem, grammar.table, samples, conjectures)
-        held = [s for s in samples if all(o.sample is not s for o in self.oracles)]
-        self.state = state = SynthesisState(
-            self.oracles, held, grammar, written, self.instances.sample_model()
-        )
+        written, model = list_written_lemmas(problem, grammar.table), self.instances.sample_model()
+        held = [s for s in grammar.table.samples if all(o.sample is not s for o in self.oracles)]
+        self.state = state = SynthesisState(problem, self.oracles, held, grammar, written, model=model)
         if problem.typing.open:
             state.types = {v: TypeLemma(v, type_) for v, type_ in problem.typing.types.items()}
         self._offered: set[Lemma] = set()
@@ -119,7 +111,7 @@ class Synthesis:
         state, system = self.state, self.problem.system
         for foreign in (x for x in proved if x not in self._offered):
             self._offered.add(foreign)
-            if set(system.variables).issuperset(variables_in(state_lemma(foreign), system.definitions)):
+            if system.has_variables_of(state_lemma(foreign)):
                 with suppress(NotExplored, OutOfSteps, *TOO_LARGE):
                     literals = [replace(x, atom=state.grammar.table.adopt(x.atom)) for x in foreign.literals]
                     lemma = Lemma(foreign.sorts, foreign.guards, literals)
@@ -127,25 +119,8 @@ class Synthesis:
                         state.proved.append(lemma)
         state.lemmas = [x for x in state.lemmas if x not in state.proved]
 
-    def list_open_types(self, target: Lemma | None) -> list[TypeLemma]:
-        """The open types of the target's variables, and of the variables from which these are computed."""
-        if not self.state.types or isinstance(target, TypeLemma):
-            return []
-        system, sample = self.problem.system, self.oracles[0].sample
-        if target is None:
-            goal = conjunction([self.problem.searched, *self.problem.steps])
-            variables = variables_in(goal, system.definitions)
-        else:
-            variables = tuple(v for x in target.literals for v in sample.get_variables(x.atom))
-        needed = get_dependencies(system).reach(variables)
-        return [lemma for v, lemma in self.state.types.items() if v in needed]
-
     def find_candidate(
-        self,
-        rounds: float = math.inf,
-        on_round: Callable[[], None] = lambda: None,
-        share: float = 0.0,
-        is_late: Callable[[], bool] = lambda: False,
+        self, rounds: float = math.inf, share: float = 0.0, is_late: Callable[[], bool] = lambda: False
     ) -> LemmaProposal | Stop:
         """Return an invariant without a CTI in the searched instances, or the reason for stopping.
 
@@ -156,12 +131,9 @@ class Synthesis:
         state = self.state
         while True:
             checkpoint()
-            on_round()
             if (cti := self._find_next_cti()) is None:
-                graph = select_lemmas(state, state.lemmas, self.list_open_types)
-                if self.strategy.minimises:
-                    graph = shrink_proposal(state, graph, self.list_open_types)
-                return graph
+                graph = select_lemmas(state, state.lemmas)
+                return shrink_proposal(state, graph) if self.strategy.minimises else graph
             self.last = cti
             if is_late():
                 return Stop.PAUSED
@@ -196,10 +168,8 @@ class Synthesis:
 
     def _find_next_cti(self) -> CTI | None:
         lemmas, assumed = self.state.lemmas, self.state.assumed
-        types = dict.fromkeys(t for x in (None, *lemmas) for t in self.list_open_types(x))
-        ctis = (
-            o.find_counterexample(assumed, target) for o in self.oracles for target in (*types, None, *lemmas)
-        )
+        targets = (*self.state.list_open_types(None, *lemmas), None, *lemmas)
+        ctis = (o.find_counterexample(assumed, target) for o in self.oracles for target in targets)
         return next(filter(None, ctis), None)
 
     def _learn(self, cti: CTI) -> bool:
@@ -302,7 +272,7 @@ class Synthesis:
         state = self.state
         kept = keep_inductive(state, state.lemmas) if self._joined > 1 else None
         if kept is None or state.types or has_cti(self.oracles, [*state.proved, *kept], None):
-            kept = list_needed(state, self._learned_for, self.list_open_types)
+            kept = list_needed(state, self._learned_for)
         state.lemmas = kept
         self._prune_at = max(_PRUNE_FROM, len(state.lemmas) + _PRUNE_FROM // 2)
 
@@ -320,7 +290,7 @@ class Synthesis:
             sample.extend(atoms)
             true = all(x.holds_in(sample) for x in graph.lemmas)
             # After one test without an answer, the next circuit may take minutes to build and to solve.
-            if true and self._had_hard_test and not self._space.has_oracle(sample):
+            if true and self._had_hard_test and sample not in self._space.oracles:
                 self._undecided = True
                 continue
             try:

@@ -50,7 +50,7 @@ class UnsatCores(SetCover, frozen=True, kw_only=True):
 
     def propose_clauses(self, cti: CTI, state: SynthesisState, written: list[Lemma]) -> list[Lemma]:
         oracle, sample, row, generaliser = cti.oracle, cti.oracle.sample, cti.row, state.generaliser
-        found: dict[Lemma | None, None] = {}
+        found: list[Lemma | None] = []
         if (harmless := oracle.encode_harmless(cti)) is not None:
             usable = sample.select_bits(lambda atom: atom.tier == 0 and atom.index not in state.misread)
             # instead of "not all members of Q are secondaries", a lemma names the member that is not one
@@ -58,9 +58,8 @@ class UnsatCores(SetCover, frozen=True, kw_only=True):
             clauses = self._find_clauses(cti, generaliser, harmless, usable)
             for clause in sorted(clauses, key=len)[:_MAX_CLAUSES]:
                 for chosen in (clause, _strengthen(oracle, generaliser, row, clause, usable)):
-                    found[generaliser.build_lemma(sample, row, chosen)] = None
-        lemmas = cti.list_violated(x for x in found if x and x not in state.banned)
-        return sorted(lemmas, key=lambda x: x.weight) or super().propose_clauses(cti, state, written)
+                    found.append(generaliser.build_lemma(sample, row, chosen))
+        return sorted(state.select_excluding(cti, found)) or super().propose_clauses(cti, state, written)
 
     def _find_clauses(
         self, cti: CTI, generaliser: Generaliser, harmless: Lit, usable: int
@@ -133,14 +132,10 @@ def _strengthen(
 
 def _map_members(sample: Sample) -> dict[Any, int]:
     """Map each member of a quorum, such as a server, to the bits of the atoms that mention it."""
-    everything = [e for sort in sample.sorts for e in sample.list_elements(sort)]
+    everything = [e for atom in sample.atoms for sort in atom.sorts for e in sample.list_elements(sort)]
     inside = {e for whole in everything if isinstance(whole, frozenset) for e in whole}
-    out = {e: 0 for e in everything if e in inside}
-    for i, (_, elements) in enumerate(sample.ground):
-        for element in elements:
-            if element in out:
-                out[element] |= 1 << i
-    return out
+    members = dict.fromkeys(e for e in everything if e in inside)
+    return {e: sum(1 << i for i, (_, own) in enumerate(sample.ground) if e in own) for e in members}
 
 
 def _equates_parameter(atom: Atom) -> bool:

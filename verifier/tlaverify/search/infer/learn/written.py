@@ -1,16 +1,24 @@
-"""Use the module's own state predicates as lemmas.  Many modules define an inductive invariant for TLC."""
+"""Use the module's own state predicates as lemmas, and a few conjectures that a learner would miss.
+
+Many modules define an inductive invariant for TLC.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from contextlib import suppress
+from itertools import permutations
 from typing import Final
 
+from tlaverify.induction.problem.dependencies import get_dependencies
+from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.problem.problem import Problem
-from tlaverify.kernel.mentions import symbols_in, variables_in
+from tlaverify.induction.problem.type_structure import TypeStructure
+from tlaverify.kernel.binders import exists, forall, fresh
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Level, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import Apply, Bound, Level, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.states.overrides.table import Effect, override_of
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
@@ -25,21 +33,20 @@ _MAX_PREDICATES: Final = 60
 _ANSWERS: Final = 100
 """How often the evaluator may be asked about one predicate.  It can need 0.1 s for a state."""
 
+_UNTESTABLE: Final = (NotExplored, OutOfSteps, RecursionError)
+"""For ENABLED, or a quantifier over an infinite set."""
 
-def list_written_lemmas(
-    problem: Problem, vocabulary: AtomTable, samples: Sequence[Sample], conjectures: Sequence[Term]
-) -> list[Lemma]:
+
+def list_written_lemmas(problem: Problem, vocabulary: AtomTable) -> list[Lemma]:
     """A lemma for each hint, conjecture and conjunct of a state predicate that holds in all samples."""
-    out, variables = [], set(problem.system.variables)
-    own = [c for c in problem.conjectures if variables >= {*variables_in(c, problem.system.definitions)}]
-    for term in [*list(dict.fromkeys(_list_predicates(problem)))[:_MAX_PREDICATES], *conjectures, *own]:
-        try:
+    out, samples = [], vocabulary.samples
+    conjectures = [*_guess_windows(problem), *filter(problem.system.has_variables_of, problem.conjectures)]
+    for term in [*list(dict.fromkeys(_list_predicates(problem)))[:_MAX_PREDICATES], *conjectures]:
+        with suppress(*_UNTESTABLE):
             if vocabulary.has(term) or all(_holds_always(s, term) for s in samples):
                 lemma = Lemma((), (), (Literal(vocabulary.state_predicate(term), (), False),))
                 if all(map(lemma.holds_in, samples)):
                     out.append(lemma)
-        except (NotExplored, OutOfSteps, RecursionError):
-            continue  # such as ENABLED, or a quantifier over an infinite set
     return out
 
 
@@ -59,7 +66,7 @@ def list_true_definitions(instances: Instances) -> list[Apply]:
     for term in map(ref, _list_defined_predicates(instances.problem)):
         parts = {term, *all_conjuncts(term, system.definitions)}
         if term != system.init and term.op.name in system.module.scope.names and not new.isdisjoint(parts):
-            with suppress(NotExplored, OutOfSteps, RecursionError):
+            with suppress(*_UNTESTABLE):
                 if (sample := instances.sample_smallest()) is not None and _holds_always(sample, term):
                     out.append(term)
                     new -= parts
@@ -73,11 +80,8 @@ def make_lemma(predicate: Term, number: int) -> Lemma:
 
 def _holds_always(sample: Sample, term: Term) -> bool:
     """Whether the predicate is true in all states.  Raises OutOfSteps if that is slow to find out."""
-    sample.instance.allow(None, _ANSWERS)
-    try:
+    with sample.instance.allowing(None, _ANSWERS):
         return sample.holds_always(term)
-    finally:
-        sample.instance.allow(None)
 
 
 def _list_defined_predicates(problem: Problem) -> list[Symbol]:
@@ -107,7 +111,31 @@ def _list_predicates(problem: Problem) -> Iterator[Term]:
     for term in (*given, *map(ref, _list_defined_predicates(problem))):
         parts = list(all_conjuncts(term, system.definitions))
         for part in parts if len(parts) > 1 else (term,):
-            in_scope = set(system.variables).issuperset(variables_in(part, system.definitions))
+            in_scope = system.has_variables_of(part)
             formula = term in problem.additions.hints or is_formula(unfold_head(part, system.definitions))
             if in_scope and part not in known and formula and (term in given or is_reliable(part)):
                 yield part
+
+
+def _guess_windows(problem: Problem) -> Iterator[Term]:
+    r"""For each function that copies from a counter: the numbers between two counters are all in use.
+
+        \A i \in Nat : done <= i /\ i < issued => \E p \in Proc : number[p] = i
+
+    As a clause, this needs two variables for numbers and a quantified atom.  A learner first tries many
+    cheaper clauses that hold only in small instances, and which variant it then finds depends on its CTI.
+    """
+    system, types = problem.system, problem.typing.types
+    structure, dependencies = TypeStructure(system.definitions), get_dependencies(system)
+    counters = [v for v in types if structure.is_number(types[v]) and dependencies.may_grow(v)]
+    number, owner = (fresh(pick_unused_name(name, system.module.scope.names)) for name in "ip")
+    for function, type_ in types.items():
+        functions = structure.unfold(type_)
+        if not is_builtin(functions, "[->]") or not structure.is_number(functions.args[1]):
+            continue
+        holds = builtin("=", builtin("APPLY", ref(function), ref(owner)), ref(number))
+        is_used = exists([Bound(owner, functions.args[0])], holds)
+        for low, high in permutations(counters, 2):
+            if high in dependencies.find_sources(function):
+                inside = builtin("<=", ref(low), ref(number)), builtin("<", ref(number), ref(high))
+                yield forall([Bound(number, types[high])], builtin("=>", builtin("/\\", *inside), is_used))

@@ -9,11 +9,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
-from functools import cache
+from functools import cache, reduce
 from itertools import product
 from math import prod
 from operator import itemgetter
-from typing import Any, Final, TypeVar
+from typing import Any, Final, TypeAlias, TypeVar
 
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import symbols_in, variables_in
@@ -29,12 +29,13 @@ from tlaverify.search.infer.samples.atoms import Atom
 Elements = tuple[Any, ...]
 Bits = tuple[int, int]
 """The states in which a formula is true, and those in which it has no value."""
-Column = Callable[[Elements], Bits]
-"""The bit vectors of a formula as a function of the values of its free variables."""
 
 Partition = tuple[dict[Any, int], int]
 """For each value of a term, the states in which it has this value; and the states in which it has none."""
 T = TypeVar("T")
+Compiled: TypeAlias = Callable[[Elements], T]
+"""What is known of a term, as a function of the values of its free variables."""
+Column: TypeAlias = Compiled[Bits]
 
 _SIMPLE: Final = ("APPLY", "Len", "Head", "DOMAIN", "..", "+", "-", "=", "<", "<=", "\\in", "\\subseteq")
 _MAX_SET_ELEMENTS: Final = 32
@@ -82,15 +83,13 @@ class Columns:
         self, instance: Instance, states: Sequence[State], elements: Callable[[Term], Elements]
     ) -> None:
         self.all: Final = (1 << len(states)) - 1
-        self._tests: dict[Term, Column] = {}
+        self._compiled: dict[tuple[object, Term], Compiled[Any]] = {}
         self._instance, self._states, self._elements = instance, states, elements
         self._definitions = instance.system.definitions
         self._places = {v: i for i, v in enumerate(instance.system.variables)}
         self._alike: dict[tuple[int, ...], list[tuple[State, int]]] = {}
         self._used: dict[Term, tuple[int, ...]] = {}
-        self._partitions: dict[Term, Callable[[Elements], Partition]] = {}
-        self._few: dict[tuple[object, ...], dict[Any, int] | None] = {}
-        self._members: dict[Term, Callable[[Elements], dict[Any, int] | None]] = {}
+        self._get_few_elements = cache(self._index_few_elements)
 
     def compute(self, atom: Atom) -> list[int]:
         """The bit vectors of an atom, for all arguments in the order of ``product``.
@@ -126,7 +125,7 @@ class Columns:
             constant = not any(variables_in(d, self._definitions) for d in domains)
             bounded = constant and len(domains) == len(term.bounds)
             if bounded and term.binder in (Binder.FORALL, Binder.EXISTS):
-                return self._compile_shared(term, slots, self._tests, self._compile_quantifier)
+                return self._compile_shared(term, slots, self._compile_quantifier)
             if len(domains) == len(term.bounds) == 1 and term.binder in (Binder.FORALL, Binder.EXISTS):
                 return self._compile_over_state(term, domains[0], slots, depth)
         elif isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
@@ -138,15 +137,8 @@ class Columns:
             return lambda row: _negate(inner(row))
         elif is_builtin_of(term, _JOINED):
             join = _JOINED[term.op.name]
-            first, *others = [self._compile_formula(a, slots, depth) for a in term.args]
-
-            def combine(row: Elements) -> Bits:
-                out = first(row)
-                for other in others:
-                    out = join(out, other(row))
-                return out
-
-            return combine
+            parts = [self._compile_formula(a, slots, depth) for a in term.args]
+            return lambda row: reduce(join, [part(row) for part in parts])
         return self._compile_per_state(term, slots)
 
     def _compile_quantifier(self, term: Term, names: Sequence[Symbol]) -> Column:
@@ -170,11 +162,11 @@ class Columns:
     def _compile_over_state(self, term: Bind, domain: Term, slots: dict[Symbol, int], depth: int) -> Column:
         """A quantifier over a set that depends on the state, such as ``Quorums(config[s])``."""
         body = self._compile_formula(term.body, slots | {term.bounds[0].symbol: depth}, depth + 1)
-        own, asked = [s for s in slots if s in domain.free], self._compile_per_state(term, slots)
+        own, asked = tuple(s for s in slots if s in domain.free), self._compile_per_state(term, slots)
         some = term.binder is Binder.EXISTS
 
         def quantify(row: Elements) -> Bits:
-            elements = self._index_few_elements(domain, own, tuple(row[slots[s]] for s in own))
+            elements = self._get_few_elements(domain, own, tuple(row[slots[s]] for s in own))
             if elements is None:
                 return asked(row)
             out = 0, 0
@@ -189,20 +181,17 @@ class Columns:
         self, domain: Term, own: Sequence[Symbol], values: Elements
     ) -> dict[Any, int] | None:
         """Map each value to the states whose set contains it. Returns None for large or undefined sets."""
-        key = domain, tuple(own), values
-        if key not in self._few:
-            self._few[key], found = None, dict[Any, int]()
-            with suppress(*UNDEFINED):
-                members = self._instance.members(domain, own)
-                for state, bits in self._group_states(domain):
-                    for element in members(state, *values):
-                        found[element] = found.get(element, 0) | bits
-                        if len(found) > _MAX_SET_ELEMENTS:
-                            return None
-                self._few[key] = found
-        return self._few[key]
+        with suppress(*UNDEFINED):
+            members, found = self._instance.members(domain, own), dict[Any, int]()
+            for state, bits in self._group_states(domain):
+                for element in members(state, *values):
+                    found[element] = found.get(element, 0) | bits
+                    if len(found) > _MAX_SET_ELEMENTS:
+                        return None
+            return found
+        return None
 
-    def _compile_range(self, domain: Term, slots: dict[Symbol, int]) -> Callable[[Elements], Iterable[Any]]:
+    def _compile_range(self, domain: Term, slots: dict[Symbol, int]) -> Compiled[Iterable[Any]]:
         """The elements of a set that is constant, or that depends only on bound variables."""
         if not domain.free:
             elements = self._elements(domain)
@@ -215,22 +204,21 @@ class Columns:
 
     def _compile_per_state(self, term: Term, slots: dict[Symbol, int]) -> Column:
         """Evaluate an atomic formula once for each combination of values of its free variables."""
-        return self._compile_shared(term, slots, self._tests, self._test)
+        return self._compile_shared(term, slots, self._test)
 
     def _compile_shared(
         self,
         term: Term,
         slots: Mapping[Symbol, int],
-        known: dict[Term, Callable[[Elements], T]],
-        compile_: Callable[[Term, Sequence[Symbol]], Callable[[Elements], T]],
-    ) -> Callable[[Elements], T]:
+        compile_: Callable[[Term, Sequence[Symbol]], Compiled[T]],
+    ) -> Compiled[T]:
         """Compile the term once for all names of its free variables, and remember its results."""
         own = [s for s in symbols_in(term) if s in term.free and s in slots]
         names = [placeholder(f"p{i}") for i in range(len(own))]
         normal = replace_terms(term, {ref(old): ref(new) for old, new in zip(own, names, strict=True)})
-        if normal not in known:
-            known[normal] = cache(compile_(normal, names))
-        function, select = known[normal], make_tuple_getter([slots[s] for s in own])
+        if (compile_, normal) not in self._compiled:
+            self._compiled[compile_, normal] = cache(compile_(normal, names))
+        function, select = self._compiled[compile_, normal], make_tuple_getter([slots[s] for s in own])
         return lambda row: function(select(row))
 
     def _test(self, term: Term, names: Sequence[Symbol]) -> Column:
@@ -252,7 +240,7 @@ class Columns:
     def _compile_member(self, term: Apply, names: Sequence[Symbol]) -> Column:
         r"""For ``e \in s`` with a constant e: look up the states whose set s contains e."""
         slots = {name: i for i, name in enumerate(names)}
-        members = self._compile_shared(term.args[1], slots, self._members, self._compile_index)
+        members = self._compile_shared(term.args[1], slots, self._compile_index)
         value = self._instance.function(term.args[0], names)
         otherwise = cache(lambda: self._compile_truth(term, names))
 
@@ -262,9 +250,7 @@ class Columns:
 
         return test
 
-    def _compile_index(
-        self, term: Term, names: Sequence[Symbol]
-    ) -> Callable[[Elements], dict[Any, int] | None]:
+    def _compile_index(self, term: Term, names: Sequence[Symbol]) -> Compiled[dict[Any, int] | None]:
         """Map each value to the states whose set contains it. The map is None unless all sets are finite."""
         partition = self._compile_values(term, names)
 
@@ -280,12 +266,12 @@ class Columns:
 
         return index_members
 
-    def _compile_values(self, term: Term, names: Sequence[Symbol]) -> Callable[[Elements], Partition]:
+    def _compile_values(self, term: Term, names: Sequence[Symbol]) -> Compiled[Partition]:
         return self._partition(term, names, self._instance.function)
 
     def _partition(
         self, term: Term, names: Sequence[Symbol], compile_: Callable[[Term, Sequence[Symbol]], Any]
-    ) -> Callable[[Elements], Partition]:
+    ) -> Compiled[Partition]:
         """Group the states by the term's value.
 
         A simple operator is applied to each combination of values of its operands, not in each state.
@@ -303,7 +289,7 @@ class Columns:
             a: placeholder(f"v{i}") for i, a in enumerate(term.args) if variables_in(a, self._definitions)
         }
         slots = {name: i for i, name in enumerate(names)}
-        operands = [self._compile_shared(a, slots, self._partitions, self._compile_values) for a in varying]
+        operands = [self._compile_shared(a, slots, self._compile_values) for a in varying]
         outer = Apply(term.op, tuple(ref(varying[a]) if a in varying else a for a in term.args))
         operator = compile_(outer, [*names, *varying.values()])
 

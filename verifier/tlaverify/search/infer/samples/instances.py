@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from copy import copy
-from functools import cached_property, partial
+from functools import cache, cached_property, partial
 from typing import Final
 
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.induction.problem.problem import Problem
-from tlaverify.kernel.mentions import reached_subterms, symbols_in
+from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Kind, Num, Symbol, builtin, conjunction, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Num, Symbol, conjunction, is_builtin, is_builtin_of
 from tlaverify.models.evaluate.reach import Reach
 from tlaverify.models.evaluate.values import FiniteFunction, Value, pairs
 from tlaverify.models.states.bounds import StateBounds, numbers_in
@@ -65,15 +65,13 @@ class Instances:
         self.problem = problem
         system = problem.system
         parts = reached_subterms(problem.typing.types.values(), system.definitions)
-        self._longest: Final = int(sequences)
-        self._spread = bool(self._longest)
+        self._sequences = self._spread = sequences
         self._width: Final = max((len(t.args) for t in parts if is_builtin_of(t, ("\\X", "<<>>"))), default=1)
         self.limit: Final = limit
-        whole = builtin("/\\", system.init, system.next, *problem.typing.types.values())
-        used = {s.name for s in symbols_in(whole, system.definitions) if s.kind is Kind.BUILTIN}
+        is_infinite = any(is_builtin_of(t, ("Nat", "Int", "Seq")) for t in list_subterms(problem))
         texts = (system.init, system.next, problem.goal, *problem.related, *problem.typing.types.values())
         written = {n.value for n in numerals_in(system, texts)}
-        self._counts: Final = bool(used & {"Nat", "Int", "Seq"}) or any(n > 1 for n in written)
+        self._counts: Final = is_infinite or any(n > 1 for n in written)
         self._large: Final = frozenset(n for n in written if n >= MAX_NUMBERS)
         self._written = self._large
         self._lowest: Final = self._find_least_number()
@@ -81,7 +79,7 @@ class Instances:
         self._seen: Final[set[tuple[object, ...]]] = set()
         self._partial: Final[dict[tuple[object, ...], TraceSearch]] = {}
         self._checked: set[Sample] = set()
-        self._of_model: Final[list[Sample | None]] = []
+        self.sample_model: Final = cache(self._sample_model)
         self._has_begun = False
         self.largest = Size((), 2)
         self.refused: NotExplored | None = None
@@ -93,15 +91,8 @@ class Instances:
         other.problem, other.doubtful, other._checked = problem, None, set()
         return other
 
-    def sample_model(self) -> Sample | None:
+    def _sample_model(self) -> Sample | None:
         """The states of the user's TLC model that have small numbers. None if there are none."""
-        if not self._of_model:
-            self._of_model.append(None)
-            with suppress(NotExplored):
-                self._of_model[0] = self._build_model_sample()
-        return self._of_model[0]
-
-    def _build_model_sample(self) -> Sample | None:
         model, system = self.problem.model, self.problem.system
         if model is None:
             return None
@@ -113,9 +104,11 @@ class Instances:
         lengths = (len(x) for value in values for x in _list_sequences(value))
         longest = min(max((2, *lengths)), MAX_NUMBERS) if states else MAX_NUMBERS
         bounds = StateBounds(tuple(sorted(numbers)), longest)
-        instance = Instance(system, model.constants, reach=Reach(bounds.wider, MAX_NUMBERS), in_order=True)
-        states = list(filter(bounds, states)) if states else spread(instance, TEST_STATES, bounds)
-        return Sample(instance, states, False, bounds) if states else None
+        with suppress(NotExplored):
+            made = Instance(system, model.constants, reach=Reach(bounds.wider, MAX_NUMBERS), in_order=True)
+            states = list(filter(bounds, states)) if states else spread(made, TEST_STATES, bounds)
+            return Sample(made, states, False, bounds) if states else None
+        return None
 
     def sample_first(self) -> list[Sample]:
         """Sample the largest instance that can be explored completely, and some of its neighbours.
@@ -199,7 +192,7 @@ class Instances:
 
     @cached_property
     def _dimensions(self) -> Dimensions:
-        return find_dimensions(self.problem, bool(self._longest), self._counts)
+        return find_dimensions(self.problem, self._sequences, self._counts)
 
     def _begin(self) -> Dimensions:
         """Sample the small instance, which decides whether states get the specification's large numbers."""
@@ -236,9 +229,7 @@ class Instances:
             return size
         while ways:
             for widen in list(ways):
-                wider = widen(size)
-                found = None if wider is None else self._try_size(wider)
-                if wider is not None and found is not None and found.complete:
+                if (wider := widen(size)) and (found := self._try_size(wider)) and found.complete:
                     size = wider
                 else:
                     ways.remove(widen)
@@ -297,8 +288,7 @@ class Instances:
             longest=size.longest,
             width=width,
         )
-        reach = size.longest or size.numbers
-        return self._explore_instance(found.constants, bounds, reach, limit, size.longest, partly=partly)
+        return self._explore_instance(found.constants, bounds, limit, size.longest, partly)
 
     def sample_like(self, found: Counterexample) -> Sample | None:
         """Sample the instance of a counterexample, with bounds that include its numbers.
@@ -314,29 +304,23 @@ class Instances:
             return None
         least = max(min((self._lowest, *numbers)), -MAX_NUMBERS)
         bounds = StateBounds.of(self.largest.numbers, constants, least, self._large | numbers)
-        return self._explore_instance(constants, bounds, self.largest.numbers, self.limit)
+        return self._explore_instance(constants, bounds, self.limit, longest=0, partly=True)
 
     def _explore_instance(
-        self,
-        constants: Mapping[Symbol, Value],
-        bounds: StateBounds,
-        reach: int,
-        limit: int,
-        longest: int = 0,
-        partly: bool = True,
+        self, constants: Mapping[Symbol, Value], bounds: StateBounds, limit: int, longest: int, partly: bool
     ) -> Sample | None:
         """Explore an instance. Returns None if it was explored before, or has no state.
 
         partly  whether to return a partial sample if there are more than ``limit`` states, instead of None.
         """
-        system = self.problem.system
         key = (tuple(constants.items()), bounds.numbers, longest)
         if key in self._seen:
             return None
         self._seen.add(key)
         search = self._partial.pop(key, None)
         if search is None:
-            made = Instance(system, constants, reach=Reach(bounds.wider or None, reach), in_order=True)
+            reach = Reach(bounds.wider, bounds.longest)
+            made = Instance(self.problem.system, constants, reach=reach, in_order=True)
             search = search_instance(self.problem.goal, made, limit, bounds)
         instance = search.instance
         assert instance is not None

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from functools import cache
+from functools import cache, partial
 from itertools import product
 from math import prod
-from operator import itemgetter
 from typing import Any, Final
 
 from tlaverify.kernel.mentions import variables_in
@@ -34,37 +33,6 @@ def list_ones(bits: int) -> Iterable[int]:
         bits ^= low
 
 
-class _Group:
-    """Atoms over the same variables. They are evaluated once for each combination of values."""
-
-    def __init__(self, instance: Instance, used: Sequence[int]) -> None:
-        self._instance: Final = instance
-        self._values: Final[Callable[[State], Any]] = itemgetter(*used) if used else lambda _: None
-        self._atoms: Final[list[tuple[int, Atom, list[tuple[Any, ...]]]]] = []
-        self._tests: Final[list[Callable[..., bool]]] = []
-        self._known: Final[dict[Any, int]] = {}
-
-    def add(self, first: int, atom: Atom, elements: Iterable[tuple[Any, ...]]) -> None:
-        """Add the ground instances of an atom; their bits begin at ``first``."""
-        self._atoms.append((first, atom, list(elements)))
-        self._known.clear()
-
-    def compute_row(self, state: State) -> int:
-        """The bits of the group's atoms that hold in the state."""
-        key = self._values(state)
-        found = self._known.get(key)
-        if found is None:
-            for _, atom, _ in self._atoms[len(self._tests) :]:
-                self._tests.append(self._instance.predicate(atom.term, atom.parameters))
-            found = self._known[key] = sum(
-                1 << first + i
-                for test, (first, _, rows) in zip(self._tests, self._atoms, strict=True)
-                for i, elements in enumerate(rows)
-                if _holds(test, state, elements)
-            )
-        return found
-
-
 def _holds(test: Callable[..., Any], state: State, elements: tuple[Any, ...]) -> bool:
     """Whether an atom holds.  It is false if it has no value, like ``pc[1]`` if there is no process 1."""
     try:
@@ -78,6 +46,7 @@ class Sample:
 
     complete  whether these are all reachable states.
     longest   the largest length of sequences; 0 if the system has none.
+    atoms     the evaluated atoms, each with the variables that it mentions.
     ground    the atoms with all possible arguments; the position is the number of the bit.
     named     for each ground atom, its elements with their sorts.
     columns   for each ground atom, the bits of the states in which it holds.
@@ -105,33 +74,27 @@ class Sample:
         self.columns: Final[list[int]] = []
         self.all = (1 << len(states)) - 1
         self.relations: Final[list[Atom]] = []
-        self._atoms: Final[dict[int, frozenset[Symbol]]] = {}
-        self._elements: Final[dict[Term, tuple[Any, ...]]] = {}
-        self._found = Columns(instance, self.states, self.list_elements)
-        self._groups: Final[dict[tuple[int, ...], _Group]] = {}
+        self.atoms: Final[dict[Atom, frozenset[Symbol]]] = {}
+        self.list_elements: Final = cache(self._find_elements)
+        self._found = self.make_columns(self.states)
+        self._row_parts: Final[list[Callable[[State], int]]] = []
 
     def add(self, *states: State) -> None:
         """Add states that all lemmas must admit."""
         new = Sample(self.instance, states, False, self.bounds, self.longest)
-        new.extend(dict.fromkeys(atom for atom, _ in self.ground))
+        new.extend(self.atoms)
         self._rows = [*self.rows, *new.rows]
         self.columns[:] = (a | b << len(self.states) for a, b in zip(self.columns, new.columns, strict=True))
         self.states.extend(states)
         self.all = (1 << len(self.states)) - 1
-        self._found = Columns(self.instance, self.states, self.list_elements)
+        self._found = self.make_columns(self.states)
 
-    def list_elements(self, sort: Term) -> tuple[Any, ...]:
+    def make_columns(self, states: Sequence[State]) -> Columns:
+        return Columns(self.instance, states, self.list_elements)
+
+    def _find_elements(self, sort: Term) -> tuple[Any, ...]:
         """The elements of a constant set; for Nat and Int, the numbers in ``bounds.wider``."""
-        found = self._elements.get(sort)
-        if found is None:
-            members = self.instance.members(sort)
-            found = self._elements[sort] = tuple(self.instance.call(members, ()))
-        return found
-
-    @property
-    def sorts(self) -> tuple[Term, ...]:
-        """The sorts of all atoms."""
-        return tuple(dict.fromkeys(s for atom, _ in self.ground for s in atom.sorts))
+        return tuple(self.instance.call(self.instance.members(sort), ()))
 
     def count(self, sorts: Iterable[Term]) -> int:
         """The number of tuples of elements of these sorts."""
@@ -139,17 +102,15 @@ class Sample:
 
     def extend(self, atoms: Iterable[Atom]) -> None:
         """Evaluate the atoms in all states, unless they are known."""
-        places = {v: i for i, v in enumerate(self.instance.system.variables)}
         for atom in atoms:
-            if atom.index in self._atoms:
+            if atom in self.atoms:
                 continue
-            self._atoms[atom.index] = frozenset(variables_in(atom.term, self.instance.system.definitions))
+            self.atoms[atom] = frozenset(variables_in(atom.term, self.instance.system.definitions))
             self.columns.extend(self._compute_columns(atom))
-            used = sorted(places[v] for v in self._atoms[atom.index])
-            if not used:
+            if not self.atoms[atom]:
                 self.relations.append(atom)
-            group = self._groups.setdefault(tuple(used), _Group(self.instance, used))
-            group.add(len(self.ground), atom, self._list_arguments(atom))
+            compute = partial(self._compute_bits, atom, len(self.ground))
+            self._row_parts.append(self.instance.remembering(atom.term, compute))
             for elements in self._list_arguments(atom):
                 self.index[atom.index, elements] = len(self.ground)
                 self.ground.append((atom, elements))
@@ -182,16 +143,12 @@ class Sample:
 
     def select_bits(self, is_wanted: Callable[[Atom], bool]) -> int:
         """The ground instances of the wanted atoms."""
-        is_wanted = cache(is_wanted)
-        return sum(1 << bit for bit, (atom, _) in enumerate(self.ground) if is_wanted(atom))
+        wanted = set(filter(is_wanted, self.atoms))
+        return sum(1 << bit for bit, (atom, _) in enumerate(self.ground) if atom in wanted)
 
     def collect_elements(self, bits: Iterable[int]) -> frozenset[object]:
         """The elements that these ground atoms mention."""
         return frozenset().union(*(self.named[bit] for bit in bits))
-
-    def get_variables(self, atom: Atom) -> frozenset[Symbol]:
-        """The variables that a known atom mentions."""
-        return self._atoms[atom.index]
 
     def holds_always(self, predicate: Term) -> bool:
         """Whether a state predicate holds in all states. An undefined value counts as false."""
@@ -209,4 +166,10 @@ class Sample:
 
     def compute_row(self, state: State) -> int:
         """The bits of all ground atoms that hold in a state, which may be unreachable."""
-        return sum(group.compute_row(state) for group in self._groups.values())
+        return sum(part(state) for part in self._row_parts)
+
+    def _compute_bits(self, atom: Atom, first: int, state: State) -> int:
+        """The ground instances of the atom that hold in the state.  Their bits begin at ``first``."""
+        test = self.instance.predicate(atom.term, atom.parameters)
+        arguments = enumerate(self._list_arguments(atom), first)
+        return sum(1 << bit for bit, elements in arguments if _holds(test, state, elements))
