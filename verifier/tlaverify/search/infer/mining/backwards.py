@@ -121,7 +121,7 @@ def list_predecessors(formula: Term, action: Action, system: TransitionSystem) -
         yield from _read_step(formula, guard, values, system)
         # Those cubes take for granted that each EXCEPT writes inside the domain.
         for place, _ in list_updates({variable: values[variable] for variable in read if variable in values}):
-            if is_builtin(place, "APPLY") and variables_in(key := place.args[1], system.definitions):
+            if is_builtin(place, "APPLY") and system.find_variables(key := place.args[1]):
                 outside = negation(builtin("\\in", key, builtin("DOMAIN", place.args[0])))
                 yield guard.conjoin(Cube((), (outside,)))
 
@@ -216,7 +216,7 @@ def _list_cubes(formula: Term, system: TransitionSystem) -> Iterator[Cube]:
         (first, *others), body = open_bind(head)
         yield from _list_witnesses(first, exists(others, sign(body)), system)
     elif choice := _find_choice(head):
-        for condition, value in _list_arms(choice):
+        for condition, value in list_arms(choice):
             yield from _list_product([condition, sign(replace_terms(head, {choice: value}))], system)
     elif (truth := _decide(head)) is None:
         yield Cube((), (sign(head),))
@@ -243,7 +243,7 @@ def _list_witnesses(bound: Bound, body: Term, system: TransitionSystem) -> Itera
         elif is_builtin(domain, "\\cup"):
             cases = [(builtin("TRUE"), part) for part in domain.args]
         elif is_builtin_of(domain, _CHOICES):
-            cases = _list_arms(domain)
+            cases = list_arms(domain)
         elif is_builtin(domain, "{}"):
             yield from _list_cubes(disjunction([substitute(body, {symbol: e}) for e in domain.args]), system)
             return
@@ -253,7 +253,7 @@ def _list_witnesses(bound: Bound, body: Term, system: TransitionSystem) -> Itera
         yield from (Cube((bound,)).conjoin(cube) for cube in _list_cubes(body, system))
 
 
-def _list_arms(choice: Apply) -> list[tuple[Term, Term]]:
+def list_arms(choice: Apply) -> list[tuple[Term, Term]]:
     """The conditions and values of an IF or a CASE."""
     tests, values = choice.args[:-1:2], choice.args[1::2]
     other = [(negation(disjunction(tests)), choice.args[-1])] if len(choice.args) % 2 else []

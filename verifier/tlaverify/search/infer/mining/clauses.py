@@ -16,12 +16,12 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.induction.evidence.splicing import Spliced
-from tlaverify.kernel.mentions import variables_in
+from tlaverify.induction.problem.sites import select_needed
+from tlaverify.kernel.binders import forall
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Str, Symbol, Term, builtin, conjunction, ref
 from tlaverify.search.infer.mining.literals import LiteralSet
-from tlaverify.search.infer.mining.paths import close
 from tlaverify.search.infer.mining.table import (
     MinedComparison,
     Scope,
@@ -97,25 +97,20 @@ class _Search:
         )
         self._literals = [x for x in useful if x.true]
         self._left = 0
-        self._cubes: dict[int, list[_Cube]] = {}
+        self.list_cubes: Final = cache(lambda size: list(self._find_cubes(size)))
 
     def _count(self, rows: int) -> int:
         return sum(1 for mask in self._masks if rows & mask)
 
-    def list_cubes(self, size: int) -> list[_Cube]:
-        """The minimal cubes of this size that use all variables of the scope."""
-        if size not in self._cubes:
-            self._cubes[size] = list(self._find_cubes(size))
-        return self._cubes[size]
-
     def _find_cubes(self, size: int) -> Iterator[_Cube]:
+        """The minimal cubes of this size that use all variables of the scope."""
         self._left = _MAX_NODES
         usable = [x for x in self._literals if size < 3 or not x.comparison.mixed]
         found = self._cover_each_row(usable) if size == _LONG else self._extend((), -1, -1, usable, size)
         for literals in found:
             if any(x.comparison.mixed for x in literals) and sum(x not in self._labels for x in literals) > 1:
                 continue
-            if not self._uses_scope(literals) or any(map(_is_impossible, _drop_one_literal(literals))):
+            if not self._uses_scope(literals) or _find_shorter(literals):
                 continue
             literals = self._widen_labels(literals)
             excluded = self._count(reduce(and_, (x.true for x in literals)))
@@ -157,7 +152,7 @@ class _Search:
         self, chosen: tuple[_Literal, ...], possible: int, left: Sequence[_Literal]
     ) -> Iterator[tuple[_Literal, ...]]:
         if not possible:
-            while shorter := next(filter(_is_impossible, _drop_one_literal(chosen)), None):
+            while shorter := _find_shorter(chosen):
                 chosen = shorter
             yield chosen
         elif len(chosen) < _LONG and self._left > 0:
@@ -168,12 +163,8 @@ class _Search:
 
     def _uses_scope(self, literals: Sequence[_Literal]) -> bool:
         """Otherwise a smaller scope has the same cube, or a variable's domain acts as a hidden literal."""
-        used = {s for x in literals for s in x.comparison.left.free | x.comparison.right.free}
-        for bound in reversed(self._table.scope):
-            if bound.symbol not in used:
-                return False
-            used |= bound.domain.free if bound.domain is not None else set()
-        return True
+        sides = conjunction([side for x in literals for side in (x.comparison.left, x.comparison.right)])
+        return select_needed(self._table.scope, sides) == self._table.scope
 
     def _widen_labels(self, literals: tuple[_Literal, ...]) -> tuple[_Literal, ...]:
         r"""Widen each literal ``pc[p] = "a"`` to ``pc[p] \in {"a", "b"}``, as far as the cube never holds."""
@@ -196,8 +187,10 @@ def _is_impossible(literals: Sequence[_Literal]) -> bool:
     return bool(literals) and not reduce(and_, (x.possible for x in literals))
 
 
-def _drop_one_literal(literals: tuple[_Literal, ...]) -> Iterator[tuple[_Literal, ...]]:
-    return (literals[:place] + literals[place + 1 :] for place in range(len(literals)))
+def _find_shorter(literals: tuple[_Literal, ...]) -> tuple[_Literal, ...]:
+    """An impossible cube with one literal less; empty if there is none."""
+    shorter = (literals[:place] + literals[place + 1 :] for place in range(len(literals)))
+    return next(filter(_is_impossible, shorter), ())
 
 
 def _state_clause(cube: _Cube) -> Term:
@@ -210,17 +203,15 @@ def _state_clause(cube: _Cube) -> Term:
     *given, last = sorted(cube.literals, key=rank)
     shown = last.comparison.build_formula(not last.positive)
     premises = [literal.comparison.build_formula(literal.positive) for literal in given]
-    return close(cube.table.scope, builtin("=>", conjunction(premises), shown) if premises else shown)
+    return forall(cube.table.scope, builtin("=>", conjunction(premises), shown) if premises else shown)
 
 
 class ClauseMiner:
     """Finds clauses for which ``refute`` knows no reachable state in which they are false."""
 
-    def __init__(
-        self, tables: ScopeTables, vocabulary: LiteralSet, refute: Callable[[Term], Spliced | None]
-    ) -> None:
-        self._tables, self._vocabulary, self._refute = tables, vocabulary, refute
-        self._definitions = tables.evidence[0].instance.system.definitions
+    def __init__(self, tables: ScopeTables, refute: Callable[[Term], Spliced | None]) -> None:
+        self._tables, self._vocabulary, self._refute = tables, LiteralSet(tables), refute
+        self._system = tables.system
 
     def find_excluding(
         self, states: Sequence[Spliced], variables: set[Symbol], banned: Container[Term], is_exact: bool
@@ -248,7 +239,7 @@ class ClauseMiner:
             is_clear = len(states) >= _MANY_STATES
             if is_clear and max(found.values(), default=0) >= _ENOUGH * len(states):
                 break
-        return sorted(found, key=lambda c: (-found[c], len(variables_in(c, self._definitions))))
+        return sorted(found, key=lambda c: (-found[c], len(self._system.find_variables(c))))
 
     def _list_levels(self, variables: set[Symbol], is_exact: bool) -> list[tuple[int, list[Scope]]]:
         """Pairs of a number of literals and of scopes, in the order in which they are searched.
@@ -257,8 +248,7 @@ class ClauseMiner:
         """
 
         def is_relevant(scope: Scope) -> bool:
-            domains = conjunction([bound.domain for bound in scope if bound.domain is not None])
-            return variables.issuperset(variables_in(domains, self._definitions))
+            return self._system.find_variables(*(b.domain for b in scope if b.domain)) <= variables
 
         scopes = list(filter(is_relevant, self._vocabulary.scopes))
         simple = [scope for scope in scopes if len(scope) <= 2 or scope in self._vocabulary.simple_scopes]
@@ -290,7 +280,7 @@ class ClauseMiner:
         given = cache(partial(compute_column, scope=table.scope, rows=[*chain(*groups)]))
         bare, literals = {ref(bound.symbol) for bound in table.scope}, []
         for comparison in self._vocabulary.get_comparisons(table):
-            reads = set(variables_in(comparison.build_formula(True), table.system.definitions))
+            reads = self._system.find_variables(comparison.left, comparison.right)
             if not reads <= variables:
                 continue
             true, false = table.compare(comparison)

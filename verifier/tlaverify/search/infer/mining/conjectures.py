@@ -17,7 +17,6 @@ from typing import Final, NamedTuple
 
 from tlaverify.induction.problem.choices import find_choices
 from tlaverify.kernel.binders import exists, forall
-from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.rewrite import map_children, substitute, subterms
@@ -36,10 +35,9 @@ from tlaverify.kernel.term import (
 from tlaverify.models.evaluate.values import Boolean
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.clauses.statement import state_one_of
-from tlaverify.search.infer.grammar.units import TermUnits
 from tlaverify.search.infer.mining.equations import solve_equations, write_equation
-from tlaverify.search.infer.mining.paths import Path, Paths, close
-from tlaverify.search.infer.mining.table import MinedComparison, ScopeTable, ScopeTables
+from tlaverify.search.infer.mining.paths import Path
+from tlaverify.search.infer.mining.table import MinedComparison, Scope, ScopeTables
 
 _MAX_VARIABLES: Final = 3
 """A scope has a row for each binding, and their number grows exponentially with the variables."""
@@ -61,17 +59,13 @@ class _Atom(NamedTuple):
 class Conjectures:
     """The conjectures about one system.  They hold in a sample of the evidence; the strongest come first."""
 
-    def __init__(self, tables: ScopeTables, goals: Sequence[Term]) -> None:
-        self._evidence, self._goals, self._paths = tables.evidence, goals, tables.paths.every
-        self._tables, self._system = tables, tables.evidence[0].instance.system
+    def __init__(self, tables: ScopeTables) -> None:
+        self._tables, self._system = tables, tables.system
+        self._goals, self._paths = tables.goals, tables.paths.every
         self.shifted: Final = [term for term in tables.written if is_builtin(term, "+")]
         """The numbers of the state, each plus a constant such as a timeout."""
         scopes = dict.fromkeys(path.scope for path in self._paths if len(path.scope) <= _MAX_VARIABLES)
-        self._scopes = [
-            _ScopeConjectures(tables[scope], tables.paths, tables.units, tables.written)
-            for scope in sorted(scopes, key=len)
-            if tables[scope].rows
-        ]
+        self._scopes = [_ScopeConjectures(tables, s) for s in sorted(scopes, key=len) if tables[s].rows]
 
     @cached_property
     def laws(self) -> list[Term]:
@@ -87,13 +81,13 @@ class Conjectures:
         found += (formula for scope in self._scopes for formula in scope.list_unguarded(counts))
         found += (formula for goal in self._goals for formula in self._widen_labels(goal))
         found += (formula for scope in self._scopes for formula in scope.list_guarded())
-        return {formula: set(variables_in(formula, self._system.definitions)) for formula in found}
+        return {formula: self._system.find_variables(formula) for formula in found}
 
     def _widen_labels(self, goal: Term) -> Iterator[Term]:
         """What the goal says about one label often holds at the labels before it, too."""
 
         def expand(term: Term) -> Term:
-            is_about_state = variables_in(term, self._system.definitions)
+            is_about_state = self._system.find_variables(term)
             return map_children(unfold_head(term, self._system.own), expand) if is_about_state else term
 
         goal = expand(goal)
@@ -103,7 +97,7 @@ class Conjectures:
             for other in next((own for own in map(_list_labels, self._paths) if label in own), []):
                 wider = _replace_label([*labels, other], goal)
                 if other != label and all(
-                    walks.find_counterexample(wider) is None for walks in self._evidence
+                    w.find_counterexample(wider) is None for w in self._tables.evidence
                 ):
                     labels.append(other)
             if len(labels) > 1:
@@ -131,23 +125,21 @@ def _state_labels(term: Term, labels: Sequence[str]) -> Apply:
 
 
 class _ScopeConjectures:
-    """The conjectures that quantify over one scope.  ``written`` is as in ``ScopeTables``."""
+    """The conjectures that quantify over one scope."""
 
-    def __init__(self, table: ScopeTable, paths: Paths, units: TermUnits, written: Sequence[Term]) -> None:
-        self._table, self._paths, self._units = table, paths, units
-        self._written = [term for term in written if term.free <= {bound.symbol for bound in table.scope}]
+    def __init__(self, tables: ScopeTables, scope: Scope) -> None:
+        self._table = table = tables[scope]
+        self._paths, self._units = tables.paths, tables.units
+        self._written = [term for term in tables.written if term.free <= {bound.symbol for bound in scope}]
         self._shifted = [term for term in self._written if is_builtin(term, "+")]
         self._numbers = table.select(int)[:_MAX_NUMBERS]
         self._counters = [number for number in self._numbers if not table.is_constant(number)]
-        self._labels = [
-            term
-            for term in table.select(str)
-            if 1 < len(table[term]) <= _MAX_LABELS and term not in table.keys
-        ]
+        self._strings = [t for t in table.select(str) if t not in table.keys and len(table[t]) <= _MAX_LABELS]
+        self._labels = [term for term in self._strings if len(table[term]) > 1]
 
     def list_laws(self) -> Iterator[Term]:
         table = self._table
-        yield from (close(table.scope, equation) for equation in self._find_concatenations())
+        yield from (forall(table.scope, equation) for equation in self._find_concatenations())
         numbers = list(filter(table.is_total, self._numbers))
         counters = list(filter(table.is_total, self._counters))
         if not counters:
@@ -163,7 +155,7 @@ class _ScopeConjectures:
             for sides in solve_equations(terms, rows):
                 used = [term for term, _ in sides if term != Num(1)]
                 if len(used) > 1 and table.is_own(*used) and not set(counters).isdisjoint(used):
-                    yield close(table.scope, write_equation(sides))
+                    yield forall(table.scope, write_equation(sides))
 
     def _list_shares(self, counters: Sequence[Term]) -> Sequence[Term]:
         """``IF payee = a THEN amount ELSE 0``: a number in transit counts for the key that goes with it."""
@@ -180,7 +172,7 @@ class _ScopeConjectures:
         table = self._table
         for atom in self._atoms:
             if atom.rows == table.every and table.is_own(atom.formula):
-                yield close(table.scope, atom.formula)
+                yield forall(table.scope, atom.formula)
         yield from self._list_unique_keys()
         counters = [n for n in self._counters if table.is_total(n) and table.is_own(n)][:_MAX_OPERANDS]
         if not table.scope:
@@ -193,14 +185,14 @@ class _ScopeConjectures:
             starts = [min(v for v in self._table[side] if isinstance(v, int)) for side in (slow, fast)]
             lead = starts[0] - starts[1]
             limit = builtin("+", fast, Num(lead)) if lead > 0 else fast
-            if self._compare("<=", slow, limit)[0] == self._table.every:
+            if self._is_at_most(slow, limit):
                 yield builtin("<=", slow, limit)
 
     def _list_counted_bounds(self, counters: Sequence[Term], counts: Sequence[Term]) -> Iterator[Term]:
         """If each process adds at most once, a counter and its copies stay below the number that have."""
         for counter, count in product(counters, counts):
-            if self._compare("<=", counter, count)[0] == self._table.every:
-                yield close(self._table.scope, builtin("<=", counter, count))
+            if self._is_at_most(counter, count):
+                yield forall(self._table.scope, builtin("<=", counter, count))
 
     def list_guarded(self) -> Iterator[Term]:
         table = self._table
@@ -211,25 +203,19 @@ class _ScopeConjectures:
             guards = [flag.formula for flag in self._flags if not flag.rows & ~atom.rows and flag != atom]
             for term in filter(table.is_total, self._labels):
                 labels = [str(label) for label, rows in table[term].items() if not rows & ~atom.rows]
-                is_tautology = term in parts and any(
-                    isinstance(part, Str) and part.value in labels for part in parts
-                )
+                is_tautology = term in parts and not parts.isdisjoint(map(Str, labels))
                 if labels and not is_tautology:
                     guards.append(_state_labels(term, labels))
             for guard in guards:
                 if table.is_own(guard, atom.formula):
-                    yield close(table.scope, builtin("=>", guard, atom.formula))
+                    yield forall(table.scope, builtin("=>", guard, atom.formula))
 
     @cached_property
     def _atoms(self) -> list[_Atom]:
         formulas = [*self._list_prefixes(), *self._list_witnesses(), *self._tests]
         formulas += (*map(negation, self._tests), *self._list_narrower_types())
-        atoms = [
-            *self._list_equalities(),
-            *self._list_label_sets(),
-            *self._list_bounds(),
-            *map(self._evaluate, formulas),
-        ]
+        atoms = [*self._list_equalities(), *self._list_label_sets(), *self._list_bounds()]
+        atoms += map(self._evaluate, formulas)
         # ``s = <<>>`` says the same as these, and needs no type.
         lengths = [builtin("Len", sequence) for sequence in self._table.sequences]
         clumsy = {builtin(relation, length, Num(0)) for length in lengths for relation in ("=", "<=")}
@@ -240,24 +226,17 @@ class _ScopeConjectures:
         """The Booleans, and the tests for a quorum, for None, for emptiness and for membership."""
         table = self._table
         tests = [*table.select(Boolean), *filter(is_formula, self._written)]
-        for term in table.terms:
-            tests += (
-                builtin("=", term, name)
-                for name, values in self._paths.sets.single
-                if values[0] in table[term] and variables_in(term, table.system.definitions)
-            )
+        for term, (name, values) in product(table.terms, self._paths.sets.single):
+            if values[0] in table[term] and table.system.find_variables(term):
+                tests.append(builtin("=", term, name))
         tests += (builtin("=", sequence, builtin("<<>>")) for sequence in table.sequences)
         for whole in table.select(frozenset):
             members = {member for value in table[whole] if isinstance(value, frozenset) for member in value}
             tests.append(builtin("=", whole, builtin("{}")))
-            elements = (
-                term
-                for term in table.terms
-                if not members.isdisjoint(table[term]) and not table.is_constant(term)
-            )
-            tests += (
-                builtin("\\in", term, whole) for term in elements if term.free or term not in self._numbers
-            )
+            for term in table.terms:
+                is_element = not members.isdisjoint(table[term]) and not table.is_constant(term)
+                if is_element and (term.free or term not in self._numbers):
+                    tests.append(builtin("\\in", term, whole))
         return tests
 
     @cached_property
@@ -273,8 +252,16 @@ class _ScopeConjectures:
             return _Atom(formula, sum(self._table[test].values()) & ~self._table.find_true_rows(test))
         return _Atom(formula, self._table.find_true_rows(formula))
 
-    def _compare(self, relation: str, left: Term, right: Term) -> tuple[int, int]:
-        return self._table.compare(MinedComparison(relation, left, right))
+    def _compare(self, relation: str, left: Term, right: Term) -> _Atom:
+        """The comparison, after the conditions under which its sides have values."""
+        if relation == "<":
+            _, rows = self._table.compare(MinedComparison("<=", right, left))
+        else:
+            rows, _ = self._table.compare(MinedComparison(relation, left, right))
+        return _Atom(self._table.add_conditions(builtin(relation, left, right)), rows)
+
+    def _is_at_most(self, left: Term, right: Term) -> bool:
+        return self._compare("<=", left, right).rows == self._table.every
 
     def _are_related(self, left: Term, right: Term) -> bool:
         """Whether the specification may compare the numbers.  Others are ordered only by chance."""
@@ -289,15 +276,13 @@ class _ScopeConjectures:
         for left, right in combinations(table.terms, 2):
             shared = table[left].keys() & table[right].keys()
             if len(shared) > 1 and (left not in self._numbers or self._are_related(left, right)):
-                yield _Atom(
-                    table.add_conditions(builtin("=", left, right)), self._compare("=", left, right)[0]
-                )
+                yield self._compare("=", left, right)
         counters = self._counters[:_MAX_OPERANDS]
         pairs = [pair for pair in combinations(counters, 2) if self._are_related(*pair)]
         # One number may be updated a step before the other.
         for pair in (*product(counters, table.list_sizes()), *pairs):
             for left, right in (pair, *((a, builtin("+", b, Num(1))) for a, b in permutations(pair))):
-                yield _Atom(builtin("=", left, right), self._compare("=", left, right)[0])
+                yield _Atom(builtin("=", left, right), self._compare("=", left, right).rows)
         for number in self._numbers:
             yield _Atom(table.add_conditions(builtin("=", number, Num(0))), table[number].get(0, 0))
 
@@ -306,7 +291,7 @@ class _ScopeConjectures:
         table = self._table
         regions = [table.every, *(flag.rows for flag in self._flags)]
         regions += (rows for term in self._labels for rows in table[term].values())
-        for term in (t for t in table.select(str) if t not in table.keys and len(table[t]) <= _MAX_LABELS):
+        for term in self._strings:
             sets = (tuple(str(v) for v, rows in table[term].items() if rows & region) for region in regions)
             for labels in sorted(dict.fromkeys(filter(None, sets)), key=len):
                 yield _Atom(
@@ -324,18 +309,16 @@ class _ScopeConjectures:
                 yield _Atom(builtin("<=", Num(least), number), sum(table[number].values()))
         for pair in pairs:
             for lower, upper in permutations(pair):
-                at_most, below = self._compare("<=", lower, upper)[0], self._compare("<=", upper, lower)[1]
-                yield _Atom(table.add_conditions(builtin("<", lower, upper)), below)
-                yield _Atom(table.add_conditions(builtin("<=", lower, upper)), at_most)
+                yield from (self._compare(order, lower, upper) for order in ("<", "<="))
         counters = self._counters[:_MAX_OPERANDS]
         for (one, other), limit in product(combinations(counters, 2), self._numbers):
             if limit in (one, other) or not table.is_own(one, other, limit):
                 continue
-            if all(self._compare("<=", part, limit)[0] == table.every for part in (one, other)):
+            if all(self._is_at_most(part, limit) for part in (one, other)):
                 total = builtin("+", one, other)
                 if not table.is_constant(limit):  # what is done and what is left may overlap
-                    yield _Atom(builtin("<=", limit, total), self._compare("<=", limit, total)[0])
-                if self._compare("<=", total, limit)[0] == table.every:
+                    yield _Atom(builtin("<=", limit, total), self._compare("<=", limit, total).rows)
+                if self._is_at_most(total, limit):
                     yield _Atom(builtin("<=", total, limit), table.every)
 
     def _find_concatenations(self) -> Iterator[Term]:
@@ -399,4 +382,4 @@ class _ScopeConjectures:
                 earlier = builtin("<", ref(one), ref(other.symbol))
                 laws[:0] = [(earlier, builtin(order, key, rename(key))) for order in ("<", "<=")]
             for premise, conclusion in laws:
-                yield close((*table.scope, other), builtin("=>", conjunction([*given, premise]), conclusion))
+                yield forall((*table.scope, other), builtin("=>", conjunction([*given, premise]), conclusion))

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
+from functools import cache
 from itertools import combinations, islice, permutations, product
 from typing import Final
 
-from tlaverify.kernel.mentions import symbols_in, variables_in
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.rewrite import substitute, subterms
+from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
     Apply,
     Bound,
@@ -44,43 +46,34 @@ _MAX_LABELS: Final = 30
 class LiteralSet:
     """The scopes of a system, and the comparisons in each."""
 
-    def __init__(self, tables: ScopeTables, goals: Sequence[Term]) -> None:
-        self._tables, self._system = tables, tables.evidence[0].instance.system
-        self._paths = paths = tables.paths
-        self._comparisons: dict[Scope, list[MinedComparison]] = {}
+    def __init__(self, tables: ScopeTables) -> None:
+        self._tables, self._system = tables, tables.system
+        paths, goals = tables.paths, tables.goals
+        self.get_comparisons: Final = cache(lambda table: list(self._list_comparisons(table)))
         self._copies: dict[Symbol, Bound] = {}
         own = dict.fromkeys([(), *(path.scope for path in paths.every)])
         joined = (tuple(dict.fromkeys((*one, *two))) for one, two in combinations(own, 2))
         doubled = (self._double_variable(scope, bound) for scope in own for bound in scope)
         scopes = {frozenset(s): s for s in (*joined, *doubled, *own) if len(s) <= _MAX_VARIABLES}
-        self.simple_scopes: Final = [
-            *own,
-            *(self._double_variable(scope, scope[-1]) for scope in own if scope),
-        ]
+        self.simple_scopes: Final = [*own, *(self._double_variable(s, s[-1]) for s in own if s)]
         """Those of single paths, and of pairs of their elements."""
         self.scopes: Final = sorted(scopes.values(), key=len)
         used = symbols_in(conjunction([self._system.next, *goals]), self._system.definitions)
         # A Toolbox model declares each element of a set as a constant, but no lemma should name one.
         mentioned = {*used, *symbols_in(self._system.init, self._system.definitions)}
         self._names = [pair for pair in paths.sets.single if mentioned.issuperset(symbols_in(pair[0]))]
-        helpers = (
-            d for s, d in self._system.own.items() if s in used and not d.recursive and s.level <= Level.STATE
-        )
-        simple = (d.symbol for d in helpers if 0 < len(d.params) <= 2 and not any(p.arity for p in d.params))
+        simple = ((s, d) for s, d in self._system.own.items() if s in used and _is_simple(d))
         # A state function that only the actions use is slow to evaluate, and compares with others by chance.
         in_goals = symbols_in(conjunction(goals), self._system.definitions)
-        useful = (
-            s
-            for s in simple
-            if s.level is Level.CONSTANT or s in in_goals or is_formula(self._system.own[s].body)
-        )
+        useful = (s for s, d in simple if s.level is Level.CONSTANT or s in in_goals or is_formula(d.body))
         self._helpers = list(islice(useful, _MAX_HELPERS))
 
     def _double_variable(self, scope: Scope, bound: Bound) -> Scope:
         """The scope with a second copy of one variable, for lemmas about pairs of elements."""
-        assert bound.domain is not None
         if bound.symbol not in self._copies:
-            self._copies[bound.symbol] = self._paths.make_variable(f"{bound.symbol.name}2", bound.domain)
+            self._copies[bound.symbol] = self._tables.paths.make_variable(
+                f"{bound.symbol.name}2", bound.domain
+            )
         return (*scope, self._copies[bound.symbol])
 
     def _list_terms(self, table: ScopeTable) -> list[Term]:
@@ -112,13 +105,8 @@ class LiteralSet:
         body = self._system.own[helper].body
         return is_formula(body) or not any(is_builtin(part, "SUBSET") for part in subterms(body))
 
-    def get_comparisons(self, table: ScopeTable) -> list[MinedComparison]:
-        """The comparisons between terms that have similar values."""
-        if table.scope not in self._comparisons:
-            self._comparisons[table.scope] = list(self._list_comparisons(table))
-        return self._comparisons[table.scope]
-
     def _list_comparisons(self, table: ScopeTable) -> Iterator[MinedComparison]:
+        """The comparisons between terms that have similar values."""
         values = {term: set(table[term]) for term in self._list_terms(table)}
         fixed = set(filter(table.is_constant, values))
         numbers = [t for t, own in values.items() if any(isinstance(v, int) for v in own)]
@@ -153,11 +141,16 @@ class LiteralSet:
 
     def _list_names(self, term: Term, values: set[Value]) -> Iterator[Term]:
         """The constants that the term may equal: labels, None, and the empty set."""
-        named = [name for name, own in self._names if not values.isdisjoint(own)]
-        yield from named
+        named = [(name, own) for name, own in self._names if not values.isdisjoint(own)]
+        yield from (name for name, _ in named)
         labels = sorted(value for value in values if isinstance(value, str))
-        are_named = any(isinstance(value, str) for name, own in self._names if name in named for value in own)
-        if variables_in(term, self._system.definitions) and not are_named and len(labels) <= _MAX_LABELS:
+        are_named = any(isinstance(value, str) for _, own in named for value in own)
+        if self._system.find_variables(term) and not are_named and len(labels) <= _MAX_LABELS:
             yield from map(Str, labels)
         if frozenset() in values:
             yield builtin("{}")
+
+
+def _is_simple(helper: Definition) -> bool:
+    is_first_order = 0 < len(helper.params) <= 2 and not any(p.arity for p in helper.params)
+    return is_first_order and not helper.recursive and helper.symbol.level <= Level.STATE

@@ -11,6 +11,7 @@ from itertools import chain, islice, permutations, product
 from typing import Final
 
 from tlaverify.induction.evidence.splicing import Spliced, Splicer
+from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.kernel.binders import forall, fresh, instantiate, open_bind
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Num, Term, builtin, is_builtin, ref
@@ -19,7 +20,6 @@ from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.walks import Walks
 from tlaverify.search.infer.mining.clauses import ClauseMiner
 from tlaverify.search.infer.mining.conjectures import Conjectures
-from tlaverify.search.infer.mining.literals import LiteralSet
 from tlaverify.search.infer.mining.paths import Paths
 from tlaverify.search.infer.mining.table import ScopeTables
 from tlaverify.search.infer.mining.walks import list_numerals
@@ -33,12 +33,14 @@ class Mine:
 
     evidence  the walks in several instances.  A failed proof may add another.
     goals     the properties of the model.
+    reach     adds to some variables those from which they are computed.
     written   candidates from the user: hints, the other invariants, and the module's predicates.
     """
 
     def __init__(self, evidence: Sequence[Walks], goals: Sequence[Term], written: Sequence[Term]) -> None:
         self.evidence: Final = list(evidence)
         self.system: Final = evidence[0].instance.system
+        self.reach: Final = get_dependencies(self.system).reach
         self.paths: Final = Paths(evidence)
         self.splicer: Final = Splicer(self.evidence, list_numerals(goals, self.system))
         self._goals, self._written = goals, written
@@ -55,6 +57,11 @@ class Mine:
                 return Spliced(walks, state)
         return None
 
+    def can_break(self, formula: Term, states: Sequence[Spliced]) -> bool:
+        """Whether a step from one of the states falsifies the formula."""
+        actions = self.splicer.list_actions_on(formula)
+        return any(self.splicer.find_counterexamples(formula, states, action) for action in actions)
+
     @cached_property
     def written(self) -> list[Term]:
         stronger = (self.list_stronger_forms(f) or split_universal(f) for f in self._written)
@@ -69,12 +76,12 @@ class Mine:
 
     @cached_property
     def conjectures(self) -> Conjectures:
-        return Conjectures(self._tables, self._goals)
+        return Conjectures(self._tables)
 
     @cached_property
     def bounds(self) -> list[Term]:
         """The user's intervals, and the true claims that a variable, 0 or 1 bounds a number or a length."""
-        found = [formula for formula in self.written if self._states_interval(formula)]
+        found = [formula for formula in self.written if _states_interval(formula, self.system)]
         roots = self.paths.roots.values()
         counters = [root.term for root in roots if all(isinstance(value, int) for _, value in root.values)]
         for path, counter in product((path for root in roots for path in root.list_descendants()), counters):
@@ -89,11 +96,6 @@ class Mine:
             found += islice(filter(self.is_true, claims), 1)
         return found
 
-    def _states_interval(self, formula: Term) -> bool:
-        while isinstance(formula, Bind) and formula.binder is Binder.FORALL:
-            formula = formula.body
-        return is_builtin(formula, "\\in") and is_builtin(unfold_head(formula.args[1], self.system.own), "..")
-
     @cached_property
     def _further_walks(self) -> list[Walks]:
         """More states, for guesses that have been fitted to the evidence."""
@@ -101,8 +103,13 @@ class Mine:
 
     @cached_property
     def clauses(self) -> ClauseMiner:
-        literals = LiteralSet(self._tables, self._goals)
-        return ClauseMiner(self._tables, literals, partial(self.find_refuting, further=True))
+        return ClauseMiner(self._tables, partial(self.find_refuting, further=True))
+
+
+def _states_interval(formula: Term, system: TransitionSystem) -> bool:
+    while isinstance(formula, Bind) and formula.binder is Binder.FORALL:
+        formula = formula.body
+    return is_builtin(formula, "\\in") and is_builtin(unfold_head(formula.args[1], system.own), "..")
 
 
 def split_universal(formula: Term) -> Iterator[Term]:
@@ -142,12 +149,13 @@ def add_positions(lemma: Term) -> Term:
     if not isinstance(lemma, Bind) or lemma.binder is not Binder.FORALL or len(lemma.bounds) > 1:
         return lemma
     (index,), law = open_bind(lemma)
-    for total, mixed in permutations(law.args) if is_builtin(law, "=") and index.domain else ():
+    if not is_builtin(law, "=") or index.domain is None:
+        return lemma
+    for total, mixed in permutations(law.args):
         if index.symbol in total.free or not is_builtin(mixed, "+") or ref(index.symbol) not in mixed.args:
             continue
         value = Bound(fresh("v"), builtin("Int"))
         place = builtin("-", total, ref(value.symbol))
-        assert index.domain is not None
         instance = builtin("=>", builtin("\\in", place, index.domain), instantiate(lemma, [place]))
         return builtin("/\\", lemma, forall([value], instance))
     return lemma

@@ -1,15 +1,15 @@
-"""Two ways to tell whether each step preserves a formula, if some others hold before it.
+"""Two ways to decide a row: whether each step preserves a target, if some premises hold before it.
 
-A circuit misses no counterexample for its constants.  But it needs a type for each variable, and it may be
-too large.  Splicing only evaluates, so it works for every model, but it misses rare counterexamples.
-Both only guide the search: numbers, sequences and large sets are cut.
+A circuit misses no counterexample for its constants, so it ``is_exact``.  But it needs a type for each
+variable, and it may be too large.  Splicing only evaluates, so it works for every model, but it misses rare
+counterexamples.  Both only guide the search: numbers, sequences and large sets are cut.
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from itertools import chain, cycle, islice
-from typing import Final, NamedTuple, Protocol
+from typing import Final, NamedTuple, TypeAlias
 
 from tlaverify.encodings.finite.circuit import Assignment, Lit
 from tlaverify.encodings.finite.ground import Limits, Precision
@@ -18,7 +18,6 @@ from tlaverify.induction.engine.turns import get_seconds_spent
 from tlaverify.induction.evidence.splicing import TRIES, Spliced
 from tlaverify.induction.finite.problem import FixedSystem
 from tlaverify.induction.finite.steps import Core, NoAnswer, StepSolver, decode_state
-from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import replace_terms
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Num, Symbol, Term, builtin, ref
@@ -36,28 +35,6 @@ _QUERY_SECONDS: Final = 0.25
 """A goal takes about a hundred queries."""
 _GROUP: Final = 20
 """So many spliced counterexamples are offered at once.  Against a single one, many clauses fit by chance."""
-
-
-class RowOracle(Protocol):
-    """Decides rows.  A row holds if each step preserves its target, given the premises before the step."""
-
-    is_exact: bool
-    """Whether it misses no counterexample in its instances."""
-
-    def prepare(self, formula: Term) -> None:
-        """Raises one of TOO_LARGE if the formula would make a query fail."""
-
-    def find_counterexamples(self, premises: Sequence[Term], target: Term) -> list[Spliced]:
-        """States of the premises from which one action breaks the target; none if the row holds."""
-
-    def find_core(self, premises: Sequence[Term], target: Term) -> set[Term] | None:
-        """Some of the premises that suffice for the row; None if it has a counterexample."""
-
-    def confirm(self, premises: Sequence[Term], target: Term) -> bool:
-        """Whether a row that seems to hold also survives a search for further counterexamples."""
-
-    def implies(self, premises: Sequence[Term], target: Term) -> bool:
-        """Whether the target seems to hold in each state of the premises."""
 
 
 class _Circuit(NamedTuple):
@@ -106,16 +83,19 @@ class CircuitOracle:
         return True
 
     def prepare(self, formula: Term) -> None:
+        """Raises one of TOO_LARGE if the formula would make a query fail."""
         for circuit in self.circuits:
             _ground(circuit.steps, formula)
 
     def find_counterexamples(self, premises: Sequence[Term], target: Term) -> list[Spliced]:
+        """States of the premises from which one action breaks the target; none if the row holds."""
         for circuit in self.circuits:
             if isinstance(state := self._decide_row(circuit, premises, target), Spliced):
                 return [state]
         return []
 
     def find_core(self, premises: Sequence[Term], target: Term) -> set[Term] | None:
+        """Some of the premises that suffice for the row; None if it has a counterexample."""
         needed: set[Term] = set()
         for circuit in self.circuits:
             if isinstance(core := self._decide_row(circuit, premises, target), Spliced):
@@ -124,6 +104,7 @@ class CircuitOracle:
         return needed
 
     def confirm(self, premises: Sequence[Term], target: Term) -> bool:
+        """Whether a row that seems to hold also survives a search for further counterexamples."""
         return True
 
     def implies(self, premises: Sequence[Term], target: Term) -> bool:
@@ -222,9 +203,12 @@ class SplicingOracle:
     def implies(self, premises: Sequence[Term], target: Term) -> bool:
         """Whether the target holds in each spliced state of the premises."""
         splicer = self._splicer
-        splicer.splice(premises, set(variables_in(target, self._mine.system.definitions)), TRIES)
+        splicer.splice(premises, self._mine.system.find_variables(target), TRIES)
         states = splicer.select_satisfying(premises)
         return splicer.select_satisfying([target], states) == states
+
+
+RowOracle: TypeAlias = CircuitOracle | SplicingOracle
 
 
 def _spread(states: list[Spliced]) -> list[Spliced]:

@@ -16,6 +16,7 @@ from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.problem.types import widen
 from tlaverify.kernel.binders import bind, forall, fresh
 from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Binder,
@@ -49,6 +50,7 @@ class Path(Struct, eq=False):
     scope   the bound variables of ``term`` and of their domains, outermost first.
     guards  the conditions under which it has a value.
     values  its values in the walks.
+    depth   0 for a variable, and one more for each part.
     shape   what kind of value it has, whatever the values of its parts are.
     elements  the set whose size varies: the path itself, or the domain of a partial function.
               None for other values, and for those that may be absent.
@@ -58,6 +60,7 @@ class Path(Struct, eq=False):
     scope: tuple[Bound, ...]
     guards: tuple[Term, ...]
     values: list[Seen]
+    depth: int
     types: tuple[Term, ...] = ()
     shape: Term | None = None
     parts: list[Path] = field(default_factory=list)
@@ -65,7 +68,8 @@ class Path(Struct, eq=False):
 
     def quantify(self, formula: Term) -> Term:
         """The claim that the formula holds wherever the path has a value."""
-        return close(self.scope, builtin("=>", conjunction(self.guards), formula) if self.guards else formula)
+        guarded = builtin("=>", conjunction(self.guards), formula) if self.guards else formula
+        return forall(self.scope, guarded)
 
     def list_type_facts(self) -> list[Term]:
         r"""``term \in T`` for ever larger types T."""
@@ -82,21 +86,6 @@ class Path(Struct, eq=False):
             yield from part.list_descendants()
 
 
-def close(scope: Sequence[Bound], formula: Term) -> Term:
-    """Quantify over the scope.  A variable whose domain depends on others gets a quantifier of its own."""
-    group: list[Bound] = []
-    for bound in reversed(scope):
-        if any(other.domain is not None and bound.symbol in other.domain.free for other in group):
-            formula, group = forall(group, formula), []
-        group.insert(0, bound)
-    return forall(group, formula)
-
-
-def _is_partial_function(path: Path) -> bool:
-    """Only such a function has its keys as a part."""
-    return any(not is_builtin(part.term, "APPLY") for part in path.parts)
-
-
 class Paths:
     """The paths of all variables.  Two paths that range over the same constant set use the same variable."""
 
@@ -106,9 +95,10 @@ class Paths:
         self._names: Final = set(system.module.scope.names)
         self._keys: Final[dict[tuple[Term, int], Bound]] = {}
         self.roots: Final[dict[Symbol, Path]] = {}
+        state = Path(builtin("<<>>"), (), (), [], depth=-1)  # the variables are its parts
         for place, variable in enumerate(system.variables):
-            values = ((n, state[place]) for n, walks in enumerate(evidence) for state in walks.states)
-            self.roots[variable] = self._build_path(ref(variable), (), (), values, 0)
+            values = ((n, row[place]) for n, walks in enumerate(evidence) for row in walks.states)
+            self.roots[variable] = self._build_path(state, ref(variable), values)
         self.every: Final = [path for root in self.roots.values() for path in root.list_descendants()]
 
     def choose_key(self, sort: Term, scope: Sequence[Bound] = ()) -> Bound:
@@ -121,21 +111,16 @@ class Paths:
             self._keys[sort, number] = self.make_variable(name, sort)
         return self._keys[sort, number]
 
-    def make_variable(self, name: str, domain: Term) -> Bound:
+    def make_variable(self, name: str, domain: Term | None) -> Bound:
         """A new bound variable whose name hides none of the module's."""
         return Bound(fresh(pick_unused_name(name, self._names)), domain)
 
-    def _build_path(
-        self,
-        term: Term,
-        scope: tuple[Bound, ...],
-        guards: tuple[Term, ...],
-        values: Iterable[Seen],
-        depth: int,
-    ) -> Path:
-        distinct = list(dict.fromkeys(values))
-        path = Path(term, scope, guards, distinct[:: len(distinct) // _MAX_VALUES + 1])
-        if depth > _MAX_DEPTH or not distinct:
+    def _build_path(self, outer: Path, term: Term, values: Iterable[Seen], *bounds: Bound) -> Path:
+        """A part of ``outer``.  ``bounds`` are the further variables of the term."""
+        distinct, scope = list(dict.fromkeys(values)), (*outer.scope, *bounds)
+        some = distinct[:: len(distinct) // _MAX_VALUES + 1]
+        path = Path(term, scope, outer.guards, some, depth=outer.depth + 1)
+        if path.depth > _MAX_DEPTH or not distinct:
             return path
         type_ = infer_type(distinct, self.sets)
         # Solvers seldom prove a type of partial functions, which is a UNION of function sets.
@@ -145,25 +130,24 @@ class Paths:
         tables = [(n, pairs(value)) for n, value in distinct if isinstance(value, FiniteFunction)]
         sets = [(n, value) for n, value in distinct if isinstance(value, frozenset)]
         others = [(n, value) for n, value in distinct if not isinstance(value, FiniteFunction | frozenset)]
-        if (
-            (tables and sets)
-            or not (tables or sets)
-            or (absent := self._exclude_absent(term, others)) is None
-        ):
+        if bool(tables) == bool(sets) or (absent := self._exclude_absent(term, others)) is None:
             return path
-        inner = Path(term, scope, (*guards, *absent), [])
+        inner = replace(path, guards=(*path.guards, *absent))
         if sets:
-            element = self.make_variable("e", term)
-            elements = ((n, e) for n, whole in sets for e in ORDER.sorted(whole))
-            path.parts = [
-                self._build_path(ref(element.symbol), (*scope, element), inner.guards, elements, depth + 1)
-            ]
+            path.parts = [self._build_elements(inner, self.make_variable("e", term), sets)]
         else:
-            shape, path.parts = self._split_function(inner, tables, depth + 1)
+            shape, path.parts = self._split_function(inner, tables)
             path.shape = None if shape is None else inner.quantify(shape)
-        if not absent and (sets or _is_partial_function(path)):
+        # Only a set or a partial function has its elements as a part.
+        if not absent and any(not is_builtin(part.term, "APPLY") for part in path.parts):
             path.elements = term if sets else builtin("DOMAIN", term)
         return path
+
+    def _build_elements(
+        self, outer: Path, element: Bound, sets: Iterable[tuple[int, Iterable[Value]]]
+    ) -> Path:
+        elements = ((n, e) for n, whole in sets for e in ORDER.sorted(frozenset(whole)))
+        return self._build_path(outer, ref(element.symbol), elements, element)
 
     def _exclude_absent(self, term: Term, others: Sequence[Seen]) -> list[Term] | None:
         """``term # None`` for each value that stands for "no value"; None if one has no name."""
@@ -177,25 +161,24 @@ class Paths:
         return list(guards)
 
     def _split_function(
-        self, path: Path, tables: Sequence[tuple[int, Mapping[Value, Value]]], depth: int
+        self, path: Path, tables: Sequence[tuple[int, Mapping[Value, Value]]]
     ) -> tuple[Term | None, list[Path]]:
         """The shape and the parts of a function, a record, a tuple, a sequence or a partial function."""
         term, domain = path.term, builtin("DOMAIN", path.term)
 
-        def descend(key: Term, values: Iterable[Seen], *bounds: Bound, guards: Sequence[Term] = ()) -> Path:
-            part = builtin("APPLY", term, key)
-            return self._build_path(part, (*path.scope, *bounds), (*path.guards, *guards), values, depth)
+        def descend(key: Bound) -> Path:
+            return self._build_path(path, builtin("APPLY", term, ref(key.symbol)), values, key)
 
         def apply_to(key: str | int, *guards: Term) -> Path:
+            part = builtin("APPLY", term, Str(key) if isinstance(key, str) else Num(key))
             values = ((n, table[key]) for n, table in tables if key in table)
-            return descend(Str(key) if isinstance(key, str) else Num(key), values, guards=guards)
+            return self._build_path(replace(path, guards=(*path.guards, *guards)), part, values)
 
         values = [(n, value) for n, table in tables for value in table.values()]
         domains = dict.fromkeys((n, frozenset(table)) for n, table in tables)
         same = len({keys for _, keys in domains}) == 1
         if (sort := self.sets.find_equal(domains)) is not None and values:
-            key = self.choose_key(sort, path.scope)
-            return builtin("=", domain, sort), [descend(ref(key.symbol), values, key)]
+            return builtin("=", domain, sort), [descend(self.choose_key(sort, path.scope))]
         if all(table and all(isinstance(k, str) for k in table) for _, table in tables):
             fields = sorted({str(name) for _, table in tables for name in table})
             if same:
@@ -207,9 +190,6 @@ class Paths:
                 return builtin("=", domain, indices), [apply_to(i + 1) for i in range(length)]
             index = self.make_variable("i", domain)
             elements = bind(Binder.MAP, (index,), builtin("APPLY", term, ref(index.symbol)))
-            shape = builtin("\\in", term, builtin("Seq", elements))
-            return shape, [descend(ref(index.symbol), values, index)]
+            return builtin("\\in", term, builtin("Seq", elements)), [descend(index)]
         key = self.make_variable("k", domain)
-        keys = ((n, k) for n, table in tables for k in ORDER.sorted(frozenset(table)))
-        own = self._build_path(ref(key.symbol), (*path.scope, key), path.guards, keys, depth)
-        return None, [own, descend(ref(key.symbol), values, key)]
+        return None, [self._build_elements(path, key, tables), descend(key)]

@@ -19,7 +19,7 @@ from tlaverify.induction.engine.turns import get_seconds_spent, is_overdue
 from tlaverify.induction.evidence.splicing import Spliced
 from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.problem.counting import list_counted_sets
-from tlaverify.kernel.mentions import symbols_in, variables_in
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Term
 from tlaverify.search.infer.mining.backwards import Cube, generalise, list_loop_faults, list_predecessors
@@ -165,16 +165,14 @@ class SupportSearch(Generic[Oracle]):
 
     def _list_candidates(self, states: Sequence[Spliced], target: Term) -> Iterator[Sequence[Term]]:
         """Groups of formulas that may exclude the counterexamples, the cheapest first."""
-        mine, state = self.mine, states[0]
+        mine, splicer, state = self.mine, self.mine.splicer, states[0]
         yield mine.written
         began, read = get_seconds_spent(), mine.conjectures.variables
         self.preparation += get_seconds_spent() - began
-        own = set(variables_in(target, mine.system.definitions))
-        actions = mine.splicer.list_actions_on(target)
-        breaking = [
-            n for n in actions if mine.splicer.find_counterexamples(target, [state], n, undefined=True)
-        ]
-        causes = mine.splicer.find_causes(target, breaking[:1] or actions)
+        own = mine.system.find_variables(target)
+        actions = splicer.list_actions_on(target)
+        breaking = [n for n in actions if splicer.find_counterexamples(target, [state], n, undefined=True)]
+        causes = splicer.find_causes(target, breaking[:1] or actions)
         conjectures = sorted(read, key=lambda formula: len(read[formula] - own))
         near = [formula for formula in conjectures if read[formula] <= causes]
         plain = [formula for formula in near if not _counts(formula)]

@@ -7,6 +7,7 @@ formula in all rows are the bits of one integer.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from functools import partial
 from random import Random
 from typing import Final, TypeAlias
 
@@ -17,17 +18,18 @@ from tlaverify.induction.problem.finiteness import find_cardinality, is_known_fi
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.sites import Site
 from tlaverify.kernel.binders import bind
-from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Level, Str, Term, builtin, conjunction, ref
-from tlaverify.models.evaluate.values import Boolean, Model, Value
+from tlaverify.models.evaluate.values import Boolean, Model, Value, boolean
 from tlaverify.models.states.explore import State
+from tlaverify.models.states.memo import Memo
 from tlaverify.models.traces.walks import Walks
 from tlaverify.search.infer.grammar.units import TermUnits
 from tlaverify.search.infer.mining.equations import list_constant_sides
-from tlaverify.search.infer.mining.paths import Path, Paths
+from tlaverify.search.infer.mining.paths import Paths
 from tlaverify.search.infer.mining.written_terms import list_written_terms
+from tlaverify.search.infer.samples.sample import list_ones
 
 Scope: TypeAlias = tuple[Bound, ...]
 Row: TypeAlias = tuple[Walks, State, tuple[Value, ...]]
@@ -90,23 +92,19 @@ def _list_rows(column: Column, kind: type) -> int:
 class ScopeTable:
     """The paths of a scope, and the terms that are derived from them.
 
-    paths     all paths of the system.
-    sites     further state functions, such as calls of the user's recursive operators.
     terms     the terms that have a value in some row.
     every     the bits of all rows.
     """
 
-    def __init__(
-        self, scope: Scope, paths: Sequence[Path], sites: Sequence[Site], evidence: Sequence[Walks]
-    ) -> None:
-        self.scope: Final = scope
-        self.system: Final = evidence[0].instance.system
+    def __init__(self, scope: Scope, tables: ScopeTables) -> None:
+        self.scope, self.system = scope, tables.system
+        paths, constants = tables.paths.every, tables.evidence[0].instance.constants
         # A lemma can mention Cardinality only if the module, or an added assumption, brings it into scope.
         has_sizes = self.system.module.scope.lookup("Cardinality") is not None
         self._cardinality: Final = find_cardinality(self.system) if has_sizes else None
-        self.rows: Final = _sample_rows(scope, evidence)
+        self.rows: Final = _sample_rows(scope, tables.evidence)
         self.every = (1 << len(self.rows)) - 1
-        self._columns: Final[dict[Term, Column]] = {}
+        self._columns: Final = Memo(partial(compute_column, scope=scope, rows=self.rows))
         self._conditions: Final[dict[Term, Term]] = {}
         """For a lookup that may fail: that the key is in the domain."""
         self.paths: Final = [path for path in paths if set(path.scope) <= set(scope)]
@@ -115,15 +113,11 @@ class ScopeTable:
         ]
         """The paths with one more variable."""
         self.terms: Final[list[Term]] = []
-        self._add(
-            ref(c)
-            for c, value in evidence[0].instance.constants.items()
-            if isinstance(value, int) and c in self.system.constants
-        )
+        self._add(ref(c) for c, n in constants.items() if isinstance(n, int) and c in self.system.constants)
         self._add(ref(bound.symbol) for bound in scope)
         self._add(path.term for path in self.paths)
-        self._add(self._place_sites(sites))
-        sets = (value for value in evidence[0].instance.constants.values() if isinstance(value, frozenset))
+        self._add(self._place_sites(tables.sites))
+        sets = (value for value in constants.values() if isinstance(value, frozenset))
         self._named: Final = {member for whole in sets for member in whole if isinstance(member, str)}
         """Many models name their processes by strings."""
         self.keys: Final = [term for term in self.terms if self._is_key(term)]
@@ -136,8 +130,6 @@ class ScopeTable:
         self._add(builtin("Len", sequence) for sequence in self.sequences)
 
     def __getitem__(self, term: Term) -> Column:
-        if term not in self._columns:
-            self._columns[term] = compute_column(term, self.scope, self.rows)
         return self._columns[term]
 
     def compare(self, comparison: MinedComparison) -> tuple[int, int]:
@@ -159,15 +151,13 @@ class ScopeTable:
         return [term for term in self.terms if all(isinstance(value, kind) for value in self[term])]
 
     def find_true_rows(self, formula: Term) -> int:
-        return sum(
-            rows for value, rows in self[formula].items() if isinstance(value, Boolean) and value.value
-        )
+        return self[formula].get(boolean(True), 0)
 
     def is_total(self, term: Term) -> bool:
         return sum(self[term].values()) == self.every
 
     def is_constant(self, term: Term) -> bool:
-        return not term.free and not variables_in(term, self.system.definitions)
+        return not term.free and not self.system.find_variables(term)
 
     def is_own(self, *terms: Term) -> bool:
         """Whether the terms need the innermost variable.  Otherwise a smaller scope has them."""
@@ -177,9 +167,8 @@ class ScopeTable:
         """The term's value in each row."""
         values: list[Value | None] = [None] * len(self.rows)
         for value, rows in self[term].items():
-            for number, digit in enumerate(reversed(f"{rows:b}")):
-                if digit == "1":
-                    values[number] = value
+            for number in list_ones(rows):
+                values[number] = value
         return values
 
     def add_conditions(self, formula: Apply) -> Term:
@@ -235,7 +224,7 @@ class ScopeTable:
         for key in filter(self.is_own, self.keys):
             for path in self.others:
                 index = path.scope[-1]
-                if index.domain is None or not variables_in(path.term, self.system.definitions):
+                if index.domain is None or not self.system.find_variables(path.term):
                     continue
                 if self.find_true_rows(inside := builtin("\\in", key, index.domain)):
                     lookup = substitute(path.term, {index.symbol: key})
@@ -244,25 +233,27 @@ class ScopeTable:
                     yield lookup
 
 
-class ScopeTables:
-    """A table for each scope, made on demand.  ``written`` has the terms of ``list_written_terms``."""
+class ScopeTables(dict[Scope, ScopeTable]):
+    """A table for each scope, made on demand.
+
+    written  the terms of ``list_written_terms``.
+    sites    further state functions, such as calls of the user's recursive operators.
+    """
 
     def __init__(self, paths: Paths, evidence: Sequence[Walks], goals: Sequence[Term]) -> None:
-        self.paths, self.evidence, system = paths, evidence, evidence[0].instance.system
-        self.units: Final = TermUnits(system, goals)
+        self.paths, self.evidence, self.goals = paths, evidence, goals
+        self.system = system = evidence[0].instance.system
+        self.units: Final = TermUnits(system, (system.init, system.next, *goals))
         self.written: Final = list_written_terms(system, goals, paths, self.units)
         predicates = [ref(s) for s in system.own if not s.arity and s.level is Level.STATE]
-        self._sites = [site for site, _ in find_folds([*goals, system.next, *predicates], system)]
-        if self._sites:  # a sum often equals a product
-            self._sites += (Site(side, ()) for side in list_constant_sides(conjunction(goals), system))
+        self.sites = [site for site, _ in find_folds([*goals, system.next, *predicates], system)]
+        if self.sites:  # a sum often equals a product
+            self.sites += (Site(side, ()) for side in list_constant_sides(conjunction(goals), system))
         uses = (pair for goal in goals for pair in find_uses(goal, system).items())
-        self._sites += (site for site, use in uses if isinstance(use, Bind))  # what the goals count
-        self._tables: dict[Scope, ScopeTable] = {}
+        self.sites += (site for site, use in uses if isinstance(use, Bind))  # what the goals count
 
-    def __getitem__(self, scope: Scope) -> ScopeTable:
-        if scope not in self._tables:
-            self._tables[scope] = ScopeTable(scope, self.paths.every, self._sites, self.evidence)
-        return self._tables[scope]
+    def __missing__(self, scope: Scope) -> ScopeTable:
+        return self.setdefault(scope, ScopeTable(scope, self))
 
 
 def list_rows(walks: Walks, state: State, scope: Scope) -> list[Row]:

@@ -8,7 +8,6 @@ from __future__ import annotations
 from collections.abc import Collection, Container, Iterator, Sequence
 
 from tlaverify.induction.evidence.splicing import TRIES
-from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.types import build_typing
 from tlaverify.induction.question.types import TypeCandidates, TypeChoice, TypeFact
 from tlaverify.kernel.rewrite import subterms
@@ -72,13 +71,12 @@ def _split_deeply(variable: Symbol, path: Path, shapes: tuple[Term, ...] = ()) -
 
 def weaken_by_splicing(mine: Mine, choice: TypeChoice) -> None:
     """Replace the facts that have a counterexample, and those at which the prover would probably fail."""
-    reach = get_dependencies(mine.system).reach
     while false := _find_refuted(mine, choice.formulas) or _find_doubtful_naturals(mine, choice):
         typed = _list_whole_types(mine, choice)
         choice.replace_false(false)
         left = _list_whole_types(mine, choice)
         # A variable cannot keep its type if it gets values from one that has none.
-        choice.replace_unproved([left[v] for v in left if reach([v]) & (typed.keys() - left.keys())])
+        choice.replace_unproved([left[v] for v in left if mine.reach([v]) & (typed.keys() - left.keys())])
 
 
 def _list_whole_types(mine: Mine, choice: TypeChoice) -> dict[Symbol, Term]:
@@ -89,18 +87,12 @@ def _find_refuted(mine: Mine, formulas: Sequence[Term]) -> list[Term]:
     """The formulas that are false in a reachable state, or after a step from a spliced one."""
     if false := [formula for formula in formulas if not mine.is_true(formula)]:
         return false
-    splicer = mine.splicer
-    states = splicer.select_satisfying(formulas)[-TRIES // 2 :]
-    return [
-        formula
-        for formula in formulas
-        if any(splicer.find_counterexamples(formula, states, n) for n in splicer.list_actions_on(formula))
-    ]
+    states = mine.splicer.select_satisfying(formulas)[-TRIES // 2 :]
+    return [formula for formula in formulas if mine.can_break(formula, states)]
 
 
 def _find_doubtful_naturals(mine: Mine, choice: TypeChoice) -> list[Term]:
     """Whether a number that is computed from integers stays in Nat mostly depends on lemmas."""
     signed = {v for v, type_ in _list_whole_types(mine, choice).items() if builtin("Int") in subterms(type_)}
     natural = {formula for path in mine.paths.every for formula in path.list_type_facts()[:-1]}
-    reach = get_dependencies(mine.system).reach
-    return [f.formula for f in choice.facts if f.formula in natural and signed & reach([f.variable])]
+    return [f.formula for f in choice.facts if f.formula in natural and signed & mine.reach([f.variable])]

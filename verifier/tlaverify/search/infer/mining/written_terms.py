@@ -11,7 +11,6 @@ from typing import Final
 
 from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.induction.problem.walk import Domains, walk
-from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import substitute, subterms
 from tlaverify.kernel.term import Apply, Bind, Bound, Level, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.language.semantics.levels import level_of
@@ -37,7 +36,7 @@ def list_written_terms(
     found: dict[Term, None] = {}
     margins: dict[Term, None] = {}  # constants such as timeouts, which are added to the state
     for term, domains in walk(texts, system.own, lambda _: True, lambda _: True):
-        if is_builtin_of(term, ("+", "-")) and variables_in(term, system.definitions):
+        if is_builtin_of(term, ("+", "-")) and system.find_variables(term):
             summands = (a for a in _list_summands(term) if isinstance(a, Apply) and not a.args)
             margins |= {a: None for a in summands if a.op in system.constants}
         if is_builtin(term, "=") and is_builtin(remainder := term.args[0], "%"):
@@ -75,7 +74,7 @@ def _is_small_value(term: Term, system: TransitionSystem) -> bool:
     is_test |= _tests_named_set(term, system)
     if not (is_test or is_builtin_of(term, ("APPLY", "Head"))) or len([*subterms(term)]) > _MAX_NODES:
         return False
-    return bool(variables_in(term, system.definitions)) and level_of(term, system.definitions) <= Level.STATE
+    return bool(system.find_variables(term)) and level_of(term, system.definitions) <= Level.STATE
 
 
 def _tests_named_set(term: Term, system: TransitionSystem) -> bool:
