@@ -28,10 +28,10 @@ from tlaverify.models.traces.trace import Violated
 from tlaverify.search.infer.grammar.grammar import SOURCES, Grammar
 from tlaverify.search.infer.samples.atoms import Atom
 from tlaverify.search.invariance import stages
+from tlaverify.search.invariance.assumptions import AssumptionsMissing
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.invariance.stages.sources import LAST_STAGES, STAGES, Stage
 from tlaverify.search.invariance.stages.state import InferenceRun
-from tlaverify.search.invariance.stages.with_lemmas import AssumptionsMissing
 
 GROUPS = FIRST, CHEAP, WITH_CORES, PATIENT, COSTLY
 TACTICS = [tactic for group in GROUPS for tactic in group]

@@ -28,7 +28,9 @@ from tlaverify.search.answers.answer import Conclusion
 from tlaverify.search.answers.options import Listener
 from tlaverify.search.answers.run import answer_question
 from tlaverify.search.invariance.outcome import Inconclusive, Inference, Synthesised
+from tlaverify.search.invariance.proof import GraphView
 from tlaverify.search.invariance.stages import infer
+from tlaverify.search.invariance.stages.state import InferenceRun, SharedState
 from tlaverify.solvers.schedule.options import Options
 
 pytestmark = pytest.mark.slow
@@ -253,7 +255,8 @@ def test_ctrl_c_keeps_what_was_found(folder: Path, moment: str, expected: str) -
     problem = read_problem(module, "Safe", additions=additions)
     with Prover(Options(jobs=1)) as prover:
         checker = CellTrials(Checker(prover), workspace, folder / "LockInductive.tla", (folder,), reported)
-        outcome: Inference = infer(problem, checker, reported)
+        shared = SharedState(GraphView(problem, checker))
+        outcome: Inference = infer(InferenceRun(problem, shared, prover, reported))
     assert isinstance(outcome, Inconclusive) or (
         isinstance(outcome, Synthesised) and outcome.checked.interrupted
     )

@@ -32,11 +32,11 @@ from tlaverify.search.answers.answer import (
     ProofAttempt,
     RefusedAttempt,
 )
-from tlaverify.search.invariance.open_step import OpenStep
 from tlaverify.search.invariance.outcome import (
     Falsified,
     Inconclusive,
     Inference,
+    OpenStep,
     Synthesised,
     describe_lemma,
 )

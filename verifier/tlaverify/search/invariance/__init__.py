@@ -7,8 +7,7 @@ checks the written proof, so nothing in this package is trusted.
     checked      checks the module of a finished proof
     proposal     what a source of lemmas yields, and the feedback that it gets
     decide       the one loop that proves the cells of proposals
-    candidates   proposes formulas again and again, without those that the prover rejects
-    types        has a choice of types proved, once for all goals about the same variables
+    candidates   proposes formulas or types again and again, without those that the prover rejects
     stages       the sources, in the order in which they are tried
 
 ``stages.infer`` is the entry point.

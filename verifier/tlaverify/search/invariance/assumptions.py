@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from typing import Final
 
 from tlaverify.induction.assumptions.assumptions import state_disjoint
@@ -26,6 +27,7 @@ from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.traces.trace import Trace
 from tlaverify.obligations.context import ContextFact
+from tlaverify.search.invariance.outcome import Falsified
 
 _MAX_STATES: Final = 2_000
 _MAX_STEPS: Final = 30_000
@@ -36,22 +38,26 @@ They are small, because the test only improves a hint.
 """
 
 
-def refute_without_assumptions(problem: Problem) -> Iterator[tuple[Term, Trace]]:
-    r"""Find missing assumptions, such as ``"none" \notin Node``.
+class AssumptionsMissing(Exception):
+    """The goal is false for constants that the module probably means to exclude."""
 
-    Yields each one with a behaviour that violates it and in which the goal becomes false.
-    """
-    check = Check(CheckKind.INVARIANT, "", problem.goal)
+    def __init__(self, result: Falsified) -> None:
+        super().__init__()
+        self.result: Final = result
+
+
+def require_assumptions(problem: Problem) -> None:
+    r"""Raise AssumptionsMissing if the goal is false without an assumption such as ``"none" \notin Node``."""
+    system = problem.system
+    check, traces = Check(CheckKind.INVARIANT, "", problem.goal), dict[Term, Trace]()
     for formula in guess_assumptions(problem):
-        if not is_builtin(formula, "\\notin"):
-            continue
-        try:
-            instances = _choose_instances_with(problem.system, *formula.args)
-        except NotExplored:
-            continue
-        (finding,) = check_small_instances(problem.system, [check], _MAX_STATES, instances, only_given=True)
-        if finding.unconditional_trace is not None:
-            yield formula, finding.unconditional_trace
+        given = _choose_instances_with(system, *formula.args) if is_builtin(formula, "\\notin") else []
+        if given:
+            (finding,) = check_small_instances(system, [check], _MAX_STATES, given, only_given=True)
+            if finding.unconditional_trace is not None:
+                traces[formula] = finding.unconditional_trace
+    if traces:
+        raise AssumptionsMissing(Falsified(next(iter(traces.values())), tuple(traces)))
 
 
 def suggest_assumptions(problem: Problem, trace: Trace) -> Iterator[Term]:
@@ -62,30 +68,24 @@ def suggest_assumptions(problem: Problem, trace: Trace) -> Iterator[Term]:
     ``S \cap T = {}`` if two of its sets have common elements.  A formula is only suggested if the goal holds
     in small instances that satisfy it.
     """
-    system = problem.system
-    values = trace.instance.constants
-    for formula in (
-        *_find_false_instantiated(system, values),
-        *_state_intersections(system, trace),
-        *state_disjoint(system, values),
-    ):
+    system, values = problem.system, trace.instance.constants
+    false = (f for f in list_instantiated_assumptions(system.module) if _evaluate(system, values, f) is False)
+    for formula in (*false, *_state_intersections(system, values), *state_disjoint(system, values)):
         assumed = ContextFact(module_assumption(formula), True)
         if _holds(problem.goal, replace(system, assumptions=(*system.assumptions, assumed))):
             yield formula
 
 
-def _find_false_instantiated(system: TransitionSystem, constants: Mapping[Symbol, Value]) -> Iterator[Term]:
-    meaning = Interpretation(dict(constants), definitions=system.definitions, steps=_MAX_STEPS)
-    yield from (f for f in list_instantiated_assumptions(system.module) if truth(f, meaning) is False)
+def _evaluate(system: TransitionSystem, constants: Mapping[Symbol, Value], formula: Term) -> object:
+    return truth(formula, Interpretation(dict(constants), definitions=system.definitions, steps=_MAX_STEPS))
 
 
-def _state_intersections(system: TransitionSystem, trace: Trace) -> Iterator[Term]:
-    for constant, value in trace.instance.constants.items():
+def _state_intersections(system: TransitionSystem, constants: Mapping[Symbol, Value]) -> Iterator[Term]:
+    for constant, value in constants.items():
         members = list(value) if isinstance(value, frozenset) else []
         sets = [m for m in members if isinstance(m, frozenset)]
-        if not sets or len(sets) < len(members) or all(a & b for a in sets for b in sets):
-            continue
-        yield state_pairwise_intersection(system, ref(constant))
+        if len(sets) == len(members) and not all(a & b for a in sets for b in sets):
+            yield state_pairwise_intersection(system, ref(constant))
 
 
 def _holds(goal: Term, system: TransitionSystem) -> bool:
@@ -97,26 +97,25 @@ def _holds(goal: Term, system: TransitionSystem) -> bool:
 def _choose_instances_with(system: TransitionSystem, element: Term, family: Term) -> list[Instance]:
     """A small instance in which the element is in the set, if the assumptions allow one."""
     assert isinstance(family, Apply)
-    usual = small_instances(system, 2)[0]
-    value, known = usual.value(element), usual.constants.get(family.op)
-    if not isinstance(known, frozenset):
-        return []
-    given: dict[Symbol, Value] = {family.op: frozenset([value, *ORDER.sorted(known)[1:]])}
-    if isinstance(element, Apply) and element.op.kind is Kind.CONSTANT:
-        given[element.op] = value
-    constants = small_instances(system, 2, given)[0].constants
-    if not _is_allowed(system, constants, family.op):
-        return []
-    bounds = StateBounds.of(_NUMBERS, constants)
-    reach = Reach(bounds.wider or None, _NUMBERS)
-    return [Instance(system, constants, reach=reach, in_order=True)]
+    with suppress(NotExplored):
+        usual = small_instances(system, 2)[0]
+        value, known = usual.value(element), usual.constants.get(family.op)
+        if not isinstance(known, frozenset):
+            return []
+        given: dict[Symbol, Value] = {family.op: frozenset([value, *ORDER.sorted(known)[1:]])}
+        if isinstance(element, Apply) and element.op.kind is Kind.CONSTANT:
+            given[element.op] = value
+        constants = small_instances(system, 2, given)[0].constants
+        if _is_allowed(system, constants, family.op):
+            reach = Reach(StateBounds.of(_NUMBERS, constants).wider, _NUMBERS)
+            return [Instance(system, constants, reach=reach, in_order=True)]
+    return []
 
 
 def _is_allowed(system: TransitionSystem, constants: dict[Symbol, Value], changed: Symbol) -> bool:
     """Whether no assumption is false, and all assumptions about ``changed`` are true."""
     for statement in system.assumed:
-        meaning = Interpretation(dict(constants), definitions=system.definitions, steps=_MAX_STEPS)
-        found = truth(statement, meaning)
+        found = _evaluate(system, constants, statement)
         if found is False or (found is not True and changed in symbols_in(statement, system.definitions)):
             return False
     return True

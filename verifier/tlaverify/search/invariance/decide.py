@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
-from contextlib import closing
-from typing import TypeVar
+from collections.abc import Sequence
+from contextlib import closing, suppress
 
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.graph.builder import CellBuilder
@@ -14,7 +13,6 @@ from tlaverify.induction.graph.prover import CellProver
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.problem import NotSearched, Problem
 from tlaverify.induction.problem.types import build_typing
-from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, conjunction
 from tlaverify.models.states.problems import NotExplored
@@ -25,31 +23,21 @@ from tlaverify.search.invariance.proof import GraphView, InvariantProof
 from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
 from tlaverify.search.proof_search.open_steps import prove_open_steps
 
-T = TypeVar("T")
-
 
 def decide_proposals(model: GraphView, source: Proposals[object]) -> Synthesised | None:
     """Answer the source's proposals until one proves its goal.  Returns None if the source ends before."""
-    with closing(source):  # a source may wait inside a ``with``
-        proposal = next(source, None)
-        while proposal is not None:
+    with closing(source), suppress(StopIteration):  # a source may wait inside a ``with``
+        proposal = next(source)
+        while True:
             try:
                 feedback = _answer(model, proposal)
             except (NotExplored, NotSearched) as error:  # the source may have another way
-                proposal = _resume(source.throw, error)
+                proposal = source.throw(error)
                 continue
             if feedback.result is not None and not is_open(feedback.result) and proposal.aim is not Aim.TABLE:
                 return feedback.result
-            proposal = _resume(source.send, feedback)
+            proposal = source.send(feedback)
     return None
-
-
-def _resume(tell: Callable[[T], Proposal], news: T) -> Proposal | None:
-    """The source's next proposal; None if it has ended."""
-    try:
-        return tell(news)
-    except StopIteration:
-        return None
 
 
 def _answer(model: GraphView, proposal: Proposal) -> Feedback:
@@ -106,7 +94,7 @@ def _list_rejected(
     model: GraphView, proof: InvariantProof, proposal: Proposal, failed: CellKey
 ) -> Sequence[Term]:
     lemmas = proposal.lemmas
-    if isinstance(lemmas, LemmaProposal):  # a learner needs counterexamples instead
+    if isinstance(lemmas, LemmaProposal) or not lemmas:  # a learner needs counterexamples instead
         return ()
     if proposal.aim is Aim.TYPES:
         return _find_unpreserved(model, proof.problem, lemmas, failed.column)
@@ -128,7 +116,7 @@ def _find_unpreserved(model: GraphView, problem: Problem, facts: Sequence[Term],
     likely = list(facts)
     if column > INIT:  # an action seldom breaks a fact about variables that it leaves alone
         assigned = get_dependencies(system).assigned[system.actions[column - 1].closed]
-        likely = [fact for fact in facts if assigned & {*variables_in(fact, system.definitions)}] or likely
+        likely = [fact for fact in facts if assigned & system.find_variables(fact)] or likely
     prover = CellProver(model.prover.trials)  # no proof should reuse these plans, which cite all assumptions
     for suspects in (likely, facts):
         keys = {fact: CellKey(parts[fact].name, column) for fact in suspects}

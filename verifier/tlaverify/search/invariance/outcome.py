@@ -2,22 +2,24 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import TypeAlias
 
 from msgspec import Struct, field
 
+from tlaverify.explain.layout import enumerated
 from tlaverify.induction.graph.graph import Conjunct
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term
+from tlaverify.models.evaluate.values import Value
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.trace import Trace
 from tlaverify.search.infer.clauses.lemma import Lemma
-from tlaverify.search.infer.clauses.sentence import write_sentence
+from tlaverify.search.infer.clauses.statement import write_sentence
 from tlaverify.search.infer.learn.proof_graph import TYPES, Reason
 from tlaverify.search.invariance.checked import Checked
-from tlaverify.search.invariance.open_step import OpenStep
 from tlaverify.search.invariance.proof import InvariantProof
 
 
@@ -93,6 +95,43 @@ class Synthesised(Struct, frozen=True):
     def unused_assumptions(self) -> frozenset[Term]:
         """The assumptions from a TLC configuration that the proof does not need."""
         return frozenset() if self.checked.unproved else self.checked.unused_assumptions
+
+
+class Apart(Struct, frozen=True):
+    """A smallest set of variables whose combined values occur in no reachable state.
+
+    values    empty if the state itself is reachable.
+    complete  whether all reachable states of the instance were listed.
+    """
+
+    values: Mapping[Symbol, Value]
+    complete: bool
+
+    def describe(self) -> str:
+        """Say in one sentence which kind of predicate is missing."""
+        names = [v.name for v in self.values]
+        if not names:
+            return "this state is reachable, so no lemma can exclude it"
+        listed = "reachable state" if self.complete else "explored state"
+        joined = enumerated(names)
+        if not names[1:]:
+            return f"no {listed} has this value of {joined}: try a hint about it"
+        return f"no {listed} has these values of {joined} together: try a hint that relates them"
+
+
+class OpenStep(Struct, frozen=True):
+    """A CTI for the user: the lemmas and the goal hold before the step, and one fails after it.
+
+    way     the two states; its goal is the formula that becomes false. It has only the first state if
+            the step evaluates an undefined expression.
+    broken  the name of the lemma or type that becomes false; empty for the goal.
+    apart   what distinguishes the first state from the reachable ones.
+    """
+
+    way: Trace
+    broken: str
+    action: str
+    apart: Apart
 
 
 class Inconclusive(Struct, frozen=True):

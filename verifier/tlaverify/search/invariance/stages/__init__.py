@@ -10,28 +10,24 @@ variables, but proofs and traces are always about the whole system.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import suppress
 from typing import Final
 
 from tlaverify.induction.assumptions.assumptions import require_instance
 from tlaverify.induction.assumptions.consistency import require_consistent
 from tlaverify.induction.engine.turns import BudgetSpent, Cost, limit_seconds, pause
-from tlaverify.induction.graph.trials import CellTrials
-from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.structs import replace
 from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.traces.trace import Violated
-from tlaverify.search.invariance.assumptions import suggest_assumptions
+from tlaverify.search.invariance.assumptions import AssumptionsMissing, suggest_assumptions
 from tlaverify.search.invariance.decide import decide_proposals
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
-from tlaverify.search.invariance.proof import GraphView
-from tlaverify.search.invariance.stages.sources import LAST_STAGES, STAGES, Refuter, Stage
-from tlaverify.search.invariance.stages.state import InferenceRun, SharedState
+from tlaverify.search.invariance.stages.sources import LAST_STAGES, STAGES, Stage
+from tlaverify.search.invariance.stages.state import InferenceRun
 from tlaverify.search.invariance.stages.stuck import explain_open_goal
-from tlaverify.search.invariance.stages.with_lemmas import AssumptionsMissing
 from tlaverify.search.invariance.stages.without_search import propose_proved_conjuncts
 
 _QUICK_SECONDS: Final = 4.0
@@ -43,30 +39,16 @@ Only open goals reach it, so it may take a few seconds.
 """
 
 
-def infer(
-    problem: Problem,
-    checker: CellTrials,
-    on_stage: Callable[[str], None],
-    on_status: Callable[[str], None] = lambda _: None,
-    budget: float = 1.0,
-    shared: SharedState | None = None,
-    quick: bool = False,
-) -> Inference:
+def infer(run: InferenceRun, quick: bool = False) -> Inference:
     """Search for an invariant and prove it. After Ctrl-C or BudgetSpent, return the partial result.
 
-    on_stage   is called with a message when a stage begins.
-    on_status  is called often, with a line about the progress.
-    budget     multiplies the limits of the search. The prover has its own budget.
-    shared     is shared by the searches for all goals of the problem's system.
-    quick      whether to try only the hints and a short turn of mining.
+    quick  whether to try only the hints and a short turn of mining.
 
     Raises DiagnosticError if no instance can be searched, or if the assumptions are contradictory.
     """
-    on_status("trying a proof without lemmas")
-    possibly_inconsistent = require_consistent(problem, checker.prover)
-    shared = shared or SharedState(GraphView(problem, checker))
-    run = InferenceRun(problem, checker, on_stage, on_status, budget=budget, shared=shared)
-    shared.runs[problem.goal] = run
+    run.on_status("trying a proof without lemmas")
+    possibly_inconsistent = require_consistent(run.problem, run.prover)
+    run.shared.runs[run.problem.goal] = run
     try:
         result = _try_briefly(run) if quick else _run_stages(run, quick=False) or _give_up(run)
     except AssumptionsMissing as missing:
@@ -79,7 +61,7 @@ def infer(
         found = run.best if isinstance(run.best, Synthesised) else run.nearly_proved or run.partial()
         if isinstance(found, Synthesised):
             return found
-        return explain_open_goal(run, replace(found, spent=budget))
+        return explain_open_goal(run, replace(found, spent=run.budget))
     if result is None:
         return Inconclusive((), None)
     if isinstance(result, Inconclusive):
@@ -87,11 +69,11 @@ def infer(
     if isinstance(result, Falsified) or result.checked.unproved:
         return result
     run.shared.add(result)
-    shared.runs.pop(problem.goal, None)
+    run.shared.runs.pop(run.problem.goal, None)
     if not possibly_inconsistent:
         return result
     hardest = max(r.work for r in result.checked.results)  # look for a contradiction with as much effort
-    return replace(result, unmet=require_consistent(run.problem, checker.prover, hardest))
+    return replace(result, unmet=require_consistent(run.problem, run.prover, hardest))
 
 
 def _try_briefly(run: InferenceRun) -> Synthesised | None:
@@ -121,11 +103,10 @@ def _order_stages(run: InferenceRun, quick: bool) -> Iterator[Stage]:
 
 
 def _run_stage(run: InferenceRun, stage: Stage) -> Synthesised | None:
-    if isinstance(stage, Refuter):
+    if stage.walk:
         run.add_walks(stage.name, stage.walk)
         run.check_walks()
-        return None
-    if found := decide_proposals(run.shared.proved, stage.propose(run)):
+    if found := stage.propose and decide_proposals(run.shared.proved, stage.propose(run)):
         run.shared.wasted.pop(stage.name, None)
     return found
 

@@ -15,7 +15,7 @@ from tlaverify.induction.graph.facts.operators import find_uses
 from tlaverify.induction.problem.families import guess_facts_for_lemmas
 from tlaverify.induction.problem.types import Typing
 from tlaverify.induction.question.types import TypeChoice
-from tlaverify.kernel.mentions import reached_subterms, variables_in
+from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, builtin, conjunction, is_builtin, ref
 from tlaverify.search.infer.clauses.lemma import Lemma
@@ -50,7 +50,7 @@ def propose_from_cells(run: InferenceRun) -> Proposals[None]:
     if run.problem.model is None:  # the walks are then poor evidence
         return
     # Small goals go first, because the others often need them as lemmas.
-    share = len(variables_in(run.problem.searched, system.definitions)) / max(1, len(system.variables))
+    share = len(system.find_variables(run.problem.searched)) / max(1, len(system.variables))
     for cost, supplies in _ROUNDS:
         pause(share + cost)
         run.check_walks()
@@ -126,9 +126,8 @@ def _has_hard_types(run: InferenceRun, search: CircuitSupport) -> bool:
     if run.shared.typing is not None:
         return False
     system = run.problem.system
-    has_partial_functions = any(
-        is_builtin(t, "UNION") for t in reached_subterms(search.oracle.types.values(), system.own)
-    )
+    parts = reached_subterms(search.oracle.types.values(), system.own)
+    has_partial_functions = any(is_builtin(t, "UNION") for t in parts)
     if has_partial_functions or (run.is_large and find_uses(system.next, system)):
         return True
     types = _choose_types(run, search).formula
@@ -140,9 +139,8 @@ def _has_hard_types(run: InferenceRun, search: CircuitSupport) -> bool:
 
 def _needs_no_lemma(run: InferenceRun, search: CircuitSupport) -> bool:
     """Whether the goal has no counterexample, or only one whose step has no value."""
-    goal, splicer = run.problem.searched, search.mine.splicer
-    states = search.oracle.find_counterexamples([], goal)
-    return not any(splicer.find_counterexamples(goal, states, n) for n in splicer.list_actions_on(goal))
+    goal = run.problem.searched
+    return not search.mine.can_break(goal, search.oracle.find_counterexamples([], goal))
 
 
 def _revise_until_proved(run: InferenceRun, search: CircuitSupport, supply: Supply) -> Proposals[None]:
@@ -195,13 +193,9 @@ def _choose_types(run: InferenceRun, search: CircuitSupport) -> Typing:
 def _prefer_written_types(typing: Typing, mine: Mine) -> Typing:
     r"""The user's ``log \in [1..n -> S]`` is easier to prove than our guess that it is a sequence."""
     facts: dict[Term, Term] = {ref(v): builtin("\\in", ref(v), t) for v, t in typing.types.items()}
+    functions = (f for f in mine.written if is_builtin(f, "\\in") and is_builtin(f.args[1], "[->]"))
     written = {
-        f.args[0]: f
-        for f in mine.written
-        if is_builtin(f, "\\in")
-        and f.args[0] in facts
-        and is_builtin(f.args[1], "[->]")
-        and variables_in(f.args[1], mine.system.definitions)
+        f.args[0]: f for f in functions if f.args[0] in facts and mine.system.find_variables(f.args[1])
     }
     if not written:
         return typing

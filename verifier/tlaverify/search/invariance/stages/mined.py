@@ -13,7 +13,6 @@ from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.graph.cells import INIT, NEXT
 from tlaverify.induction.problem.choices import find_choices
-from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import Typing
@@ -24,7 +23,7 @@ from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.infer.mining.mine import Mine, split_universal
 from tlaverify.search.infer.mining.oracles import SplicingOracle
 from tlaverify.search.infer.mining.support import OutOfTime, Supply, SupportSearch
-from tlaverify.search.invariance.candidates import propose_lemmas
+from tlaverify.search.invariance.candidates import SharedTypes, propose_lemmas
 from tlaverify.search.invariance.proposal import Feedback, Proposals
 from tlaverify.search.invariance.stages.state import InferenceRun
 from tlaverify.search.invariance.stages.without_search import propose_proved_conjuncts
@@ -36,7 +35,6 @@ from tlaverify.search.invariance.stages.without_types import (
     propose_own_types,
     propose_with_domains,
 )
-from tlaverify.search.invariance.types import SharedTypes
 
 _FEW_SOURCES: Final = 4
 """The types of so many variables cost about as much as one failed proof."""
@@ -74,7 +72,7 @@ def propose_mined(run: InferenceRun) -> Proposals[None]:
     is_urgent = run.is_large and _may_need_no_types(run, mine)  # the types of its sources may never be proved
     if is_urgent:
         yield from _propose_with_own_types(run, mine)
-    sources = get_dependencies(mine.system).reach(variables_in(goal, mine.system.definitions))
+    sources = mine.reach(mine.system.find_variables(goal))
     cost = (Cost.FULL_PROOF if run.has_costly_goal else Cost.SEARCH) + _SECONDS_PER_VARIABLE * len(sources)
     pause(cost)
     if not _needs_no_lemma(run, mine):  # other goals may have proved what it needs
@@ -133,14 +131,13 @@ def _guess_types(run: InferenceRun, mine: Mine) -> list[Term]:
 
 
 def _may_need_no_types(run: InferenceRun, mine: Mine) -> bool:
-    goal, definitions = run.problem.searched, mine.system.definitions
-    own = variables_in(goal, definitions)
+    own = mine.system.find_variables(run.problem.searched)
     if len(own) > FEW_VARIABLES or run.has_costly_goal:
         return False
     paths = (path for variable in own for path in mine.paths.roots[variable].list_descendants())
     has_sequences = any(isinstance(value, tuple) and value for path in paths for _, value in path.values)
-    terms = reached_subterms([goal], mine.system.own)
-    used = {t.op.name for t in terms if isinstance(t, Apply) and (t.free or variables_in(t, definitions))}
+    terms = reached_subterms([run.problem.searched], mine.system.own)
+    used = {t.op.name for t in terms if isinstance(t, Apply) and (t.free or mine.system.find_variables(t))}
     return used.isdisjoint(_ARITHMETIC) and not (has_sequences and "DOMAIN" in used)
 
 
@@ -183,11 +180,10 @@ class _Revision:
         unseen = [*_list_witnesses(run.problem, mine), *list_finite_sets(run.problem, mine)]
         # A choice that cannot influence the goal would only add rows, and these may be false.
         causes = mine.splicer.find_causes(goal, mine.splicer.list_actions_on(goal))
-        read = get_dependencies(mine.system).reach(causes)
-        unseen = [claim for claim in unseen if read.issuperset(variables_in(claim, mine.system.definitions))]
+        unseen = [claim for claim in unseen if mine.system.find_variables(claim) <= mine.reach(causes)]
         self._extra = {goal: [*mine.list_stronger_forms(goal), *unseen]}
         unread = self._demoted.keys() - (shared.read if shared else set())
-        self._postponed = {v for v in unread if len(get_dependencies(mine.system).reach([v])) > _FEW_SOURCES}
+        self._postponed = {v for v in unread if len(mine.reach([v])) > _FEW_SOURCES}
         failed, roots = run.shared.unproved, mine.paths.roots
         self._postponed |= {v for v in self._demoted if failed.issuperset(roots[v].list_type_facts())}
         """Their types are hard to prove, whereas a lemma mostly needs only the domain or some fields."""
@@ -214,7 +210,7 @@ class _Revision:
         system, proved = self._mine.system, self._run.shared.proved.statements
         yield from self._extra.get(row, ())
         yield from list_counted_variables(row, system)
-        needed = get_dependencies(system).reach(variables_in(row, system.definitions))
+        needed = self._mine.reach(system.find_variables(row))
         for variable, types in self._demoted.items():
             if variable in needed:
                 allowed = list(filter(self._search.is_allowed, types))
@@ -256,10 +252,9 @@ class _Revision:
         mine, goal, definitions = self._mine, self._goal, self._mine.system.definitions
         causes = mine.splicer.find_causes(goal, actions)
         known = {*invariant, *chain(*map(split_universal, all_conjuncts(goal, definitions)))}
-        new = (b for b in mine.bounds if b not in known and causes.issuperset(variables_in(b, definitions)))
-        self._extra[goal] += islice(
-            (b for b in new if self._search.oracle.confirm(invariant, b)), _MAX_BOUNDS
-        )
+        new = (b for b in mine.bounds if b not in known and mine.system.find_variables(b) <= causes)
+        inductive = (b for b in new if self._search.oracle.confirm(invariant, b))
+        self._extra[goal] += islice(inductive, _MAX_BOUNDS)
 
     def _find_missed(self, invariant: Sequence[Term], target: Term, actions: Sequence[int]) -> bool:
         """Look harder for the counterexample of a failed cell.  Returns whether the lemmas will change."""
@@ -281,9 +276,5 @@ class _Revision:
 def _list_witnesses(problem: Problem, mine: Mine) -> list[Term]:
     """That each CHOOSE has a candidate.  Splicing skips a state without one, but the prover considers it."""
     choices = find_choices((problem.searched, problem.system.next), problem.system)
-    claims = (
-        choice.site.close(choice.has_candidate) for choice in choices if not is_builtin(choice.source, "{}")
-    )
-    return [
-        claim for claim in claims if variables_in(claim, problem.system.definitions) and mine.is_true(claim)
-    ]
+    claims = (c.site.close(c.has_candidate) for c in choices if not is_builtin(c.source, "{}"))
+    return [claim for claim in claims if problem.system.find_variables(claim) and mine.is_true(claim)]

@@ -8,8 +8,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
-from dataclasses import KW_ONLY, dataclass
-from typing import Final, TypeAlias
+from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.induction.engine.turns import Cost, pause
 from tlaverify.induction.graph.facts.operators import find_uses
@@ -44,41 +45,26 @@ _OWN_LEMMAS: Final = 3
 """Many modules have one or two invariants that their model does not check."""
 
 
-@dataclass(frozen=True, slots=True)
-class _Entry:
-    """A place in ``STAGES``.
+class Stage(Struct, frozen=True):
+    """A place in ``STAGES``.  It has either ``propose`` or ``walk``.
 
+    propose    yields guesses.  It raises Violated if it meets a state that violates the goal.
+    walk       yields reachable states for other constants, once for all goals.  One may violate the goal.
     for_steps  whether it also applies to problems with step goals.
-    is_quick  whether ``verify prove`` tries it briefly before its own strategies.
-    is_early  whether it runs in the first round.  If so, it runs in the second only with new lemmas.
-              None for a stage that runs just once.
+    is_quick   whether ``verify prove`` tries it briefly before its own strategies.
+    is_early   whether it runs in the first round.  If so, it runs in the second only with new lemmas.
+               None for a stage that runs just once.
     """
 
     name: str
-    _: KW_ONLY
+    propose: Callable[[InferenceRun], Proposals[None]] | None = None
+    walk: Callable[[InferenceRun], Iterable[Walks]] | None = None
     for_steps: bool = False
     is_quick: bool = False
     is_early: Callable[[InferenceRun], bool] | None = None
 
     def suits(self, problem: Problem, quick: bool) -> bool:
         return (self.is_quick or not quick) and (self.for_steps or not problem.steps)
-
-
-@dataclass(frozen=True, slots=True)
-class LemmaSource(_Entry):
-    """``propose`` yields guesses.  It raises Violated if it meets a state that violates the goal."""
-
-    propose: Callable[[InferenceRun], Proposals[None]]
-
-
-@dataclass(frozen=True, slots=True)
-class Refuter(_Entry):
-    """``walk`` yields reachable states for other constants, once for all goals.  One may violate the goal."""
-
-    walk: Callable[[InferenceRun], Iterable[Walks]]
-
-
-Stage: TypeAlias = LemmaSource | Refuter
 
 
 def _propose_hints(run: InferenceRun) -> Proposals[None]:
@@ -106,7 +92,7 @@ def _walk_other_constants(run: InferenceRun) -> Iterator[Walks]:
     uneven = list(walks.walk_uneven_instances(run.problem))
     yield from uneven
     if uneven and run.problem.model:
-        yield from walks.search_symbolically(run.problem, uneven[0].instance, run.checker.prover)
+        yield from walks.search_symbolically(run.problem, uneven[0].instance, run.prover)
 
 
 def _explore_one_more_process(run: InferenceRun) -> Iterable[Walks]:
@@ -175,21 +161,21 @@ def _has_own_lemmas(run: InferenceRun) -> bool:
 
 
 STAGES: Final[tuple[Stage, ...]] = (
-    LemmaSource("no-lemmas", propose_no_lemmas, for_steps=True),
-    LemmaSource("table", propose_table, is_early=lambda run: not run.has_open_types),
-    LemmaSource("hints", _propose_hints, for_steps=True, is_quick=True),
-    Refuter("corner-cases", lambda run: walks.walk_corner_cases(run.problem), for_steps=True),
-    LemmaSource(CELLS, propose_from_cells, is_early=_suits_circuits),
-    Refuter("other-constants", _walk_other_constants, is_early=lambda run: run.has_many_slow_goals),
-    Refuter("constants-from-numerals", lambda run: walks.walk_to_numerals(run.problem, run.budget)),
-    LemmaSource(MINING, propose_mined, is_quick=True, is_early=_suits_mining),
-    LemmaSource("holding", propose_holding, is_early=_suits_circuits),
-    LemmaSource("quorum-sequences", _propose_for_quorums, for_steps=True),
-    LemmaSource("own-predicates", propose_own_predicates, for_steps=True),
-    LemmaSource(LEARNER, propose_until_late, for_steps=True, is_early=_suits_general_learner),
+    Stage("no-lemmas", propose_no_lemmas, for_steps=True),
+    Stage("table", propose_table, is_early=lambda run: not run.has_open_types),
+    Stage("hints", _propose_hints, for_steps=True, is_quick=True),
+    Stage("corner-cases", walk=lambda run: walks.walk_corner_cases(run.problem), for_steps=True),
+    Stage(CELLS, propose_from_cells, is_early=_suits_circuits),
+    Stage("other-constants", walk=_walk_other_constants, is_early=lambda run: run.has_many_slow_goals),
+    Stage("constants-from-numerals", walk=lambda run: walks.walk_to_numerals(run.problem, run.budget)),
+    Stage(MINING, propose_mined, is_quick=True, is_early=_suits_mining),
+    Stage("holding", propose_holding, is_early=_suits_circuits),
+    Stage("quorum-sequences", _propose_for_quorums, for_steps=True),
+    Stage("own-predicates", propose_own_predicates, for_steps=True),
+    Stage(LEARNER, propose_until_late, for_steps=True, is_early=_suits_general_learner),
 )
 """``python -m bench ablate`` measures these and the last stages by their names."""
 LAST_STAGES: Final[tuple[Stage, ...]] = (
-    Refuter("one-more-process", _explore_one_more_process),
-    LemmaSource("long-search", propose_after_long_search, for_steps=True),
+    Stage("one-more-process", walk=_explore_one_more_process),
+    Stage("long-search", propose_after_long_search, for_steps=True),
 )

@@ -10,18 +10,18 @@ from typing import Final, TypeAlias
 
 from msgspec import Struct, field
 
+from tlaverify.check.session.prove import Prover
 from tlaverify.induction.assumptions.types_from_states import read_typing
 from tlaverify.induction.evidence.instances import gather_evidence
 from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.graph.facts.helpers import find_large_helpers, is_large
 from tlaverify.induction.graph.facts.operators import find_uses
-from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import Typing
 from tlaverify.induction.table.conjuncts import split_candidate
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.kernel.mentions import symbols_in, variables_in
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.models.states.problems import NotExplored
@@ -39,10 +39,10 @@ from tlaverify.search.infer.mining.mine import WALK_SHARE, Mine
 from tlaverify.search.infer.mining.oracles import CircuitOracle, SplicingOracle
 from tlaverify.search.infer.mining.support import SupportSearch
 from tlaverify.search.infer.mining.walks import walk_like
+from tlaverify.search.invariance.candidates import SharedTypes
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
 from tlaverify.search.invariance.proof import GraphView
 from tlaverify.search.invariance.proposal import Feedback, Proposal
-from tlaverify.search.invariance.types import SharedTypes
 
 LEARNER: Final = "general"
 """The name of the main strategy, and of the source that gives it its first turn."""
@@ -129,18 +129,22 @@ class SharedState(Struct, dict=True):
             types = typing.restrict(read).types
             if not typing.name and (sampled := read_typing(system, types)):  # unread variables hid states
                 types = {**sampled.types, **{v: t for v, t in types.items() if v not in sampled.types}}
-            facts = tuple(f for f in typing.facts if read.issuperset(variables_in(f, system.definitions)))
+            facts = tuple(filter(system.has_variables_of, typing.facts))
             missing = None if read <= types.keys() else typing.missing
             reduced = typing.restrict(()).with_types(types).with_facts(facts)
             self._cones[key] = system, replace(reduced, missing=missing)
         system, reduced = self._cones[key]
-        related = tuple(g for g in problem.related if read.issuperset(variables_in(g, system.definitions)))
+        related = tuple(filter(system.has_variables_of, problem.related))
         return replace(problem, system=system, typing=replace(reduced, open=typing.open), related=related)
 
 
 class InferenceRun(Struct, dict=True):
-    """One inference; ``stages.infer`` explains the first fields. Stages may replace the types of ``problem``.
+    """One inference. Stages may replace the types of ``problem``.
 
+    shared     is shared by the searches for all goals of the problem's system.
+    on_stage   is called with a message when a stage begins.
+    on_status  is called often, with a line about the progress.
+    budget     multiplies the limits of the search. The prover has its own budget.
     widened    whether the types had to be widened, because steps may leave their intervals.
     implied_by  the number of proved conjuncts that did not imply the goal when that was last tried.
     ended      by the name of each stage that has ended, the number of lemmas that were proved by then.
@@ -159,11 +163,11 @@ class InferenceRun(Struct, dict=True):
     """
 
     problem: Problem
-    checker: CellTrials
-    on_stage: Callable[[str], None]
-    on_status: Callable[[str], None]
-    budget: float
     shared: SharedState
+    prover: Prover
+    on_stage: Callable[[str], None]
+    on_status: Callable[[str], None] = lambda _: None
+    budget: float = 1.0
     widened: bool = False
     implied_by: int = 0
     ended: dict[str, int] = field(default_factory=dict)
@@ -237,9 +241,8 @@ class InferenceRun(Struct, dict=True):
 
     def list_related_lemmas(self, formula: Term) -> list[Term]:
         """The proved lemmas that share a variable with the formula."""
-        definitions = self.problem.system.definitions
-        own = set(variables_in(formula, definitions))
-        return [x for x in self.shared.proved.statements if own.intersection(variables_in(x, definitions))]
+        own = self.problem.system.find_variables(formula)
+        return [x for x in self.shared.proved.statements if own & self.problem.system.find_variables(x)]
 
     def has_cti(self, target: Lemma | None) -> bool:
         """Whether the goal or a type has a CTI in the smallest instance; False if there is no circuit."""
@@ -288,8 +291,3 @@ class InferenceRun(Struct, dict=True):
     @property
     def has_large_helpers(self) -> bool:
         return bool(find_large_helpers(self.problem.system, self.problem.related or (self.problem.goal,)))
-
-    def choose_variants(self) -> None:
-        """An unread variable multiplies states and atoms, but some invariants need a history variable."""
-        cone = self.shared.reduce_to_cone(self.problem)
-        self.variants = (cone,) if cone is self.problem else (cone, self.problem)

@@ -1,9 +1,13 @@
-"""Say where a search has got stuck: what is proved, and which step breaks the induction."""
+"""Say where a search has got stuck: what is proved, and which step breaks the induction.
+
+The values that distinguish its first state from all reachable states are a hint at the missing predicate.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Container, Mapping, Sequence
 from contextlib import suppress
+from itertools import chain, combinations
 from typing import Final
 
 from tlaverify.induction.engine.turns import suspend_checkpoints
@@ -16,18 +20,27 @@ from tlaverify.induction.graph.cells import INIT, NEXT, CellKey
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.table.columns import list_parts, with_finer_actions
-from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Term
+from tlaverify.kernel.term import Symbol, Term
 from tlaverify.models.evaluate.action_taken import ActionTaken
-from tlaverify.models.evaluate.values import Boolean
+from tlaverify.models.evaluate.show import explicit
+from tlaverify.models.evaluate.values import Value, boolean
+from tlaverify.models.states.explore import State
 from tlaverify.models.systems.system import Action
-from tlaverify.models.traces.trace import breaking_step
+from tlaverify.models.traces.trace import Trace, breaking_step
 from tlaverify.models.traces.walks import FAILURES, Walks
+from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
+from tlaverify.search.infer.clauses.statement import state_lemma
+from tlaverify.search.infer.cti.oracle import CTI
 from tlaverify.search.infer.mining.mine import Mine
-from tlaverify.search.invariance.open_step import OpenStep, tell_apart
-from tlaverify.search.invariance.outcome import Inconclusive
+from tlaverify.search.invariance.outcome import Apart, Inconclusive, OpenStep
 from tlaverify.search.invariance.stages.state import InferenceRun
+
+_MAX_VARIABLES: Final = 3
+"""All sets of up to so many variables are tried, and a hint about more would not help a reader."""
+_MAX_STATES: Final = 5_000
+"""These states only improve a hint, so the exploration stays short."""
+
 
 _MAX_SUSPECTS: Final = 4
 """More names would not fit on the line of an open check."""
@@ -64,8 +77,7 @@ def _name_column(step: OpenStep) -> OpenStep:
     def takes_step(action: Action) -> bool:
         # Walks limit the work: in an unreachable state, a quantifier may have a huge domain.
         count = 2 if instance.reads(action.closed).after else 1
-        value = Walks(instance).compile_term(action.closed, ())(*states[:count])
-        return isinstance(value, Boolean) and value.value
+        return Walks(instance).compile_term(action.closed, ())(*states[:count]) is boolean(True)
 
     named = (a for a in system.actions if step.way.actions and a.name == step.action)
     with suppress(*FAILURES):
@@ -98,8 +110,7 @@ def _begins_in(step: OpenStep, formulas: Sequence[Term]) -> bool:
     """A learner may work without some variables, so the formulas about those are left out."""
     walks, system = Walks(step.way.instance), step.way.instance.system
     state = tuple(step.way.states[0][variable] for variable in system.variables)
-    own = (f for f in formulas if {*variables_in(f, system.definitions)} <= {*system.variables})
-    return all(walks.test(formula)(state) for formula in own)
+    return all(walks.test(formula)(state) for formula in formulas if system.has_variables_of(formula))
 
 
 def _select_excluding(mine: Mine, problem: Problem, lemmas: list[Term]) -> list[Term]:
@@ -126,12 +137,9 @@ def _splice_open_step(mine: Mine, problem: Problem, lemmas: Sequence[Term]) -> O
             continue
         smallest = min(broken, key=lambda spliced: len(repr(spliced.state)))
         if way := breaking_step(goal, smallest.walks.instance, smallest.state):
-            known = (
-                dict(zip(problem.system.variables, state, strict=True)) for state in smallest.walks.states
-            )
             causes = splicer.find_causes(goal, [action])
-            values = {variable: value for variable, value in way.states[0].items() if variable in causes}
-            return OpenStep(way, "", way.actions[0].name, tell_apart(values, known, complete=False))
+            apart = _tell_apart(way.states[0], causes, smallest.walks.states, complete=False)
+            return OpenStep(way, "", way.actions[0].name, apart)
     return None
 
 
@@ -153,7 +161,7 @@ def _judge_failed_cell(run: InferenceRun, lemmas: list[Term]) -> str:
     rows = {f"Row{n}": formula for n, formula in enumerate([problem.typing.formula, *lemmas])}
     with suppress(*FAILURES):
         constants = FixedConstants((make_instance(problem, problem.model.constants),))
-        CellDecider(problem.system, constants, run.checker.prover).decide(
+        CellDecider(problem.system, constants, run.prover).decide(
             {**rows, "Goal": cell[0]}, [CellKey("Goal", cell[1])], found.__setitem__, is_brief=True
         )
     return next((_JUDGEMENTS.get(decision.answer.result, "") for decision in found.values()), "")
@@ -170,7 +178,7 @@ def describe_obstacle(run: InferenceRun) -> str:
         return f"{subject} is unproved for {_join_names(list_parts(system.actions[cell[1] - 1], system))}"
     if run.shared.open_types and not model.rows:
         return "its types are not known to be inductive"
-    own = set(variables_in(problem.stated, system.definitions))
+    own = system.find_variables(problem.stated)
     system = with_finer_actions(system, system.definitions)
     assigned = get_dependencies(system).assigned
     if not (changing := [action for action in system.actions if own & assigned[action.closed]]):
@@ -181,3 +189,36 @@ def describe_obstacle(run: InferenceRun) -> str:
 def _join_names(actions: Sequence[Action]) -> str:
     names = list(dict.fromkeys(action.name for action in actions))
     return ", ".join(names[:_MAX_SUSPECTS]) + (" and others" if len(names) > _MAX_SUSPECTS else "")
+
+
+def open_step(cti: CTI, lemmas: Mapping[Lemma, str], goal: Term) -> OpenStep | None:
+    """Replay the CTI with the evaluator. Returns None if a lemma excludes it. ``lemmas`` has their names."""
+    if cti.list_violated(lemmas):
+        return None
+    instance, own = cti.oracle.sample.instance, cti.target
+    names = dict[Lemma | None, str]([(None, ""), *lemmas.items()])
+    if isinstance(own, TypeLemma):
+        names[own] = f"the type of {own.variable.name}"
+    state = dict(zip(instance.system.variables, cti.before, strict=True))
+    reached = instance.explore(_MAX_STATES)
+    known = [*reached.states, *cti.oracle.sample.states]
+    apart = _tell_apart(state, state, known, reached.complete and not reached.cut)
+    for target, name in names.items():
+        if way := breaking_step(goal if target is None else state_lemma(target), instance, cti.before):
+            return OpenStep(way, name, way.actions[0].name, apart)
+    formula = goal if own is None else state_lemma(own)
+    if own not in names or not (action := cti.oracle.find_breaking_action(cti, formula)):
+        return None
+    return OpenStep(Trace(instance, formula, (state,), ()), names[own], action, apart)
+
+
+def _tell_apart(
+    state: Mapping[Symbol, Value], among: Container[Symbol], known: Sequence[State], complete: bool
+) -> Apart:
+    """The values of those variables that distinguish ``state`` from the states ``known``."""
+    own = [(place, v, explicit(value)) for place, (v, value) in enumerate(state.items()) if v in among]
+    small = (chosen for size in range(1, _MAX_VARIABLES + 1) for chosen in combinations(own, size))
+    for chosen in chain(small, [own]):
+        if not any(all(row[place] == value for place, _, value in chosen) for row in known):
+            return Apart({v: state[v] for _, v, _ in chosen}, complete)
+    return Apart({}, complete)

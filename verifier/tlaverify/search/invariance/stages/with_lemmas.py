@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-import math
 from collections.abc import Callable
-from functools import partial
-from typing import Final
-
-from msgspec import Struct
+from math import inf
+from typing import Final, TypeAlias
 
 from tlaverify.induction.engine.turns import Cost, get_seconds_spent, get_share_left, note_progress, pause
 from tlaverify.induction.graph.attempts import Depth
@@ -20,9 +17,8 @@ from tlaverify.induction.problem.families import (
 from tlaverify.induction.problem.problem import NotSearched, Problem, widen_indices
 from tlaverify.induction.problem.types import Typing
 from tlaverify.induction.question.types import TypeCandidates, TypeChoice
-from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Term, conjunction
+from tlaverify.kernel.term import Term
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.traces.trace import Trace, Violated, search_instance, search_steps
@@ -32,11 +28,11 @@ from tlaverify.search.infer.clauses.without_numbers import make_readable
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal, find_reasons, split_by_action
 from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.search.infer.learn.synthesis import Stop, Synthesis
-from tlaverify.search.invariance.assumptions import refute_without_assumptions
-from tlaverify.search.invariance.open_step import open_step
-from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Synthesised
+from tlaverify.search.invariance.assumptions import require_assumptions
+from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
 from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
 from tlaverify.search.invariance.stages.state import LEARNER, MINING, InferenceRun
+from tlaverify.search.invariance.stages.stuck import open_step
 from tlaverify.search.invariance.stages.without_types import propose_own_types
 
 _TURN_ROUNDS: Final = 20
@@ -50,20 +46,8 @@ _LEAST_SECONDS: Final = 2.0
 _LARGE_CIRCUIT: Final = 20_000
 """With more gates than this, one round takes seconds, so the other goals' proofs go first."""
 
-
-class AssumptionsMissing(Exception):
-    """The goal is false for constants that the module probably means to exclude."""
-
-    def __init__(self, result: Falsified) -> None:
-        super().__init__()
-        self.result: Final = result
-
-
-class Failure(Struct, frozen=True):
-    """How a search has ended without a proof.  ``feedback`` is None if it has found no invariant."""
-
-    result: Synthesised | Inconclusive
-    feedback: Feedback | None = None
+Unsettled: TypeAlias = Synthesised | Inconclusive
+"""How a search has ended without a proof: with an invariant that has open steps, or without one."""
 
 
 def propose_until_late(run: InferenceRun) -> Proposals[None]:
@@ -95,10 +79,12 @@ def take_turn(
     is_late  tells whether to end now.  Another call resumes the search.
     """
     strategy = STRATEGIES[name]
-    rounds = strategy.first_rounds if first else math.inf
+    rounds = strategy.first_rounds if first else inf
     if not run.syntheses:
         yield from _prepare_types(run)
-        run.choose_variants()
+        # An unread variable multiplies states and atoms, but some invariants need a history variable.
+        cone = run.shared.reduce_to_cone(run.problem)
+        run.variants = (cone,) if cone is run.problem else (cone, run.problem)
     for variant in range(len(run.variants)):
         if first:
             pause(Cost.FALLBACK if variant else Cost.SEARCH)
@@ -146,7 +132,7 @@ def _search_variant(
     if key not in run.syntheses and variant not in run.closed:
         run.syntheses[key] = _start(run, strategy, run.variants[variant])
         if run.syntheses[key] and strategy.reported:
-            _require_assumptions(run.problem)
+            require_assumptions(run.problem)
     if (synthesis := run.syntheses.get(key)) is None:
         return
     earliest = get_seconds_spent() + _LEAST_SECONDS
@@ -154,12 +140,12 @@ def _search_variant(
     def must_pause() -> bool:
         return is_late() and get_seconds_spent() > earliest
 
-    if (failure := (yield from propose_learned(run, synthesis, rounds, must_pause))) is None:
+    if (result := (yield from propose_learned(run, synthesis, rounds, must_pause))) is None:
         return  # a later turn resumes it
 
     run.syntheses[key] = None
-    failure = yield from _refine(run, synthesis, failure)
-    result = yield from propose_search(run, failure)
+    result = yield from _refine(run, synthesis, result)
+    result = yield from propose_search(run, result)
     has_invariant = isinstance(result, Synthesised)
     if has_invariant and not strategy.requires:  # the proof failed, not the search
         run.closed.add(variant)
@@ -167,12 +153,6 @@ def _search_variant(
         run.best, run.doubtful = result, synthesis.instances.doubtful
     elif isinstance(result, Synthesised) and result.checked.is_nearly_proved:
         run.nearly_proved = result
-
-
-def _require_assumptions(problem: Problem) -> None:
-    if missing := list(refute_without_assumptions(problem)):
-        formulas, traces = zip(*missing, strict=True)
-        raise AssumptionsMissing(Falsified(traces[0], formulas))
 
 
 def _start(run: InferenceRun, strategy: InferenceStrategy, problem: Problem) -> Synthesis | None:
@@ -201,15 +181,13 @@ def _extend_trace(problem: Problem, trace: Trace) -> Trace | None:
     read = [variables.index(v) for v in reduced.system.variables]
     path = {tuple(state[variables[i]] for i in read) for state in trace.states}
     whole = Instance(problem.system, reduced.constants, reach=reduced.reach, in_order=True)
-    return search_instance(
-        problem.goal, whole, keep=lambda state: tuple(state[i] for i in read) in path
-    ).trace
+    search = search_instance(problem.goal, whole, keep=lambda state: tuple(state[i] for i in read) in path)
+    return search.trace
 
 
-def _refine(run: InferenceRun, synthesis: Synthesis, failure: Failure) -> Proposals[Failure]:
+def _refine(run: InferenceRun, synthesis: Synthesis, result: Unsettled) -> Proposals[Unsettled]:
     """While the prover refutes steps, widen the types or add the refuting instance, and search again."""
     for _ in range(synthesis.strategy.refinements):
-        result = failure.result
         if not isinstance(result, Synthesised) or result.checked.interrupted:
             break
         if not (refuted := [r.counterexample for r in result.checked.refutations if r.reading.stepwise]):
@@ -223,15 +201,14 @@ def _refine(run: InferenceRun, synthesis: Synthesis, failure: Failure) -> Propos
         elif trace := search_steps(problem.steps, synthesis.oracles[-1].sample.instance):
             raise Violated(trace)  # no lemma can help, but another ranking may
         run.on_stage("a step of the proof fails with other values: the search continues")
-        failure = (yield from propose_learned(run, synthesis)) or failure
-    return failure
+        result = (yield from propose_learned(run, synthesis)) or result
+    return result
 
 
-def propose_search(run: InferenceRun, failure: Failure) -> Proposals[Synthesised | Inconclusive]:
+def propose_search(run: InferenceRun, result: Unsettled) -> Proposals[Unsettled]:
     """Ask for the search of ``verify prove`` if only a few steps are unknown.  Returns what to report."""
-    result = failure.result
     run.partial = lambda: result
-    if failure.feedback is None or not isinstance(result, Synthesised):
+    if not isinstance(result, Synthesised):
         return result
     checked = result.checked
     if checked.text in run.completed or not checked.is_nearly_proved or not checked.proof.graph.failures:
@@ -239,16 +216,13 @@ def propose_search(run: InferenceRun, failure: Failure) -> Proposals[Synthesised
     run.completed.add(checked.text)
     pause(Cost.LONG_SEARCH)
     run.on_stage("searching for proofs of the open steps")
-    searched = yield replace(failure.feedback.again, aim=Aim.SEARCH)
+    searched = yield Proposal(run.problem, aim=Aim.SEARCH, reasons=result.reasons, continues=checked.proof)
     return replace(result, checked=searched.result.checked) if searched.result else result
 
 
 def propose_learned(
-    run: InferenceRun,
-    synthesis: Synthesis,
-    rounds: float = math.inf,
-    is_late: Callable[[], bool] = lambda: False,
-) -> Proposals[Failure | None]:
+    run: InferenceRun, synthesis: Synthesis, rounds: float = inf, is_late: Callable[[], bool] = lambda: False
+) -> Proposals[Unsettled | None]:
     """Learn an invariant, and propose it for the whole system.  Returns the failure, if it matters."""
     strategy = synthesis.strategy
     samples = [oracle.sample for oracle in synthesis.oracles]
@@ -266,7 +240,7 @@ def propose_learned(
         return None
     if isinstance(found, Stop):
         spent = synthesis.budget if found is Stop.BUDGET_SPENT else 0
-        return Failure(replace(_describe_open_search(run, synthesis), spent=spent))
+        return replace(_describe_open_search(run, synthesis), spent=spent)
     if _has_lost_type(synthesis):
         return None
     if by_action:
@@ -282,9 +256,10 @@ def _learn_in_turns(
     depth  for a trial that saves the tests if it succeeds; None for no trial.
     """
 
-    def report() -> None:
+    def must_pause() -> bool:
         count = len(synthesis.state.lemmas)
         run.on_status(f"looking for lemmas: {count} so far, {get_share_left():.0%} of the budget left")
+        return is_late()
 
     ends = (synthesis.rounds + _TURN_ROUNDS * 2**n for n in range(_MAX_TURNS))
     turns = [*((end, 0.0) for end in ends if end < rounds), (rounds, synthesis.strategy.first_share)]
@@ -294,7 +269,7 @@ def _learn_in_turns(
         elif turn:
             pause(Cost.FALLBACK if synthesis.rounds <= _TURN_ROUNDS else Cost.LONG_SEARCH)
         synthesis.assume(run.shared.proved.lemmas)
-        while isinstance(found := synthesis.find_candidate(end, report, share, is_late), LemmaProposal):
+        while isinstance(found := synthesis.find_candidate(end, share, must_pause), LemmaProposal):
             if depth and (
                 _has_lost_type(synthesis) or (yield from _try_cells(run, synthesis, found, depth)).holds
             ):
@@ -328,7 +303,10 @@ def _make_trial(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal) -
     """The learner's lemmas as a proposal for the whole system."""
     typing = _choose_types(run, synthesis, graph)
     problem = replace(synthesis.problem, system=run.problem.system, typing=typing)
-    holds = partial(_holds, synthesis)
+
+    def holds(predicate: Term) -> bool:
+        return all(oracle.sample.holds_always(predicate) for oracle in synthesis.oracles)
+
     if not graph.families:
         instances = [oracle.sample.instance for oracle in synthesis.oracles]
         graph = replace(graph, families=guess_facts_for_lemmas(instances, [*map(state_lemma, graph.lemmas)]))
@@ -342,16 +320,11 @@ def _choose_types(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal)
         return proved
     if not typing.open:
         return typing
-    stated = conjunction([synthesis.problem.stated, *typing.facts, *map(state_lemma, graph.lemmas)])
-    needed = get_dependencies(system).reach(variables_in(stated, system.definitions))
+    read = system.find_variables(synthesis.problem.stated, *typing.facts, *map(state_lemma, graph.lemmas))
+    needed = get_dependencies(system).reach(read)
     candidates = TypeCandidates(system, typing.plain, seen={})
     shown = TypeChoice.begin_with(typing.restrict(synthesis.state.types), candidates)
     return typing.with_types(shown.read(typing, system).restrict(needed).types)
-
-
-def _holds(synthesis: Synthesis, predicate: Term) -> bool:
-    """Whether the state predicate is true in the searched samples."""
-    return all(o.sample.holds_always(predicate) for o in synthesis.oracles)
 
 
 def _try_cells(
@@ -364,7 +337,7 @@ def _try_cells(
 
 def _propose_invariant(
     run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal
-) -> Proposals[Failure | None]:
+) -> Proposals[Unsettled | None]:
     """Propose an invariant that has passed the tests.  None means that mining goes first."""
     strategy = synthesis.strategy
     # A failure with the full budget takes longer than mining.  But mining finds no lemmas about quorums.
@@ -389,5 +362,4 @@ def _propose_invariant(
     feedback = yield replace(feedback.again, aim=Aim.REPORT, reasons=reasons)
     assert feedback.result is not None
     largest = synthesis.instances.measure_extent([oracle.sample for oracle in synthesis.oracles])
-    result = replace(feedback.result, inductive=synthesis.is_inductive(graph), largest=largest)
-    return Failure(result, feedback)
+    return replace(feedback.result, inductive=synthesis.is_inductive(graph), largest=largest)

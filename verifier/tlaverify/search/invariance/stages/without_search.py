@@ -12,12 +12,10 @@ from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.problem import NotSearched, Problem
 from tlaverify.induction.problem.types import Typing, extract_typing
-from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, conjunction
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import all_conjuncts
-from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.synthesis import Synthesis
 from tlaverify.search.infer.learn.written import list_true_definitions
 from tlaverify.search.invariance.candidates import select_predicates
@@ -41,7 +39,7 @@ def propose_no_lemmas(run: InferenceRun) -> Proposals[None]:
     if run.has_costly_goal:
         return
     # Once a goal has needed a circuit, asking the SAT solver is cheaper than a proof that fails.
-    is_doubted = bool(shared.open_types or shared.proved.lemmas) and run.get_small_space().has_circuit
+    is_doubted = bool(shared.open_types or shared.proved.lemmas) and run.get_small_space().oracles
     if is_doubted and run.has_cti(None):
         return
     if not run.has_open_types:
@@ -124,11 +122,9 @@ def _derive_from_parts(run: InferenceRun) -> Proposals[Feedback | None]:
 
 def _derive_from_related(run: InferenceRun) -> Proposals[Feedback | None]:
     """Use the conjuncts about the goal's variables, and only one of them if that suffices."""
-    definitions = run.problem.system.definitions
-    own = set(variables_in(run.problem.searched, definitions))
-    read = {}
+    own, read = run.problem.system.find_variables(run.problem.searched), {}
     for name, row in run.shared.proved.rows.items():
-        common = own.intersection(variables_in(row.formula, definitions))
+        common = own & run.problem.system.find_variables(row.formula)
         is_costly = run.is_large and find_choices((row.formula,), run.problem.system)
         if common and not is_costly and not run.shared.proved.whole.graph.is_consequence(name):
             read[name] = common
@@ -168,9 +164,7 @@ def propose_own_predicates(run: InferenceRun) -> Proposals[None]:
         yield from select_predicates(replace(problem, typing=own), predicates)
     elif problem.typing.missing is None:
         with suppress(NotExplored, NotSearched):
-            synthesis = Synthesis(
-                problem, STRATEGIES["own-predicates"], space=space, proved=run.shared.proved.lemmas
-            )
+            synthesis = Synthesis(problem, space.strategy, space=space, proved=run.shared.proved.lemmas)
             if failure := (yield from propose_learned(run, synthesis)):
                 yield from propose_search(run, failure)
 

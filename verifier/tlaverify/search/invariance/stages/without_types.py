@@ -8,7 +8,6 @@ from typing import Final
 from tlaverify.induction.engine.turns import suspend_checkpoints
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.problem.choices import find_choices
-from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.finiteness import CARDINALITY, IS_FINITE
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.problem import Problem
@@ -21,9 +20,9 @@ from tlaverify.kernel.term import Apply, Symbol, Term, conjunction, is_builtin, 
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.types import begin_with_domains, begin_with_types
+from tlaverify.search.invariance.candidates import SharedTypes
 from tlaverify.search.invariance.proposal import Feedback, Proposal, Proposals
 from tlaverify.search.invariance.stages.state import InferenceRun
-from tlaverify.search.invariance.types import SharedTypes
 
 FEW_VARIABLES: Final = 3
 """A goal about more variables is mostly a type invariant, which their domains cannot prove."""
@@ -100,7 +99,7 @@ def _list_types(mine: Mine, variables: Collection[Symbol]) -> Iterator[Term]:
     edits = any(is_builtin(t, "EXCEPT") and not variables_in(t.args[0], definitions) for t in terms)
     for variable in variables:
         root = mine.paths.roots[variable]
-        if get_dependencies(mine.system).reach([variable]).issubset(variables):
+        if mine.reach([variable]).issubset(variables):
             yield from root.list_type_facts()[-1:]
         else:
             shapes = (path.shape for path in root.list_descendants() if path.shape)
