@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import cached_property
 from typing import Final
@@ -16,7 +16,7 @@ from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.problem.problem import ModelStates, NotSearched, Problem
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.goals import SafetyGoal, make_goal
-from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, builtin
 from tlaverify.models.evaluate.values import Value
@@ -33,33 +33,36 @@ from tlaverify.search.answers.answer import (
     RefutedAttempt,
     UnstartedAttempt,
 )
+from tlaverify.search.answers.findings import RunFindings
 from tlaverify.search.invariance.checked import Checked
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
 from tlaverify.search.invariance.partial_proof import write_partial_proof
 from tlaverify.search.invariance.proof import GraphView, ModelGraph
 from tlaverify.search.invariance.stages import infer
-from tlaverify.search.invariance.stages.state import SharedState
+from tlaverify.search.invariance.stages.state import InferenceRun, SharedState
 from tlaverify.search.invariance.stages.stuck import describe_obstacle
 from tlaverify.search.properties.graphs import StateGraph
 
 _OTHER_CHOICES: Final = "false for values other than the model's: looking for a proof for the model's"
 
+_EVIDENCE_STATES: Final = 3_000
+"""The number of the model's states in which the search tests each lemma.
+
+Each atom is evaluated in all of them.
+"""
+
 
 class InvariantSearch(Struct, dict=True):
     """Searches for proofs of the invariants of one subject. They share types, assumptions and lemmas.
 
-    explored   returns states of the TLC model; none if replacements have changed them, and None if the
-               model's constants do not fit the question.
-    is_costly  tells whether the states of the TLC model are slow to compute.
-    partial    as in ``InferOptions``.
-    quick      as in ``infer``.
+    budget, quick  as in ``infer``.
+    known          has the options and the exploration of the TLC model; None for ``verify prove``.
     small_graphs  the temporal properties share them, with the values of their formulas.
     """
 
     context: QuestionContext
-    explored: Callable[[], Sequence[Mapping[Symbol, Value]] | None] = lambda: None
-    is_costly: Callable[[], bool] = lambda: False
-    partial: bool = False
+    budget: float
+    known: RunFindings | None = None
     quick: bool = False
     small_graphs: dict[TransitionSystem, list[StateGraph]] = field(default_factory=dict)
     _shared: dict[TransitionSystem, SharedState] = field(default_factory=dict)
@@ -68,7 +71,6 @@ class InvariantSearch(Struct, dict=True):
         self,
         name: str,
         formula: Term,
-        budget: float,
         true_in_model: Callable[[], bool] = lambda: False,
         progress: Callable[[str], None] = lambda _: None,
         assumed: tuple[Term, ...] = (),
@@ -82,16 +84,12 @@ class InvariantSearch(Struct, dict=True):
         Raises DiagnosticError if an input cannot be read, or if the assumptions are contradictory.
         """
 
-        try:
+        def search() -> ProofAttempt:
             goal = make_goal(self.context.subject.program.main, formula)
-            problem, outcome = self.search(goal, budget, true_in_model, progress, assumed)
+            problem, outcome = self.search(goal, true_in_model, progress, assumed)
             return finish(lambda: self._certify(formula, replace(problem, title=name), outcome))
-        except (NotExplored, NotSearched, *TOO_LARGE) as error:
-            return RefusedAttempt(reasons=explain_refusal(error))
-        except KeyboardInterrupt:
-            return OpenAttempt(interrupted=True)
-        except BudgetSpent:
-            return UnstartedAttempt()
+
+        return run_search(search) or UnstartedAttempt()
 
     def describe_progress(self, formula: Term) -> str:
         """Where the search for an invariant stands, as a clause; empty if it has not begun."""
@@ -108,7 +106,8 @@ class InvariantSearch(Struct, dict=True):
         if isinstance(outcome, Falsified):
             violation = Violation(outcome.trace, certain=not outcome.trace.given)
             return RefutedAttempt(problem=problem, outcome=outcome, violation=violation)
-        partial = write_partial_proof(outcome) if self.partial and is_open(outcome) else None
+        wants_partial = self.known is not None and self.known.options.partial
+        partial = write_partial_proof(outcome) if wants_partial and is_open(outcome) else None
         attempt = OpenAttempt(problem=problem, outcome=outcome, partial=partial)
         if isinstance(outcome, Inconclusive):
             return replace(attempt, interrupted=outcome.interrupted)
@@ -136,37 +135,28 @@ class InvariantSearch(Struct, dict=True):
     def search(
         self,
         goal: SafetyGoal,
-        budget: float,
         true_in_model: Callable[[], bool],
         progress: Callable[[str], None],
-        assumed: tuple[Term, ...] = (),
+        assumed: tuple[Term, ...],
     ) -> tuple[Problem, Inference]:
         """Search for an invariant, as for ``attempt``. ``assumed`` are further assumptions from the model."""
 
-        def search(problem: Problem) -> Inference:
+        trials, status = self.context.trials, self.context.status
+        assumed = (*self.context.assumptions, *assumed)
+        while True:
+            problem = self.make_problem(goal, assumed)
             if problem.system not in self._shared:
-                view = GraphView(problem, self.context.trials, self._graph)
-                self._shared[problem.system] = SharedState(view)
-            return infer(
-                problem,
-                self.context.trials,
-                on_stage=progress,
-                on_status=self.context.status,
-                budget=budget,
-                shared=self._shared[problem.system],
-                quick=self.quick,
-            )
-
-        problem = self.make_problem(goal, (*self.context.assumptions, *assumed))
-        outcome = search(problem)
-        while (others := _find_refuting_constants(outcome)) is not None and true_in_model():
+                self._shared[problem.system] = SharedState(GraphView(problem, trials, self._graph))
+            shared = self._shared[problem.system]
+            run = InferenceRun(problem, shared, trials.prover, progress, status, budget=self.budget)
+            outcome = infer(run, self.quick)
+            if (others := _find_refuting_constants(outcome)) is None or not true_in_model():
+                return problem, outcome
             excluding = self.context.constants.exclude(others, Strength.CHOICE)
             if not (more := [f for f in excluding if f not in problem.from_model]):
-                break
+                return problem, outcome
             progress(_OTHER_CHOICES)
-            problem = self.make_problem(goal, (*problem.from_model, *more))
-            outcome = search(problem)
-        return problem, outcome
+            assumed = (*problem.from_model, *more)
 
     @cached_property
     def _graph(self) -> ModelGraph:
@@ -179,16 +169,22 @@ class InvariantSearch(Struct, dict=True):
 
     @cached_property
     def _model_states(self) -> ModelStates | None:
-        system = self.context.get_system()
+        """None if the model's constants do not fit the question."""
+        system, known = self.context.get_system(), self.known
+        if known is None or known.exploration is None or (checker := known.exploration.checker) is None:
+            return None
         if not isinstance(system, SystemWithExamples) or any(
             c not in system.examples for c in system.constants if not c.arity
         ):
             return None
-        states = self.explored()
-        if states is not None and self.is_costly():
+        instance = checker.model.instance
+        is_replaced = instance.replaced or instance.constants.keys() - {*instance.system.constants}
+        rows = () if is_replaced else checker.some_states(_EVIDENCE_STATES)
+        if known.paced.is_costly or not known.paced.spent:  # the model's states are slow to compute
             with suppress(NotExplored):
                 return ModelStates(small_instances(self.context.assume_model()[0], 2)[0].constants)
-        return None if states is None else ModelStates({**system.examples, **system.atoms}, states)
+        states = [dict(zip(instance.system.variables, row, strict=True)) for row in rows]
+        return ModelStates({**system.examples, **system.atoms}, states)
 
 
 def _find_refuting_constants(outcome: Inference) -> Mapping[Symbol, Value] | None:
@@ -207,8 +203,16 @@ def finish(conclude: Callable[[], ProofAttempt]) -> ProofAttempt:
         return conclude()
 
 
-def explain_refusal(error: Exception) -> tuple[Diagnostic, ...]:
-    """What to say of an error that ended the search."""
-    if isinstance(error, DiagnosticError):
-        return tuple(error.diagnostics)
-    return (Diagnostic("not-searched", "its values are nested too deeply, or there are too many"),)
+def run_search(search: Callable[[], ProofAttempt]) -> ProofAttempt | None:
+    """The result of the search, or an attempt that says what has ended it; None if the budget has."""
+    try:
+        return search()
+    except (NotExplored, NotSearched) as error:
+        return RefusedAttempt(reasons=tuple(error.diagnostics))
+    except TOO_LARGE:
+        reason = Diagnostic("not-searched", "its values are nested too deeply, or there are too many")
+        return RefusedAttempt(reasons=(reason,))
+    except KeyboardInterrupt:
+        return OpenAttempt(interrupted=True)
+    except BudgetSpent:
+        return None

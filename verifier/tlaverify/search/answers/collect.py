@@ -61,7 +61,7 @@ def collect_proofs(
         outline.taken.update(words.union(program.main.scope.names) - {u.identifier for u in source.units})
     joined = _JoinedNames(outline, {name for _, attempt, _ in found for name in find_fixed_names(attempt)})
     for theorem, attempt, source in found:
-        _Entry(graph, outline, attempt, simpler, joined).add(theorem, source, abbreviate)
+        _Entry(graph, joined, attempt, simpler).add(theorem, source, abbreviate)
     _share_stuttering_definitions(outline)
     return graph, outline
 
@@ -92,14 +92,9 @@ class _Entry:
     """Enters one proof."""
 
     def __init__(
-        self,
-        graph: WrittenGraph,
-        outline: Outline,
-        attempt: ProvedAttempt,
-        simpler: Mapping[Term, Term],
-        joined: _JoinedNames,
+        self, graph: WrittenGraph, joined: _JoinedNames, attempt: ProvedAttempt, simpler: Mapping[Term, Term]
     ) -> None:
-        self._graph, self._outline, self._attempt = graph, outline, attempt
+        self._graph, self._outline, self._attempt = graph, joined.outline, attempt
         self._simpler, self._joined = simpler, joined
         self._proof: Final = attempt.checked.proof
         self._names: Final[dict[str, str]] = {}
@@ -189,7 +184,7 @@ class _Entry:
     def _add_rows(self) -> tuple[InductionLemmas, tuple[str, ...]]:
         """Add the conjuncts and the step goals.  Returns their induction, and the rows of the goals."""
         proof, outline = self._proof, self._outline
-        own = {fact.statement for fact in self._proof.problem.system.module.assumes}
+        own = {fact.statement for fact in proof.problem.system.module.assumes}
         restrictions = frozenset(
             f for _, f in self._attempt.assumptions if is_builtin(f, "=") and f not in own
         )
@@ -208,9 +203,7 @@ class _Entry:
         for lemma, target, action in self._list_reasons():
             self._graph.reasons.setdefault((self._rename(lemma), self._rename(target)), action)
 
-        roots = deduplicate(
-            self._rename(c.name) for c in (proof.target, proof.types, *self._proof.step_goals)
-        )
+        roots = deduplicate(self._rename(c.name) for c in (proof.target, proof.types, *proof.step_goals))
         induction.roots += roots
         old = induction.stuttering
         new = self._rename_citations(proof.prove_stuttering(proof.graph.conjuncts))
@@ -319,7 +312,7 @@ class _JoinedNames:
     """Gives equal units the same name.  ``fixed`` are the names in the fixed statements of all proofs."""
 
     def __init__(self, outline: Outline, fixed: Set[str]) -> None:
-        self._outline: Final = outline
+        self.outline: Final = outline
         self.fixed: Final = fixed
         self._by_content: Final[dict[Hashable, str]] = {}
         outline.taken.update(fixed)
@@ -330,7 +323,7 @@ class _JoinedNames:
         if key in self._by_content:
             return self._by_content[key], False
         stays = own in self.fixed and own not in self._by_content.values()
-        self._by_content[key] = own if stays else self._outline.take_name(preferred)
+        self._by_content[key] = own if stays else self.outline.take_name(preferred)
         return self._by_content[key], True
 
 

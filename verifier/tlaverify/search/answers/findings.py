@@ -11,7 +11,7 @@ from functools import cached_property
 from tlaverify.induction.question.pacing import PacedExploration, has_assertions
 from tlaverify.induction.question.subject import Question, Subject
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.kernel.mentions import reached_subterms, variables_in
+from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.term import Bind, Binder, Num, Str, Term, is_builtin
 from tlaverify.models.modelcheck.decision import Proof
 from tlaverify.models.modelcheck.exploration import MAX_STATES, Exploration
@@ -103,10 +103,9 @@ class RunFindings:
 
     def is_refuted_by_search(self, check: Check) -> bool:
         """Whether a search has found a violation, and the exploration has not."""
-        answer = self.answer(check)
-        return (
-            check in self.attempts and answer.status is Status.VIOLATED and answer.finding.violation is None
-        )
+        if check not in self.attempts or self.get_finding(check).violation is not None:
+            return False
+        return self.answer(check).status is Status.VIOLATED
 
     def fails_elsewhere(self, check: Check) -> bool:
         """Whether the check is true in the model, and false for other constants."""
@@ -151,7 +150,7 @@ class RunFindings:
         if check.kind is not CheckKind.INVARIANT or check.formula is None:
             return False
         system = self.subject.system
-        return not set(variables_in(check.formula, system.definitions)).isdisjoint(outside_subscript(system))
+        return not system.find_variables(check.formula).isdisjoint(outside_subscript(system))
 
     def is_about_other_behaviours(self, check: Check) -> bool:
         """Whether the configuration replaces temporal parts, which the search for a proof ignores."""

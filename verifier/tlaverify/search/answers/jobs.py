@@ -24,8 +24,7 @@ from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.problem import list_guesses
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Symbol, Term, builtin, is_builtin
-from tlaverify.models.evaluate.values import Value
+from tlaverify.kernel.term import Term, builtin, is_builtin
 from tlaverify.models.modelcheck.decision import Proof
 from tlaverify.models.modelcheck.results import Check, CheckKind, Status, Violation
 from tlaverify.models.modelcheck.warnings import subscript_problem
@@ -63,11 +62,6 @@ _LATE_WEIGHT: Final = 3
 """A temporal property gets a third of the time of an invariant's search.  It is less likely to be proved."""
 _PROPERTY_DELAY: Final = 20.0
 """A temporal property waits until each invariant has had this many nominal seconds.  It often needs them."""
-_EVIDENCE_STATES: Final = 3_000
-"""The number of the model's states in which the search tests each lemma.
-
-Each atom is evaluated in all of them.
-"""
 _BRIEF_SECONDS: Final = 1.5
 """For a proof of freedom from deadlock, which the exploration usually settles too."""
 _NEEDLESS_PROOF_SECONDS: Final = 3.0
@@ -113,24 +107,7 @@ class ProofJobs:
             assumes_switches=not self._question.assumed and is_large(self._subject.system),
         )
         context.trials = replace(context.trials, in_series=True)
-        return InvariantSearch(
-            context,
-            explored=self._list_explored_states,
-            is_costly=lambda: (
-                self._known.exploration is not None
-                and (self._known.paced.is_costly or not self._known.paced.spent)
-            ),
-            partial=options.partial,
-        )
-
-    def _list_explored_states(self) -> list[dict[Symbol, Value]] | None:
-        if self._known.exploration is None or (checker := self._known.exploration.checker) is None:
-            return None
-        instance = checker.model.instance
-        if instance.replaced or instance.constants.keys() - {*instance.system.constants}:
-            return []
-        variables = instance.system.variables
-        return [dict(zip(variables, s, strict=True)) for s in checker.some_states(_EVIDENCE_STATES)]
+        return InvariantSearch(context, options.budget, self._known)
 
     def solve(self, checks: Sequence[Check], first_states: int) -> None:
         """Explore ``first_states`` states, and search for proofs while the exploration goes on."""
@@ -175,7 +152,6 @@ class ProofJobs:
 
     def narrow(self, checks: Sequence[Check]) -> None:
         """Search briefly for proofs that assume more about the constants."""
-        budget = self._options.budget
 
         def run(check: Check) -> None:
             from tlaverify.search.answers.narrowing import Narrowing
@@ -184,10 +160,10 @@ class ProofJobs:
             if failed.proved:
                 return
             with suppress(DiagnosticError):  # a refusal must not replace the reason that is known
-                if attempt := Narrowing(self.search, check, finding, budget).run(failed):
+                if attempt := Narrowing(self.search, check, finding).run(failed):
                     self._record(check, attempt)
 
-        scheduler = Scheduler(_NARROWING_SHARE * budget)
+        scheduler = Scheduler(_NARROWING_SHARE * self._options.budget)
         for check in checks:
             scheduler.add(ScheduledJob(partial(run, check), shares="lemmas"))
         scheduler.run()
@@ -288,7 +264,7 @@ class ProofJobs:
         if check.kind is CheckKind.PROPERTY:
             from tlaverify.search.answers.properties import PropertySearch
 
-            return PropertySearch(self.search, check, finding, budget, progress).attempt()
+            return PropertySearch(self.search, check, finding, progress).attempt()
         if check.formula is None or finding.status is Status.VIOLATED:
             formula = check.formula or builtin("ENABLED", self._subject.system.next)
             seconds = _BRIEF_SECONDS if check.formula is None else _EXPLANATION_SECONDS
@@ -296,12 +272,12 @@ class ProofJobs:
             # An error, such as an ASSUME that no small constants satisfy, must not hide a violation.
             ignored = [DiagnosticError] if finding.status is Status.VIOLATED else []
             with limit_seconds(budget * seconds), suppress(*ignored):
-                attempt = self.search.attempt(check.name, formula, budget)
+                attempt = self.search.attempt(check.name, formula)
             return attempt if attempt.proved else OpenAttempt(interrupted=attempt.interrupted)
         if finding.coverage.states:
             self._listener.progress(f"{check.name} is {finding.phrase}; looking for a proof")
         is_true = partial(self._known.is_true_in_model, check)
-        return self.search.attempt(check.name, check.formula, budget, is_true, progress)
+        return self.search.attempt(check.name, check.formula, is_true, progress)
 
     def _record(self, check: Check, attempt: ProofAttempt) -> None:
         """Keep the result of a search."""

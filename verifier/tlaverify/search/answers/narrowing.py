@@ -36,7 +36,6 @@ class Narrowing(Struct, frozen=True):
     search: InvariantSearch
     check: Check
     finding: Finding
-    budget: float
 
     def run(self, failed: FailedAttempt) -> ProofAttempt | None:
         """What replaces the failed attempt; None if there is nothing to try.  Raises DiagnosticError."""
@@ -54,8 +53,8 @@ class Narrowing(Struct, frozen=True):
         search, check = self.search, self.check
         assert check.formula is not None
         if check.kind is CheckKind.PROPERTY:
-            return PropertySearch(search, check, self.finding, self.budget).prove_by_reduction(assumed)
-        return search.attempt(check.name, check.formula, self.budget, assumed=assumed)
+            return PropertySearch(search, check, self.finding).prove_by_reduction(assumed)
+        return search.attempt(check.name, check.formula, assumed=assumed)
 
     def _assume_more(self, failed: FailedAttempt) -> ProofAttempt:
         """The proof with the weakest of these assumptions, or else the failed attempt.  It runs in a job.
@@ -74,7 +73,7 @@ class Narrowing(Struct, frozen=True):
             if not assumed or assumed in tried:
                 continue
             tried.append(assumed)
-            with limit_seconds(self.budget * _SECONDS):
+            with limit_seconds(self.search.budget * _SECONDS):
                 attempt = self._attempt_with(assumed)
             if attempt.proved:
                 used = tuple(formula for _, formula in attempt.assumptions if formula in assumed)
@@ -88,7 +87,7 @@ class Narrowing(Struct, frozen=True):
         constants = self.search.context.constants
         attempt: ProofAttempt = refuted
         assumed: tuple[Term, ...] = ()
-        with limit_seconds(self.budget * _SECONDS):
+        with limit_seconds(self.search.budget * _SECONDS):
             while attempt.violation is not None:
                 more = constants.exclude(attempt.violation.trace.instance.constants, Strength.ORDER)
                 if set(more) <= set(assumed):
@@ -104,7 +103,7 @@ class Narrowing(Struct, frozen=True):
         examples = system.examples if isinstance(system, SystemWithExamples) else {}
         numbers = {c: value for c, value in examples.items() if isinstance(value, int)}
         switches = {c: value for c, value in examples.items() if isinstance(value, Boolean | str)}
-        with limit_seconds(self.budget * _REFUTING_SECONDS):
+        with limit_seconds(self.search.budget * _REFUTING_SECONDS):
             for lower, upper in permutations(numbers, 2):
                 if numbers[lower] > numbers[upper]:
                     continue

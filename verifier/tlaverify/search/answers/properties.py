@@ -25,14 +25,8 @@ from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.results import Check, Finding, Status, Violation
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.search.answers.answer import (
-    OpenAttempt,
-    ProofAttempt,
-    RefusedAttempt,
-    RefutedAttempt,
-    UnstartedAttempt,
-)
-from tlaverify.search.answers.ask import InvariantSearch, explain_refusal, finish
+from tlaverify.search.answers.answer import OpenAttempt, ProofAttempt, RefutedAttempt, UnstartedAttempt
+from tlaverify.search.answers.ask import InvariantSearch, finish, run_search
 from tlaverify.search.invariance.outcome import Falsified, Synthesised, is_open
 from tlaverify.search.invariance.partial_proof import list_open_premises
 from tlaverify.search.properties.certify import check_property, prove_as_theorem
@@ -53,14 +47,12 @@ class PropertySearch(Struct):
     """The search for one property. It shares types, assumptions and proved lemmas with the invariants.
 
     finding   what the TLC model has shown about the property.
-    budget    multiplies the limits of the search for lemmas.
     progress  is called with a message for each stage.
     """
 
     invariants: InvariantSearch
     check: Check
     finding: Finding
-    budget: float
     progress: Callable[[str], None] = lambda _: None
     _so_far: ProofAttempt = UnstartedAttempt()
     """What to report if the budget ends now."""
@@ -86,16 +78,9 @@ class PropertySearch(Struct):
 
     def prove_by_reduction(self, assumed: tuple[Term, ...] = ()) -> ProofAttempt:
         """Like ``attempt``, but without the strategies of ``verify prove``, and with further assumptions."""
-        try:
-            if self.finding.status is Status.VIOLATED:
-                return self._explain_violation()
-            return self._search_proof(assumed)
-        except (NotExplored, NotSearched, *TOO_LARGE) as error:
-            return RefusedAttempt(reasons=explain_refusal(error))
-        except KeyboardInterrupt:
-            return OpenAttempt(interrupted=True)
-        except BudgetSpent:
-            return self._so_far
+        if self.finding.status is Status.VIOLATED:
+            return run_search(self._explain_violation) or self._so_far
+        return run_search(lambda: self._search_proof(assumed)) or self._so_far
 
     def _add_uncovered_actions(self, attempt: ProofAttempt) -> ProofAttempt:
         """Name the actions of an open refinement whose steps are not known to be abstract steps."""
@@ -165,7 +150,7 @@ class PropertySearch(Struct):
     def _search_proof(self, assumed: tuple[Term, ...]) -> ProofAttempt:
         reducer, mapped = self._make_reducer(assumed), True
         attempt: ProofAttempt = OpenAttempt()
-        self._so_far = OpenAttempt(temporal=PropertyOutcome(spent=self.budget))
+        self._so_far = OpenAttempt(temporal=PropertyOutcome(spent=self.invariants.budget))
         for _ in range(_MAX_ROUNDS):
             self._context.status("reducing the property to premises")
             reduced = {part: reducer.reduce(part, mapped) for part in reducer.parts}
@@ -213,27 +198,18 @@ class PropertySearch(Struct):
         if _counts_sets(parts):
             finite = self._context.constants.propose_finiteness()
             assumed += tuple(formula for formula in finite if formula not in reducer.system.assumed)
-        problem, outcome = self.invariants.search(
-            SafetyGoal(states, "", tuple(steps), tuple(conjectures)),
-            self.budget,
-            lambda: self._true_in_model,
-            self.progress,
-            assumed,
-        )
+        goal = SafetyGoal(states, "", tuple(steps), tuple(conjectures))
+        problem, outcome = self.invariants.search(goal, lambda: self._true_in_model, self.progress, assumed)
         problem = replace(problem, title=f"a premise of {self.check.name}")
+        unproved = OpenAttempt(temporal=PropertyOutcome(parts))
         if isinstance(outcome, Falsified):
             seeds = [tuple(state[v] for v in problem.system.variables) for state in outcome.trace.states]
             reducer.graphs.append(StateGraph(outcome.trace.instance, seeds))
-            return OpenAttempt(temporal=PropertyOutcome(parts))
+            return unproved
         if isinstance(outcome, Synthesised) and not outcome.checked.unproved:
             attempt = self._derive_property(problem, outcome, parts, reducer)
             return replace(attempt, interrupted=outcome.interrupted)
-        return OpenAttempt(
-            problem=problem,
-            outcome=outcome,
-            interrupted=not is_open(outcome),
-            temporal=PropertyOutcome(parts),
-        )
+        return replace(unproved, problem=problem, outcome=outcome, interrupted=not is_open(outcome))
 
     def _find_violation(self, reducer: Reducer) -> Violation | None:
         """A behaviour of one of the small instances that violates the property."""
@@ -255,18 +231,11 @@ class PropertySearch(Struct):
         self.progress("deriving the property from its premises")
         note_progress()  # all premises are proved, so the verdict is near
         model = self._context.subject.model
-        plan, checked = check_property(
-            PropertyPlan(
-                self._formula,
-                parts,
-                premises=outcome.checked.proof,
-                variables=(*reducer.variables.names,),
-                assumed=assumed,
-                exact=exact,
-                origin=model.name if model else "",
-            ),
-            self._context.trials,
+        names, origin = tuple(reducer.variables.names), model.name if model else ""
+        plan = PropertyPlan(
+            self._formula, parts, outcome.checked.proof, names, assumed, origin=origin, exact=exact
         )
+        plan, checked = check_property(plan, self._context.trials)
         stated = list(problem.list_assumptions(unused))
         places = locate_instantiated_assumptions(system.module)
         stated += [(places.get(f, plan.origin), f) for f in plan.assumed if all(f != g for _, g in stated)]

@@ -18,9 +18,9 @@ from tlaverify.induction.engine.turns import ScheduledJob, Scheduler
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.subject import Question, Subject, find_check
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.kernel.mentions import mentions_next, reached_subterms, variables_in
+from tlaverify.kernel.mentions import mentions_next, reached_subterms
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Term, conjunction
+from tlaverify.kernel.term import Apply, Term
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
 from tlaverify.models.evaluate.evaluate import Interpretation, truth
@@ -78,23 +78,16 @@ def prove_property(
             return None
         if quick and _leaves_variables_open(system):
             return None
+        subject = Subject(program, system, None, (check,))
         context = QuestionContext(
-            question=Question(path),
-            subject=Subject(program, system, None, (check,)),
-            workspace=workspace,
-            prover=prover,
-            roots=tuple(roots),
-            proof_file=None,
-            status=on_status,
+            Question(path), subject, workspace, prover, tuple(roots), proof_file=None, status=on_status
         )
-        invariants = InvariantSearch(context, quick=quick)
-        budget = prover.options.budget
+        search = InvariantSearch(context, prover.options.budget, quick=quick)
         if check.kind is CheckKind.INVARIANT:
-            search = partial(invariants.attempt, check.name, check.formula, budget, progress=on_status)
-            attempt = _run_within_budget(search, budget)
+            attempt = _attempt_briefly(search, check.name, check.formula)
         else:
             attempt = PropertySearch(
-                invariants, check, Finding(Status.NOT_CHECKED), budget, on_status
+                search, check, Finding(Status.NOT_CHECKED), on_status
             ).prove_by_reduction()
     except DiagnosticError:
         return None
@@ -117,7 +110,7 @@ def prove_property(
 
 def _drop_other_variables(system: TransitionSystem, formula: Term) -> TransitionSystem:
     """A module may have several specifications.  The variables of the others would have no initial value."""
-    mentioned = set(variables_in(conjunction([system.specification, formula]), system.definitions))
+    mentioned = system.find_variables(system.specification, formula)
     variables = tuple(variable for variable in system.variables if variable in mentioned)
     return replace(system, module=replace(system.module, variables=variables))
 
@@ -150,10 +143,11 @@ def _may_be_excluded(attempt: ProofAttempt, module: ModuleInfo, searched: Module
     return not all(isinstance(formula, Term) and truth(formula, constants) is True for formula in later)
 
 
-def _run_within_budget(search: Callable[[], ProofAttempt], budget: float) -> ProofAttempt:
+def _attempt_briefly(search: InvariantSearch, name: str, formula: Term) -> ProofAttempt:
     attempts: list[ProofAttempt] = []
-    scheduler = Scheduler(_BUDGET_SHARE * budget)
-    scheduler.add(ScheduledJob(lambda: attempts.append(search()), shares="lemmas"))
+    attempt = partial(search.attempt, name, formula, progress=search.context.status)
+    scheduler = Scheduler(_BUDGET_SHARE * search.budget)
+    scheduler.add(ScheduledJob(lambda: attempts.append(attempt()), shares="lemmas"))
     scheduler.run()
     return next(iter(attempts), OpenAttempt())
 
