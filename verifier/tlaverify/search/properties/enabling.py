@@ -24,6 +24,7 @@ from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.enabled import expand_enabled
 from tlaverify.obligations.expand import Expander
 from tlaverify.obligations.one_point import eliminate_all
+from tlaverify.search.infer.mining.backwards import list_arms
 from tlaverify.search.properties.parts import FALSE, TRUE, for_some
 
 
@@ -44,10 +45,7 @@ def extract_guard(action: Term, definitions: Mapping[Symbol, Definition]) -> Ter
         parts = [extract_guard(a, definitions) for a in term.args]
         return TRUE if TRUE in parts else disjunction([p for p in dict.fromkeys(parts) if p != FALSE])
     if is_builtin_of(term, ("IF", "CASE")):
-        tests, arms = list(term.args[:-1:2]), list(term.args[1::2])
-        if len(term.args) % 2:
-            tests, arms = [*tests, negation(disjunction(tests))], [*arms, term.args[-1]]
-        guards = zip(tests, (extract_guard(arm, definitions) for arm in arms), strict=True)
+        guards = ((test, extract_guard(arm, definitions)) for test, arm in list_arms(term))
         return conjunction([builtin("=>", test, guard) for test, guard in guards if guard != TRUE])
     if isinstance(term, Bind) and term.binder is Binder.EXISTS:
         bounds, body = open_bind(term)

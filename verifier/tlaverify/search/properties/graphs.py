@@ -5,7 +5,7 @@ from __future__ import annotations
 import operator
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from functools import reduce
+from functools import cache, reduce
 from itertools import islice
 from typing import Any, Final, NamedTuple, TypeAlias
 
@@ -18,6 +18,7 @@ from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import FAILURES, NotExplored, OutOfSteps
 from tlaverify.models.states.walks import spread
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.search.infer.samples.columns import make_tuple_getter
 
 _SIZES: Final = (2, 3, 4)
 """A ranking that fits two processes often fails for three or four."""
@@ -106,8 +107,7 @@ class StateGraph:
             for action, _ in enumerate(instance.system.actions)
         ]
         self._truths: Final[dict[tuple[object, ...], Truth]] = {}
-        self._classes: Final[dict[tuple[frozenset[Symbol], ...], list[tuple[tuple[State, State], int]]]] = {}
-        self._projections: Final[dict[frozenset[Symbol], list[int]]] = {}
+        self._get_classes, self._get_projection = cache(self._group_alike), cache(self._project)
 
     def evaluate(
         self, term: Term, given: Values, places: Sequence[tuple[State, ...]], formula: bool = True
@@ -134,7 +134,7 @@ class StateGraph:
         if key not in self._truths:
             checkpoint()
             reads = self.instance.reads(formula)
-            classes = self._group_alike(reads.now, reads.after)
+            classes = self._get_classes(reads.now, reads.after)
             charge(Operation.TRANSITION, len(classes))
             values = self._compute_on_steps(formula, given, [step for step, _ in classes])
             found = [(value, bits) for value, (_, bits) in zip(values, classes, strict=True)]
@@ -161,24 +161,20 @@ class StateGraph:
         self, now: frozenset[Symbol], after: frozenset[Symbol]
     ) -> list[tuple[tuple[State, State], int]]:
         """The classes of steps that agree on these variables, each as one of its steps and a bit vector."""
-        if (now, after) not in self._classes:
-            before, later = self._project(now), self._project(after)
-            bits: dict[tuple[int, int], int] = {}
-            for i, (source, target) in enumerate(self.steps):
-                key = before[source], later[target]
-                bits[key] = bits.get(key, 0) | 1 << i
-            self._classes[now, after] = [((self.states[s], self.states[t]), b) for (s, t), b in bits.items()]
-        return self._classes[now, after]
+        before, later = self._get_projection(now), self._get_projection(after)
+        bits: dict[tuple[int, int], int] = {}
+        for i, (source, target) in enumerate(self.steps):
+            key = before[source], later[target]
+            bits[key] = bits.get(key, 0) | 1 << i
+        return [((self.states[s], self.states[t]), b) for (s, t), b in bits.items()]
 
     def _project(self, variables: frozenset[Symbol]) -> list[int]:
         """For each state, the index of the first one that agrees with it on these variables."""
-        if variables not in self._projections:
-            columns = [i for i, v in enumerate(self.instance.system.variables) if v in variables]
-            first: dict[State, int] = {}
-            self._projections[variables] = [
-                first.setdefault(tuple(state[c] for c in columns), i) for i, state in enumerate(self.states)
-            ]
-        return self._projections[variables]
+        select = make_tuple_getter(
+            [i for i, v in enumerate(self.instance.system.variables) if v in variables]
+        )
+        first: dict[State, int] = {}
+        return [first.setdefault(select(state), i) for i, state in enumerate(self.states)]
 
     def list_rows(self, bounds: Sequence[Bound], given: Values) -> Iterator[Values]:
         """Extend ``given`` by values of the bound variables. Raises NotExplored."""
@@ -223,21 +219,19 @@ class StepTable:
             size += len(graph.steps)
         self.every: Final = (1 << size) - 1
         self._truths: Final[dict[Term, Truth]] = {}
-        self._children: Final[dict[tuple[Bound, ...], StepTable]] = {}
+        self.extend: Final = cache(self._add_variables)
 
     @classmethod
     def of(cls, graphs: Iterable[StateGraph]) -> StepTable:
         return cls((graph, {}, 0) for graph in graphs)
 
-    def extend(self, bounds: tuple[Bound, ...]) -> StepTable:
+    def _add_variables(self, bounds: tuple[Bound, ...]) -> StepTable:
         """The table with more variables. Raises NotExplored if a domain cannot be enumerated."""
-        if bounds not in self._children:
-            self._children[bounds] = StepTable(
-                (graph, row, start)
-                for graph, values, start, _ in self._cells
-                for row in islice(graph.list_rows(bounds, values), _MAX_ROWS)
-            )
-        return self._children[bounds]
+        return StepTable(
+            (graph, row, start)
+            for graph, values, start, _ in self._cells
+            for row in islice(graph.list_rows(bounds, values), _MAX_ROWS)
+        )
 
     def to_parent(self, bits: int) -> int:
         """The steps of the parent table whose bit is set for some value of this table's own variables."""

@@ -30,6 +30,7 @@ from tlaverify.kernel.term import (
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
+from tlaverify.search.infer.grammar.from_types import TypedSystem
 from tlaverify.search.properties.enabling import eliminate_enabled
 from tlaverify.search.properties.graphs import StateGraph, StepTable
 from tlaverify.search.properties.parts import (
@@ -88,7 +89,7 @@ class Reducer:
     def __init__(
         self, system: TransitionSystem, formula: Term, types: Mapping[Symbol, Term], graphs: list[StateGraph]
     ) -> None:
-        self.system, self._types = system, types
+        self.system, self._typed = system, TypedSystem(system, types)
         self.graphs: Final = graphs
         self.variables: Final = Variables(system)
         self._reader: Final = TemporalReader(system, self.variables)
@@ -98,9 +99,8 @@ class Reducer:
     @property
     def is_refinement(self) -> bool:
         """Whether the property has an initial predicate, as a specification has."""
-        definitions = self.system.definitions
         return any(
-            isinstance(p.claim, Initially) and variables_in(p.formula, definitions) for p in self.parts
+            isinstance(p.claim, Initially) and self.system.find_variables(p.formula) for p in self.parts
         )
 
     def reduce(self, part: PropertyPart, mapped: bool = True) -> Reduced | None:
@@ -128,7 +128,7 @@ class Reducer:
         subscript, weak, strong = self.system.subscript, list[FairAction](), list[FairAction]()
         for action in self.system.actions:
             domains = [b.domain for b in action.parameters]
-            constant = all(d is not None and not variables_in(d, self.system.definitions) for d in domains)
+            constant = all(d is not None and not self.system.find_variables(d) for d in domains)
             bounds, formula = (action.parameters, action.formula) if constant else ((), action.closed)
             for operator, found in (("WF_", weak), ("SF_", strong)):
                 found += self._reader.list_fairness(for_all(bounds, builtin(operator, subscript, formula)))
@@ -179,7 +179,7 @@ class Reducer:
                 texts = [*claim.pending, *(f for f, _ in claim.later), *(f.enabled for f in claim.fair)]
                 texts += [t for t in conjuncts(claim.trigger) if t != self.system.init]
                 plain = [for_all(part.bounds, eliminate_enabled(t, self.system.definitions)) for t in texts]
-                vocabulary = RankingVocabulary(self.system, self._types, plain, self.variables)
+                vocabulary = RankingVocabulary(self._typed, plain, self.variables)
                 table = StepTable.of(self.graphs).extend(part.bounds)
                 self._learners[key] = RankingLearner(claim, part.bounds, table, vocabulary)
             return self._learners[key].learn([*fairness, *claim.fair])
@@ -211,7 +211,7 @@ class Reducer:
 
     @cached_property
     def _vocabulary(self) -> RankingVocabulary:
-        return RankingVocabulary(self.system, self._types, (), self.variables)
+        return RankingVocabulary(self._typed, (), self.variables)
 
     def _tabulate_choices(self, formula: Term) -> Iterator[Term]:
         """``Rank("blue") = 1`` and so on for ``Rank(phase)``: solvers miss the witnesses of a CHOOSE."""

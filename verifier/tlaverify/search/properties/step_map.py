@@ -14,7 +14,7 @@ from msgspec import Struct
 
 from tlaverify.induction.problem.walk import walk
 from tlaverify.kernel.binders import fresh_like
-from tlaverify.kernel.mentions import mentions_next, variables_in
+from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.operators import CONNECTIVES, RELATIONS
 from tlaverify.kernel.rewrite import conjuncts, expand_call, substitute
 from tlaverify.kernel.structs import replace
@@ -217,7 +217,7 @@ def _list_tests(system: TransitionSystem, action: Action) -> Iterator[Term]:
         if not is_builtin(term, "IF") and not is_builtin_of(term, RELATIONS):
             continue
         test = term.args[0] if is_builtin(term, "IF") else term
-        if test.free <= own and variables_in(test, definitions) and not mentions_next(test, definitions):
+        if test.free <= own and system.find_variables(test) and not mentions_next(test, definitions):
             yield test
 
 

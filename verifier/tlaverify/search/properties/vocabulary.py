@@ -2,22 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
-from functools import cached_property
+from functools import cache, cached_property
 from itertools import permutations, product
 from typing import Final
 
-from tlaverify.induction.problem.type_structure import Template, TypeStructure
+from tlaverify.induction.problem.type_structure import Template
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.rewrite import replace_terms, substitute, subterms
-from tlaverify.kernel.term import Bound, Num, Symbol, Term, builtin, is_builtin, is_builtin_of, negation, ref
+from tlaverify.kernel.term import Bound, Num, Term, builtin, is_builtin, is_builtin_of, negation, ref
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.numerals import numerals_in
-from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.infer.grammar.from_types import describe_part, propose_from_text
+from tlaverify.search.infer.grammar.from_text import propose_from_text
+from tlaverify.search.infer.grammar.from_types import TypedSystem, describe_part
 from tlaverify.search.infer.samples.atoms import normalise
 from tlaverify.search.properties.graphs import StepTable
 from tlaverify.search.properties.parts import Variables, for_some
@@ -41,24 +41,13 @@ _INFINITE: Final = ("Nat", "Int", "Seq", "STRING", "Real")
 class RankingVocabulary:
     """Terms about the states of a system. A ``Template`` is instantiated for a table with ``list_instances``.
 
-    types  a constant set for each typed variable.
     texts  state predicates of the property.
     """
 
-    def __init__(
-        self,
-        system: TransitionSystem,
-        types: Mapping[Symbol, Term],
-        texts: Sequence[Term],
-        variables: Variables,
-    ) -> None:
-        self.system, self._types, self._texts, self._variables = system, types, texts, variables
-        self._structure: Final = TypeStructure(system.definitions)
-        self._parts: Final = [
-            (p, self._structure.unfold(t)) for p, t in self._structure.list_state_parts(types)
-        ]
-        self._bounds: Final[dict[tuple[Term, int], Bound]] = {}
-        self._fits: Final[dict[tuple[StepTable, Symbol, Term], bool]] = {}
+    def __init__(self, typed: TypedSystem, texts: Sequence[Term], variables: Variables) -> None:
+        self.system, self._typed, self._texts, self._variables = typed.system, typed, texts, variables
+        self._parts: Final = [(part, typed.unfold(type_)) for part, type_ in typed.parts]
+        self._get_bound, self._fits = cache(self._declare_bound), cache(self._is_inside)
 
     def list_instances(
         self, template: Template, table: StepTable, given: Sequence[Bound], quantified: bool = False
@@ -71,15 +60,17 @@ class RankingVocabulary:
         if any(b.domain is None or b.domain.free for b in used):
             return
         choices: list[list[Bound | None]] = []
-        for bound in used:
-            choices.append([v for v in given if self._is_inside(table, v, bound)])
-            if quantified and self._is_finite(bound):
+        for domain in (b.domain for b in used if b.domain):
+            choices.append([v for v in given if self._fits(table, v, domain)])
+            if quantified and not any(
+                s.name in _INFINITE for s in symbols_in(domain, self.system.definitions)
+            ):
                 choices[-1].append(None)  # the parameter stays
         for row in product(*choices):
             kept = [b for b, chosen in zip(used, row, strict=True) if chosen is None]
             if bool(kept) != quantified or len(kept) > _MAX_BOUNDS:
                 continue
-            bounds = {b: self._get_bound(b, i) for i, b in enumerate(kept)}
+            bounds = {b: self._get_bound(b.domain, i) for i, b in enumerate(kept)}
             values = {
                 b.symbol: ref((chosen or bounds[b]).symbol) for b, chosen in zip(used, row, strict=True)
             }
@@ -90,8 +81,8 @@ class RankingVocabulary:
     @cached_property
     def predicates(self) -> list[Template]:
         """The atoms of the text, then those of the types, then those that are hard for solvers."""
-        typed = (f for part, type_ in self._parts for f in describe_part(self._structure, part, type_))
-        numbers = {part.term for part, type_ in self._parts if self._structure.is_number(type_)}
+        typed = (f for part, type_ in self._parts for f in describe_part(self._typed, part, type_))
+        numbers = {part.term for part, type_ in self._parts if self._typed.is_number(type_)}
         ordered = (
             Template(builtin("<", *f.term.args), f.parameters)
             for f in self._written
@@ -104,9 +95,8 @@ class RankingVocabulary:
         r"""For an atom P(n) over an interval: ``\E m \in S : m <= n /\ P(m)``, and likewise with ``>=``."""
         out = []
         for atom in self.predicates:
-            for bound in (b for b in atom.parameters if b.symbol in atom.term.free and b.domain):
-                assert bound.domain is not None
-                if is_builtin(unfold_head(bound.domain, self.system.definitions), ".."):
+            for bound in (b for b in atom.parameters if b.symbol in atom.term.free):
+                if bound.domain and is_builtin(unfold_head(bound.domain, self.system.definitions), ".."):
                     other, ends = Bound(_OTHER, bound.domain), (ref(_OTHER), ref(bound.symbol))
                     there = substitute(atom.term, {bound.symbol: ref(_OTHER)})
                     beyond = (builtin("/\\", builtin("<=", *pair), there) for pair in (ends, ends[::-1]))
@@ -116,7 +106,7 @@ class RankingVocabulary:
     @cached_property
     def labels(self) -> list[tuple[Template, list[Term]]]:
         """The parts of the state whose types enumerate values, such as ``pc[p]``, with these values."""
-        members = ((p, [m for m, own in self._structure.list_members(t) if not own]) for p, t in self._parts)
+        members = ((p, [m for m, own in self._typed.list_members(t) if not own]) for p, t in self._parts)
         return [
             (part, values) for part, values in members if len(values) > 1 and builtin("TRUE") not in values
         ]
@@ -127,7 +117,7 @@ class RankingVocabulary:
 
         Some of these terms are not numbers.
         """
-        own = [p for p, t in self._parts if self._structure.is_number(t)]
+        own = [p for p, t in self._parts if self._typed.is_number(t)]
         own += [Template(builtin("Len", p.term), p.parameters) for p, _ in self.queues]
         pairs: list[tuple[Term, Term, tuple[Bound, ...]]] = [
             (f.term.args[0], f.term.args[1], f.parameters)
@@ -140,7 +130,7 @@ class RankingVocabulary:
         constants: list[Term] = [ref(c) for c in self.system.constants if not c.arity]
         constants += sorted(numerals_in(self.system, [self.system.next]), key=lambda n: n.value)[-1:]
         for x in own:
-            number, bounds = self._structure.make_variable(builtin("Int"))
+            number, bounds = self._typed.make_variable(builtin("Int"))
             pairs += [(x.term, Num(0), x.parameters), (x.term, number, (*x.parameters, *bounds))]
             pairs += [(x.term, c, x.parameters) for c in constants]
         pairs += [(x.term, y.term, (*x.parameters, *y.parameters)) for x, y in permutations(own, 2)]
@@ -157,9 +147,7 @@ class RankingVocabulary:
             return
         first, last = ring.args
         size = last if first == Num(1) else builtin("+", _subtract(last, first), Num(1))
-        cursors = [
-            p.term for p, type_ in self._parts if self._structure.is_number(type_) and not p.parameters
-        ]
+        cursors = [p.term for p, type_ in self._parts if self._typed.is_number(type_) and not p.parameters]
         for cursor in cursors:
             for start, end in permutations((cursor, ref(place.symbol))):
                 gap = builtin("-", end, start)
@@ -179,10 +167,10 @@ class RankingVocabulary:
         out = []
         for part, type_ in self._parts:
             if is_builtin(type_, "Seq"):
-                whole = self._structure.list_members(type_.args[0])
+                whole = self._typed.list_members(type_.args[0])
                 found = [Template(builtin("=", ref(ELEMENT), form), bounds) for form, bounds in whole]
-                for field, own in self._structure.list_parts(ref(ELEMENT), type_.args[0]):
-                    found += describe_part(self._structure, field, own)
+                for field, own in self._typed.list_parts(ref(ELEMENT), type_.args[0]):
+                    found += describe_part(self._typed, field, own)
                 found += self._find_head_predicates(part.term)
                 denied = (Template(negation(f.term), f.parameters) for f in found)
                 out.append((part, _drop_duplicates([*found, *denied])))
@@ -205,27 +193,16 @@ class RankingVocabulary:
 
     @cached_property
     def _written(self) -> list[Template]:
-        return _drop_duplicates(propose_from_text(self.system, (*self._texts, self.system.next), self._types))
+        return _drop_duplicates(propose_from_text(self._typed, (*self._texts, self.system.next)))
 
-    def _is_inside(self, table: StepTable, variable: Bound, parameter: Bound) -> bool:
-        """Whether all values of the variable are in the parameter's domain."""
-        assert parameter.domain is not None
-        key = table, variable.symbol, parameter.domain
-        if key not in self._fits:
-            inside = builtin("\\in", ref(variable.symbol), parameter.domain)
-            self._fits[key] = variable.domain == parameter.domain or table.holds_initially(inside)
-        return self._fits[key]
+    def _is_inside(self, table: StepTable, variable: Bound, domain: Term) -> bool:
+        """Whether all values of the variable are in the domain."""
+        inside = builtin("\\in", ref(variable.symbol), domain)
+        return variable.domain == domain or table.holds_initially(inside)
 
-    def _is_finite(self, parameter: Bound) -> bool:
-        assert parameter.domain is not None
-        return not any(s.name in _INFINITE for s in symbols_in(parameter.domain, self.system.definitions))
-
-    def _get_bound(self, parameter: Bound, number: int) -> Bound:
-        """The same variable for all parameters with this domain, so that their terms share a table."""
-        assert parameter.domain is not None
-        if (key := (parameter.domain, number)) not in self._bounds:
-            self._bounds[key] = Bound(self._variables.declare("qr"[number]), parameter.domain)
-        return self._bounds[key]
+    def _declare_bound(self, domain: Term, number: int) -> Bound:
+        """All parameters with this domain get the same variable, so that their terms share a table."""
+        return Bound(self._variables.declare("qr"[number]), domain)
 
 
 def _subtract(a: Term, b: Term) -> Term:

@@ -46,22 +46,13 @@ def _describe_reason(component: Component) -> str:
 
 
 class LivenessProof:
-    """``always`` names the theorem that the invariant and ``[Next]_v`` always hold.
+    """The proof of one liveness part."""
 
-    premises  the names of the definitions of ``reduced.steps``.
-    """
-
-    def __init__(
-        self,
-        writer: ProofWriter,
-        reduced: Reduced,
-        always: str,
-        premises: Sequence[str],
-        fairness: FairnessLemmas,
-    ) -> None:
+    def __init__(self, writer: ProofWriter, reduced: Reduced, fairness: FairnessLemmas) -> None:
         assert reduced.ranking is not None and isinstance(reduced.part.claim, Liveness)
         self._w, self._ranking, self._claim = writer, reduced.ranking, reduced.part.claim
-        self._part, self._always, self._premises, self._fairness = reduced.part, always, premises, fairness
+        self._part, self._fairness = reduced.part, fairness
+        self._premises: Final = [writer.premises[step] for step in reduced.steps]
         self._first: Final = 1 + len(self._ranking.later)
         self._facts: Final = self._ranking.facts
         titles = [
@@ -99,7 +90,7 @@ class LivenessProof:
         for atom in filter(w.spelling.has_both_signs, dict.fromkeys(subterms(self._part.formula))):
             if atom.free <= self._part.formula.free:
                 cited.append(steps.add(f"{self._print(atom)} <=> ~({self._print(negation(atom))})", OBVIOUS))
-        return steps.conclude(by(*cited, self._always, *fair, "PTL", unfold=[self._given, *unfold]))
+        return steps.conclude(by(*cited, w.always, *fair, "PTL", unfold=[self._given, *unfold]))
 
     def _print(self, formula: Term, bounds: Sequence[Bound] = ()) -> str:
         return self._w.print_conjunct(formula, (*self._part.bounds, *bounds))
@@ -216,21 +207,15 @@ class LivenessProof:
         follows = by(now, premise, unfold=[name, *self._list_unfolded_facts(earlier)])
         if not component.bounds:
             return self._prove_for_one(steps, k, component, follows, now)
-        each = self._state_each(k)
-        if needs_finite_bounds(component):
-            settled = w.name("Settled")
-            call = LocalCall(settled, each.arguments)
-            steps.define((call, f"<>{self._write_always(k, each)}"))
-            inner = steps.nest()
-            inner.suffices(f"<>{self._write_always(k, each)}", by("PTL", unfold=[settled]))
-            proof = self._prove_for_one(inner, k, component, follows, now)
-            return self._prove_for_finitely_many(
-                steps, k, component.bounds, steps.add(w.print_each(component.bounds, str(call)), proof)
-            )
-        every = steps.add(
-            w.print_each(component.bounds, str(each)),
-            self._prove_for_one(steps.nest(), k, component, follows, now),
-        )
+        each, inner, is_finite = self._state_each(k), steps.nest(), needs_finite_bounds(component)
+        if is_finite:
+            settles, each = f"<>{self._write_always(k, each)}", LocalCall(w.name("Settled"), each.arguments)
+            steps.define((each, settles))
+            inner.suffices(settles, by("PTL", unfold=[each.name]))
+        statement = w.print_each(component.bounds, str(each))
+        every = steps.add(statement, self._prove_for_one(inner, k, component, follows, now))
+        if is_finite:
+            return self._prove_for_finitely_many(steps, k, component.bounds, every)
         return steps.conclude(by(steps.add(self._fact[k], by(every, unfold=[self._fact[k]])), "PTL"))
 
     def _prove_for_one(
@@ -314,26 +299,14 @@ class LivenessProof:
             (settles, f"<>[][{each}]_{w.subscript}"),
             (LocalCall(claim, [n]), f"[]({below}({n}) => {settles})"),
         )
-        base = steps.nest()
-        none = base.add(f"~{below}(0)", by(*typed, unfold=[below]))
-        zero = steps.add(f"{claim}(0)", base.conclude(by(none, "PTL", unfold=[claim])))
-        inner = steps.nest()
-        lower = inner.add(
-            f"{below}({n} + 1) => {below}({n})' \\/ ({below}({n} + 1)' /\\ {each})",
-            by(premise, *typed, unfold=names),
-        )
-        successor = steps.add(
-            f"ASSUME NEW {n} \\in Nat PROVE {claim}({n}) => {claim}({n} + 1)",
-            inner.conclude(by(lower, "PTL", unfold=[claim, settles])),
-        )
+        for_each = f"ASSUME NEW {n} \\in Nat PROVE"
+        zero = steps.lift(f"{claim}(0)", f"~{below}(0)", by(*typed, unfold=[below]), claim)
+        lower = f"{below}({n} + 1) => {below}({n})' \\/ ({below}({n} + 1)' /\\ {each})"
+        inductive = f"{for_each} {claim}({n}) => {claim}({n} + 1)"
+        successor = steps.lift(inductive, lower, by(premise, *typed, unfold=names), claim, settles)
         rule = f"{w.name(INSTANCES['NaturalsInduction'])}!NatInduction"
         every = steps.add(f"\\A {n} \\in Nat : {claim}({n})", by(zero, successor, rule))
-        inner = steps.nest()
-        one = inner.add(f"{claim}({n})", by(every))
-        bounded = steps.add(
-            f"ASSUME NEW {n} \\in Nat PROVE {below}({n}) => {settles}",
-            inner.conclude(by(one, "PTL", unfold=[claim])),
-        )
+        bounded = steps.lift(f"{for_each} {below}({n}) => {settles}", f"{claim}({n})", by(every), claim)
         if witness:
             start = steps.add(f"{witness} \\in Nat /\\ {below}({witness})", by(*typed, unfold=[below]))
             return steps.conclude(by(steps.add(settles, by(bounded, start)), "PTL", unfold=[settles]))
@@ -374,9 +347,7 @@ class LivenessProof:
             (LocalCall(every, [part]), f"\\A {x} \\in {part} : {one}"),
             (LocalCall(claim, [part]), f"<>{self._write_always(k, f'{every}({part})')}"),
         )
-        inner = steps.nest()
-        none = inner.add(f"{every}({{}})", by(unfold=[every]))
-        empty = steps.add(f"{claim}({{}})", inner.conclude(by(none, "PTL", unfold=[claim])))
+        empty = steps.lift(f"{claim}({{}})", f"{every}({{}})", by(unfold=[every]), claim)
         inner, more = steps.nest(), f"{part} \\cup {{{x}}}"
         added = inner.add(f"{every}({part}) /\\ {one} => {every}({more})", by(unfold=[every]))
         own = inner.add(str(LocalCall(w.name("Settled"), one.arguments)), by(each))

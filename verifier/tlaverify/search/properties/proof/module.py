@@ -60,15 +60,13 @@ class PropertyBuilder:
         self._w: Final = ProofWriter(self._invariance, plan.formula, plan.variables, plan.names)
         self._assumed: Final = {self._w.take_name(name_assumption(f)): f for f in plan.assumed}
         self._w.assumed.extend(self._assumed)
-        self._always: Final = self._w.name("Invariance")
         self._title: Final = name_property(plan.formula)
         self._fairness: Final = FairnessLemmas(self._w, [b for r in plan.parts for b in r.part.bounds])
-        self._steps: Final = {c.formula: self._w.look_up(c.name) for c in plan.premises.step_goals}
         self.exact: Final = {self._w.name(f"StepMap{i}"): f for i, f in enumerate(plan.exact, 1)}
 
     def write_abbreviated(self) -> ProofModule:
         """Like ``write_module``, with names for repeated formulas.  No cached result fits it."""
-        w, premises = self._w, {name: formula for formula, name in self._steps.items()}
+        w, premises = self._w, {name: formula for formula, name in self._w.premises.items()}
         for ranking in filter(None, (part.ranking for part in self._plan.parts)):
             w.abbreviations.add(ranking, w.take_name, w.print_block)
         module, units = self.write_module(), [*w.abbreviations.units]
@@ -101,7 +99,7 @@ class PropertyBuilder:
         units = (
             replace(u, proof=u.proof and replaced(u.proof, searched, u.name)) for u in self._write_units()
         )
-        premises = add_titles(declared, self._title, self._plan.parts, self._steps, self._w.goal)
+        premises = add_titles(declared, self._title, self._plan.parts, self._w.premises, self._w.goal)
         return ProofModule(base.name, tuple(extends), (*premises, *instance, *units))
 
     def _write_units(self) -> Iterator[ModuleUnit]:
@@ -118,7 +116,7 @@ class PropertyBuilder:
         safe = invariance.safe if invariance.restated else ""
         lemmas = map(w.look_up, (invariance.initiation, invariance.consecution, safe))
         cited = by(*lemmas, "PTL", unfold=invariance.scope.opening)
-        yield ModuleUnit("LEMMA", self._always, f"{specification} => {always}", cited)
+        yield ModuleUnit("LEMMA", w.always, f"{specification} => {always}", cited)
         theorems = list(self._write_theorems())  # this finds out which fairness conditions are cited
         yield from self._fairness.units
         yield from theorems
@@ -158,7 +156,6 @@ class PropertyBuilder:
     def _prove_part(self, reduced: Reduced, unfold: Sequence[str]) -> Draft:
         """``unfold`` names the definitions that hide the part's formula."""
         w, part, steps = self._w, reduced.part, StepList()
-        premises = [self._steps[s] for s in reduced.steps]
         if isinstance(part.claim, Initially):
             init, predicate = w.system.init, part.claim.predicate
             statement = (
@@ -166,16 +163,15 @@ class PropertyBuilder:
             )
             cited = [steps.add(statement, w.prove_by_invariant([init, predicate]))]
         elif isinstance(part.claim, Always):
-            cited = self._prove_safety(steps, reduced, part.claim, premises)
+            cited = self._prove_safety(steps, reduced, part.claim)
         else:
-            return LivenessProof(w, reduced, self._always, premises, self._fairness).prove(steps, unfold)
-        return steps.conclude(by(self._always, *cited, "PTL", unfold=unfold))
+            return LivenessProof(w, reduced, self._fairness).prove(steps, unfold)
+        return steps.conclude(by(w.always, *cited, "PTL", unfold=unfold))
 
-    def _prove_safety(
-        self, steps: StepList, reduced: Reduced, claim: Always, premises: Sequence[str]
-    ) -> list[str]:
+    def _prove_safety(self, steps: StepList, reduced: Reduced, claim: Always) -> list[str]:
         w, invariance, system, bounds = self._w, self._invariance, self._w.system, reduced.part.bounds
         formula, known = w.print_conjunct(claim.formula, bounds), f"{w.invariant} /\\ {w.next}"
+        premises = [w.premises[step] for step in reduced.steps]
         unfold = [w.whole, w.goal, *premises] if reduced.states else premises
         if reduced.mapped:
             abstract = reduced.mapped[0].abstract

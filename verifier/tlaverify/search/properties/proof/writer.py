@@ -11,6 +11,7 @@ Each step expands the names that it meets, so its obligation stays equivalent.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from functools import cache
 from typing import Final
 
 from msgspec import Struct
@@ -81,6 +82,11 @@ class StepList:
         self._steps.append(DraftStep(str(self._count), statement, proof, comment=comment, premise=premise))
         return name
 
+    def lift(self, statement: str, fact: str, proof: Draft, *unfold: str) -> str:
+        """Add a step that PTL derives from a single inner step, which states the fact and has the proof."""
+        inner = self.nest()
+        return self.add(statement, inner.conclude(by(inner.add(fact, proof), "PTL", unfold=unfold)))
+
     def suffices(self, statement: str, proof: Draft) -> None:
         self._steps.append(DraftStep("", f"SUFFICES {statement}", proof))
 
@@ -115,6 +121,8 @@ class ProofWriter:
     names      see ``PropertyPlan``.
     assumed    the names of the assumptions that a step may cite.
     invariant  the state predicate that the invariance proof has established.
+    always     the name of the theorem that this and ``[Next]_v`` always hold.
+    premises   the name of each premise about steps.
     """
 
     def __init__(
@@ -141,18 +149,15 @@ class ProofWriter:
         self._names = NamesAt(self.system.module.scope)
         self._local: Final = {*variables, *invariance.assumed}
         self._taken: Final = invariance.scope.taken.difference(invariance.scope.optional.values())
-        self._chosen: Final[dict[str, str]] = {}
+        self.name: Final = cache(self.take_name)
+        """A name that nothing else has; the same for each call."""
+        self.always: Final = self.name("Invariance")
+        self.premises: Final = {c.formula: self.look_up(c.name) for c in invariance.step_goals}
         self.specification: Final = invariance.scope.print_specification(self._local)
         subscript = self.print_line(self.system.subscript)
         is_plain = subscript.isidentifier() or is_builtin(self.system.subscript, "<<>>")
         self.subscript: Final = subscript if is_plain else f"({subscript})"
         self.next: Final = f"[{self.print_line(self.system.next)}]_{self.subscript}"
-
-    def name(self, preferred: str) -> str:
-        """A name that nothing else has; the same for each call."""
-        if preferred not in self._chosen:
-            self._chosen[preferred] = self.take_name(preferred)
-        return self._chosen[preferred]
 
     def take_name(self, preferred: str) -> str:
         """A name that nothing else has; another one for each call."""

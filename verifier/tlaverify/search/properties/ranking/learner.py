@@ -14,7 +14,7 @@ from itertools import chain
 from typing import Final, TypeAlias
 
 from tlaverify.induction.problem.type_structure import Template
-from tlaverify.kernel.mentions import mentions_next, variables_in
+from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bound, Num, Term, builtin, conjunction, is_builtin, negation, ref
@@ -350,7 +350,7 @@ class RankingLearner:
         numbers = [
             (bounds, term)
             for bounds, term in self._instantiate(self._vocabulary.numbers, quantified)
-            if variables_in(term, self._system.definitions)
+            if self._system.find_variables(term)
             and self._table.extend(bounds).holds_initially(builtin("\\in", term, builtin("Int")))
         ]
         successors = [(bounds, builtin("+", term, Num(1))) for bounds, term in numbers]
