@@ -11,7 +11,7 @@ from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.scope import Defined
-from tlaverify.search.shortening.guards import add_guard, find_common_guard
+from tlaverify.search.shortening.consequences import add_guard, find_common_guard
 from tlaverify.search.shortening.names import suggest_titles
 from tlaverify.search.shortening.simplify import simplify_lemma
 

@@ -31,9 +31,13 @@ from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.repair.citations import add_citations, expand_new_definitions
 from tlaverify.search.repair.merge import append_units, merge_theorem
 from tlaverify.search.repair.workbench import Version, Workbench
-from tlaverify.search.shortening.consequences import derive_goals, drop_implied_lemmas, drop_weaker_types
+from tlaverify.search.shortening.consequences import (
+    derive_goals,
+    drop_implied_lemmas,
+    drop_weaker_types,
+    use_common_guard,
+)
 from tlaverify.search.shortening.counting import cite_counting_lemmas
-from tlaverify.search.shortening.guards import use_common_guard
 from tlaverify.search.shortening.reasons import explain_lemmas
 from tlaverify.search.shortening.steps import drop_unreached_definitions, minimise_steps
 

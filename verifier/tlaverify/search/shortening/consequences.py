@@ -1,29 +1,41 @@
-"""Keep out of the invariant what its other conjuncts imply in each state."""
+"""Make the invariant smaller: keep out what its other conjuncts imply, and restate what needs many others."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from itertools import permutations
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from copy import copy
+from itertools import compress, permutations
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.rename import words_in
 from tlaverify.induction.graph.cells import CellProof
-from tlaverify.induction.graph.graph import Role
+from tlaverify.induction.graph.graph import Role, print_formula
 from tlaverify.induction.graph.outline import InductionLemmas, Outline
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.writer import list_members, list_words
 from tlaverify.induction.graph.written import WrittenGraph
+from tlaverify.induction.problem.clauses import split_clause
+from tlaverify.kernel.binders import exists, forall, open_bind, placeholder
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.rewrite import conjuncts, substitute
 from tlaverify.kernel.structs import replace
+from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, conjunction, ref
+from tlaverify.search.shortening.names import name_lemma, suggest_titles
+from tlaverify.search.shortening.simplify import negate
 from tlaverify.search.shortening.steps import check_edits
-from tlaverify.solvers.minimal import minimal
+from tlaverify.solvers.minimal import shrink
+
+_ELEMENT: Final = placeholder("element")
+
 
 _MAX_CONJUNCTS: Final = 20
 """The trials assume the whole invariant, so their cost grows with the square of its size."""
 
 
-def has_overlapping_lemmas(graph: WrittenGraph, outline: Outline) -> bool:
+def _has_overlapping_lemmas(graph: WrittenGraph, outline: Outline) -> bool:
     """Whether the invariant is worth shrinking.  Searches for several properties find overlapping lemmas."""
     if len(outline.inductions) != 1:  # a new premise might restrict a theorem
         return False
@@ -50,7 +62,7 @@ def drop_implied_lemmas(graph: WrittenGraph, outline: Outline, trials: CellTrial
 
     goals  whether to do that for the goals, too.  They stay, as consequences that no cell assumes.
     """
-    if not has_overlapping_lemmas(graph, outline):
+    if not _has_overlapping_lemmas(graph, outline):
         return
     for lemma in graph.own_lemmas:
         if _replace_conjunct(graph, outline, trials, lemma) is not None:
@@ -65,7 +77,7 @@ def drop_implied_lemmas(graph: WrittenGraph, outline: Outline, trials: CellTrial
             graph.update([CellProof(name, primed=given, proof=proof)])
 
 
-def can_change_premise(cells: Sequence[CellProof], name: str) -> bool:
+def _can_change_premise(cells: Sequence[CellProof], name: str) -> bool:
     """Whether each cell is a single BY that assumes the conjunct only in the first state."""
     return all(cell.is_leaf and name not in cell.primed for cell in cells)
 
@@ -75,22 +87,22 @@ def _replace_conjunct(
 ) -> tuple[str, ...] | None:
     """Let the other cells assume lemmas that imply the conjunct.  Returns those and the types, or None."""
     users = graph.find_users(name)
-    if not can_change_premise(users, name):
+    if not _can_change_premise(users, name):
         return None
     types = graph.select(Role.TYPES)
 
-    def find_sufficient(needed: list[str], untested: list[str]) -> tuple[str, ...] | None:
-        given = (*types, *needed, *untested)
+    def suffice(lemmas: list[str]) -> bool:
+        given = (*types, *lemmas)
         proof = ByProof((), graph.list_definitions([*given, name]))
         claim = CellProof(name, given, proof=proof, in_next_state=False)
-        return given if all(check_edits(graph, outline, trials, [claim])) else None
+        return all(check_edits(graph, outline, trials, [claim]))
 
     others = [other for other in graph.select(Role.LEMMA) if other != name]
-    if find_sufficient([], others) is None:
+    if not suffice(others):
         return None
     # The first ones are left out first, so a long lemma may become needless.
     others.sort(key=lambda other: -len(graph.rows[other].definition))
-    instead = minimal(others, find_sufficient)
+    instead = shrink(others, suffice)
     changed = [graph.exchange_premise(cell, name, instead) for cell in users]
     if not all(check_edits(graph, outline, trials, changed)):
         return None
@@ -151,3 +163,90 @@ def _cite_derivation(proof: StepsProof, whole: str, name: str) -> StepsProof | N
             new = replace(new, facts=(f"<1>{name}", *new.facts))
         steps.append(replace(step, proof=new))
     return StepsProof(tuple(steps))
+
+
+def use_common_guard(graph: WrittenGraph, outline: Outline, trials: CellTrials) -> None:
+    r"""State lemmas under the guard that other lemmas use, if all cells can be proved with their new form.
+
+    Before: ``\A p \in P : 0 < next => ticket[p] < next``
+    After:  ``\A p \in P : pc[p] # "idle" => ticket[p] < next``
+
+    The learner takes any condition that fits the reachable states.  Its lemma may then speak of stale values,
+    and need further lemmas about those.  These become needless under the common guard.
+    """
+    if not _has_overlapping_lemmas(graph, outline):
+        return
+    common = find_common_guard(graph.rows[name].formula for name in graph.own_lemmas)
+    if common is None:
+        return
+    for name in graph.own_lemmas:
+        if (formula := add_guard(graph.rows[name].formula, *common)) is not None:
+            _try_restating(graph, outline, trials, name, formula)
+
+
+def find_common_guard(lemmas: Iterable[Term]) -> tuple[Term, Term] | None:
+    """A set, and the condition on one element that most lemmas have; None unless two lemmas share one."""
+    counts: Counter[tuple[Term, Term]] = Counter()
+    for lemma in lemmas:
+        bounds, given, _ = split_clause(lemma)
+        guards = (
+            (bound.domain, substitute(condition, {bound.symbol: ref(_ELEMENT)}))
+            for bound in bounds
+            for condition in given
+            if bound.domain and condition.free == {bound.symbol} and variables_in(condition, {})
+        )
+        counts.update(dict.fromkeys(guards, 1))
+    return next((guard for guard, count in counts.most_common(1) if count > 1), None)
+
+
+def add_guard(lemma: Term, domain: Term, guard: Term) -> Term | None:
+    """The lemma with the guard on its witness, or in place of conditions that ignore the element."""
+    bounds, given, shown = split_clause(lemma)
+    if not given or len(shown) != 1:
+        return None
+    (result,) = shown
+
+    def list_guards(variables: Iterable[Bound]) -> list[Term]:
+        return [substitute(guard, {_ELEMENT: ref(b.symbol)}) for b in variables if b.domain == domain]
+
+    def lacks_guard(formula: Term) -> bool:
+        return set(variables_in(guard, {})).isdisjoint(variables_in(formula, {}))
+
+    if isinstance(result, Bind) and result.binder is Binder.EXISTS:
+        witnesses, body = open_bind(result)
+        if not lacks_guard(lemma) or not (guards := list_guards(witnesses)):
+            return None
+        result = exists(witnesses, conjunction([*guards, *conjuncts(body)]))
+        return forall(bounds, builtin("=>", conjunction(given), result))
+    literals = [result, *map(negate, given)]  # the lemma may be the contrapositive
+    for literal in filter(lacks_guard, literals):
+        own = [bound for bound in bounds if bound.symbol in literal.free]
+        is_alone = all(literal.free.isdisjoint(other.free) for other in literals if other != literal)
+        if is_alone and (guards := list_guards(own)):
+            return forall(own, builtin("=>", conjunction(guards), literal))
+    return None
+
+
+def _try_restating(
+    graph: WrittenGraph, outline: Outline, trials: CellTrials, lemma: str, formula: Term
+) -> None:
+    row = graph.rows[lemma]
+    cells = [row.consecution, *graph.find_users(lemma)]
+    if row.initiation is None or not _can_change_premise(cells, lemma):
+        return
+    text, restated = print_formula(formula, graph.system), copy(graph)
+    restated.rows = graph.rows | {lemma: replace(row, definition=text)}
+    if not all(check_edits(restated, outline, trials, [row.initiation])):
+        return
+    changed = []
+    for cell in cells:
+        forms = cell, graph.exchange_premise(cell, lemma, graph.conjuncts)  # needless premises go later
+        proved = next(compress(forms, check_edits(restated, outline, trials, forms)), None)
+        if proved is None:
+            return
+        changed.append(proved)
+    graph.update(changed)
+    row.formula, row.definition = formula, text
+    graph.reasons.clear()  # they were found for the old lemmas
+    if lemma not in suggest_titles(formula)[:1]:
+        graph.rename(lemma, outline.take_name(name_lemma(formula, outline.taken)))

@@ -17,7 +17,6 @@ from tlaverify.induction.graph.outline import Outline
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.written import WrittenGraph
 from tlaverify.induction.problem.dependencies import get_dependencies
-from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.structs import replace
 from tlaverify.search.shortening.steps import check_edits
 
@@ -86,7 +85,7 @@ class _ActionSearch:
         if cell.is_consequence or not (cell.is_leaf or cell.cases):
             return
         system, row = self._graph.system, self._graph.rows[cell.conjunct]
-        read = variables_in(row.formula, system.definitions)
+        read = system.find_variables(row.formula)
         cases = cell.cases or [replace(cell, action=text) for text in self._outline.system.actions]
         for action, case in zip(system.actions, cases, strict=True):
             assigned = get_dependencies(system).assigned[action.closed]
