@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from contextlib import closing, suppress
+from collections.abc import Callable, Sequence
+from contextlib import closing
+from functools import partial
 
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.graph.builder import CellBuilder
@@ -26,18 +27,26 @@ from tlaverify.search.proof_search.open_steps import prove_open_steps
 
 def decide_proposals(model: GraphView, source: Proposals[object]) -> Synthesised | None:
     """Answer the source's proposals until one proves its goal.  Returns None if the source ends before."""
-    with closing(source), suppress(StopIteration):  # a source may wait inside a ``with``
-        proposal = next(source)
-        while True:
+    with closing(source):  # a source may wait inside a ``with``
+        proposal = next(source, None)
+        while proposal is not None:
             try:
                 feedback = _answer(model, proposal)
             except (NotExplored, NotSearched) as error:  # the source may have another way
-                proposal = source.throw(error)
+                proposal = _resume(partial(source.throw, error))
                 continue
             if feedback.result is not None and not is_open(feedback.result) and proposal.aim is not Aim.TABLE:
                 return feedback.result
-            proposal = source.send(feedback)
+            proposal = _resume(partial(source.send, feedback))
     return None
+
+
+def _resume(tell: Callable[[], Proposal]) -> Proposal | None:
+    """The source's next proposal; None if it has ended."""
+    try:
+        return tell()
+    except StopIteration:
+        return None
 
 
 def _answer(model: GraphView, proposal: Proposal) -> Feedback:
