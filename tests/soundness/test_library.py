@@ -18,7 +18,7 @@ from tlaverify.language.semantics.load import library_modules, load_module
 from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.evaluate import truth
-from tlaverify.models.evaluate.library import NATIVE
+from tlaverify.models.evaluate.rules import NATIVE
 from tlaverify.models.evaluate.values import Undefined, Value, boolean
 from tlaverify.models.evaluate.work import Work
 

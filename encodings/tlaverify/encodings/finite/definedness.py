@@ -36,7 +36,7 @@ from tlaverify.encodings.finite.symbolic import (
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.models.evaluate.kinds import Kind as ValueKind
 from tlaverify.models.evaluate.kinds import all_alike, function_of, join, kind_of, set_of
-from tlaverify.models.evaluate.library import NATIVE
+from tlaverify.models.evaluate.rules import NATIVE
 from tlaverify.models.evaluate.show import tabulate
 from tlaverify.models.evaluate.values import LazySet, Value
 

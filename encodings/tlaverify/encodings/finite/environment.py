@@ -15,7 +15,7 @@ from tlaverify.encodings.finite.symbolic import Symbolic
 from tlaverify.kernel.rewrite import children, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term
-from tlaverify.models.evaluate.library import NATIVE
+from tlaverify.models.evaluate.rules import NATIVE
 
 PRIME: Final = 1
 """The bit of ``TermReads.mask`` for a term that reads the next state."""

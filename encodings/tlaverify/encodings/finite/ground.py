@@ -51,9 +51,8 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Let, Num, S
 from tlaverify.models.evaluate import values
 from tlaverify.models.evaluate.evaluate import Interpretation
 from tlaverify.models.evaluate.frames import Frame as ConcreteFrame
-from tlaverify.models.evaluate.library import NATIVE
 from tlaverify.models.evaluate.machine import Machine
-from tlaverify.models.evaluate.rules import STRICT
+from tlaverify.models.evaluate.rules import NATIVE, STRICT
 from tlaverify.models.evaluate.show import tabulate
 from tlaverify.models.evaluate.values import LazySet, Undefined, Value
 from tlaverify.models.evaluate.work import OutOfFuel, Work

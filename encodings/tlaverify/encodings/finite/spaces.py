@@ -27,7 +27,7 @@ from tlaverify.encodings.finite.symbolic import (
 )
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.lazy import FunctionSet, Powerset, Product, RecordSet, Sequences
-from tlaverify.models.evaluate.parts import BigUnion, Cap, Cup, Diff
+from tlaverify.models.evaluate.parts import BigUnion, CapOrDiff, Cup
 from tlaverify.models.evaluate.reach import Reach, within
 from tlaverify.models.evaluate.show import tabulate
 from tlaverify.models.evaluate.values import ORDER, LazySet, Model, Undefined, Value, to_text
@@ -57,8 +57,8 @@ def as_space(grounder: Grounder, s: Symbolic) -> Space | None:
         return Space("\\cup", (s.left, s.right))
     if isinstance(s, BigUnion) and isinstance(s.family, frozenset):
         return Space("\\cup", tuple(ORDER.sorted(s.family)))
-    if isinstance(s, Cap | Diff):
-        return make_part(grounder, s.base, s.other, inside=isinstance(s, Cap))
+    if isinstance(s, CapOrDiff):
+        return make_part(grounder, s.base, s.other, inside=s.is_cap)
     if isinstance(s, RecordSet):
         return Space("RECSET", tuple(x for f, v in s.fields for x in (f, v)))
     return None

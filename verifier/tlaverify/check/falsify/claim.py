@@ -17,7 +17,7 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Level, Symbol, Term, builtin, ref
 from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit, with_assumptions
 from tlaverify.language.semantics.scope import FactEntry
-from tlaverify.models.evaluate.library import NATIVE
+from tlaverify.models.evaluate.rules import NATIVE
 from tlaverify.models.systems.unfold import all_conjuncts
 
 

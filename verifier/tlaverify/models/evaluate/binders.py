@@ -16,7 +16,7 @@ from tlaverify.models.evaluate.kleene import negate
 from tlaverify.models.evaluate.lazy import Product
 from tlaverify.models.evaluate.parts import Filter, Image
 from tlaverify.models.evaluate.rules import from_truth
-from tlaverify.models.evaluate.values import LazyFunction, Result, Truth, Undefined, Value, function, to_text
+from tlaverify.models.evaluate.values import LazyFunction, Result, Truth, Undefined, Value, function
 
 if TYPE_CHECKING:
     from tlaverify.models.evaluate.machine import Machine
@@ -45,19 +45,15 @@ def _forall(machine: Machine, term: Bind, env: Env, frame: Frame, sense: Callabl
     guards = membership_guards(term)
     for bound in bounds:
         domain = bound.domain or guards.get(bound.symbol)
-        if domain is None:
-            domains.append(None)
-            continue
-        found = machine.value(domain, env, frame)
-        if isinstance(found, Undefined):
-            if bound.domain is None:
-                domains.append(None)  # the domain is only a hint
-                continue
-            unknown = found
-        else:
+        found = None if domain is None else machine.value(domain, env, frame)
+        if isinstance(found, frozenset) and not found:
+            return True
+        if not isinstance(found, Undefined):
             domains.append(found)
-            if isinstance(found, frozenset) and not found:
-                return True
+        elif bound.domain is None:
+            domains.append(None)  # the domain is only a hint
+        else:
+            unknown = found
     if unknown is not None:
         return unknown
 
@@ -115,9 +111,7 @@ def _match_pattern(pattern: Term, members: Term) -> Iterator[tuple[Symbol, Term]
 def _domain(machine: Machine, bound: Bound, env: Env, frame: Frame) -> Result:
     assert bound.domain is not None
     found = machine.value(bound.domain, env, frame)
-    if isinstance(found, Undefined) or compare.is_set(found):
-        return found
-    return Undefined(f"TLA+ does not say what the elements of {to_text(found)} are")
+    return found if isinstance(found, Undefined) or compare.is_set(found) else compare.no_set(found)
 
 
 def _filter(machine: Machine, term: Bind, env: Env, frame: Frame) -> Result:

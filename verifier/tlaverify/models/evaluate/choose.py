@@ -133,11 +133,9 @@ def _recursive_function(machine: Machine, term: Bind, env: Env, frame: Frame) ->
     """
     f = term.bounds[0].symbol
     body = term.body
-    if not is_builtin(body, "="):
+    if not is_builtin(body, "=") or not _is(body.args[0], f):
         return None
-    left, right = body.args
-    if not _is(left, f):
-        return None
+    right = body.args[1]
     if f not in right.free:
         return machine.value(right, env, frame)
     if not isinstance(right, Bind) or right.binder is not Binder.FUNCTION:
@@ -193,8 +191,7 @@ def _tabulate(machine: Machine, f: Symbol, fn: Bind, domains: list[Value], env: 
         if starts is None:
             return Undefined("a recursive function on an infinite set")
         first = [call(x) for x in starts]
-        odd = next((v for v in first if isinstance(v, Undefined)), None)
-        return itself if odd is None else odd
+        return next((v for v in first if isinstance(v, Undefined)), itself)
     table = compare.values_at(listed, call)
     return table if isinstance(table, Undefined) else function(table)
 

@@ -38,6 +38,12 @@ def is_set(value: Value) -> bool:
     return isinstance(value, (frozenset, LazySet))
 
 
+def no_set(*values: Value) -> Undefined:
+    """The result of an operator that needs the elements of these values, of which one is not a set."""
+    odd = next(value for value in values if not is_set(value))
+    return Undefined(f"TLA+ does not say what the elements of {to_text(odd)} are")
+
+
 def equal(a: Value, b: Value, work: Work) -> Truth:
     """Evaluate ``a = b``. Undefined for values of different kinds, except model values."""
     work.spend()
@@ -74,15 +80,14 @@ def _equal_functions(a: FiniteFunction | LazyFunction, b: FiniteFunction | LazyF
     if same is not True:
         return same
     if isinstance(a, LazyFunction) and isinstance(b, LazyFunction):
-        one, two = a, b
 
         def same_at(x: Value) -> Truth:
-            left, right = one.call(x), two.call(x)
+            left, right = a.call(x), b.call(x)
             if isinstance(left, Undefined) or isinstance(right, Undefined):
                 return Undefined("a comparison of functions with an infinite domain")
             return equal(left, right, work)
 
-        return for_all(one.domain, same_at, work)
+        return for_all(a.domain, same_at, work)
     listed = a if isinstance(a, FiniteFunction) else b
     other = b if listed is a else a
     assert isinstance(listed, FiniteFunction)
@@ -135,7 +140,7 @@ def member(value: Value, s: Value, work: Work) -> Truth:
         if isinstance(value, Model):
             work.spend()
         return s.contains(value, work)
-    return Undefined(f"TLA+ does not say what the elements of {to_text(s)} are")
+    return no_set(s)
 
 
 def outside(value: Value, s: LazySet, work: Work) -> Truth:
@@ -151,7 +156,7 @@ def each(s: Value, work: Work) -> Iterable[Value]:
         return work.order.sorted(s)
     if isinstance(s, LazySet):
         return s.each(work)
-    raise Undecided(f"TLA+ does not say what the elements of {to_text(s)} are")
+    raise Undecided(no_set(s).reason)
 
 
 def elements(s: Value, work: Work) -> tuple[Value, ...] | Undefined:
@@ -228,7 +233,7 @@ def subset(a: Value, b: Value, work: Work) -> Truth:
     if a == b and is_set(a):
         return True
     if not is_set(a) or not is_set(b):
-        return Undefined(f"TLA+ does not say what the elements of {to_text(b if is_set(a) else a)} are")
+        return no_set(a, b)
     if included(a, b, work):
         return True
     return for_all(a, lambda x: member(x, b, work), work)
@@ -314,19 +319,10 @@ def for_every_value(test: Callable[[Value], Truth], work: Work) -> Truth:
         if test(x) is False:
             return False
     generic = Generic()
-    held = test(generic)
-    if isinstance(held, Undefined):
+    if (held := test(generic)) is not True:
         return held
-    if not held:
-        return False
     tried: set[Value] = set()
-    unknown: Undefined | None = None
-    while todo := [v for v in generic.met if v not in tried]:
-        for value in todo:
-            tried.add(value)
-            answer = Undefined("") if is_lazy(value) else test(value)
-            if isinstance(answer, Undefined):
-                unknown = unknown or answer
-            elif not answer:
-                return False
-    return True if unknown is None else unknown
+    while held is not False and (todo := [v for v in generic.met if v not in tried]):
+        tried.update(todo)
+        held = both(held, all_of(Undefined("") if is_lazy(value) else test(value) for value in todo))
+    return held

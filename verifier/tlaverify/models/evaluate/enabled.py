@@ -74,9 +74,7 @@ def _search(
     machine.work.spend()
     while todo:
         (term, env), todo = todo[0], todo[1:]
-        opened = open_root(machine, term, env)
-        if opened is not None:
-            term, env = opened
+        term, env = open_root(machine, term, env) or (term, env)
         if is_builtin(term, "/\\"):
             todo = [(a, env) for a in term.args] + todo
             continue
@@ -95,13 +93,9 @@ def _search(
             symbol, values = assigned
             for value in values:
                 grown = Frame({**(frame.following or frame).state, symbol: value}, None)
-                yield from _search(
-                    machine,
-                    [*later, *todo],
-                    [],
-                    Frame(frame.state, grown) if frame.following else grown,
-                    satisfied + 1,
-                )
+                if frame.following:
+                    grown = Frame(frame.state, grown)
+                yield from _search(machine, [*later, *todo], [], grown, satisfied + 1)
             return
         held = machine.truth(term, env, frame)
         if held is False:

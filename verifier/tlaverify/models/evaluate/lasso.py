@@ -7,6 +7,7 @@ stands for the suffix of the behaviour that begins there.  Source: "Specifying S
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from functools import partial
 from typing import Final
 
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin
@@ -70,12 +71,6 @@ class LassoMachine(Machine):
     def _leads_to(self, args: tuple[Term, ...], env: Env, frame: Frame) -> Truth:
         return self._always((builtin("=>", args[0], builtin("<>", args[1])),), env, frame)
 
-    def _weakly_fair(self, args: tuple[Term, ...], env: Env, frame: Frame) -> Truth:
-        return self._fair(args, env, frame, all_of)
-
-    def _strongly_fair(self, args: tuple[Term, ...], env: Env, frame: Frame) -> Truth:
-        return self._fair(args, env, frame, any_of)
-
     def _fair(self, args: tuple[Term, ...], env: Env, frame: Frame, combine: Callable[..., Truth]) -> Truth:
         """Whether the cycle takes the step if it is enabled in all (WF) or in any (SF) of its states."""
         future = _future(frame)
@@ -100,7 +95,7 @@ _RULES: Final[dict[str, Callable[[LassoMachine, tuple[Term, ...], Env, Frame], T
     "[]": LassoMachine._always,
     "<>": LassoMachine._eventually,
     "~>": LassoMachine._leads_to,
-    "WF_": LassoMachine._weakly_fair,
-    "SF_": LassoMachine._strongly_fair,
+    "WF_": partial(LassoMachine._fair, combine=all_of),
+    "SF_": partial(LassoMachine._fair, combine=any_of),
     "ENABLED": LassoMachine._possible,
 }

@@ -147,6 +147,11 @@ class Powerset(LazySet):
         return chain.from_iterable(map(frozenset, combinations(base, n)) for n in range(len(base) + 1))
 
 
+def _functions(arguments: Collection[Value], columns: Iterable[Iterable[Value]]) -> Iterator[Value]:
+    """The functions that give each argument one of the values in its column."""
+    return (function(zip(arguments, row, strict=True)) for row in product(*columns))
+
+
 @dataclass(frozen=True, slots=True)
 class FunctionSet(LazySet):
     """``[domain -> codomain]``."""
@@ -183,7 +188,7 @@ class FunctionSet(LazySet):
         if isinstance(arguments, Undefined):
             raise Undecided(arguments.reason)
         values = tuple(compare.each(self.codomain, work)) if arguments else ()
-        return self._made(arguments, values)
+        return _functions(arguments, [values] * len(arguments))
 
     def samples(self, work: Work) -> Iterator[Value]:
         few = some(self.codomain, work, 4)
@@ -191,7 +196,11 @@ class FunctionSet(LazySet):
         if isinstance(arguments, Undefined):
             return (LazyFunction(self.domain, lambda _, v=v: v) for v in few)  # type: ignore[misc]
         once = compare.distinct(arguments, work)
-        return iter(()) if isinstance(once, Undefined) else islice(self._made(once, few), MAX_SAMPLES)
+        return (
+            iter(())
+            if isinstance(once, Undefined)
+            else islice(_functions(once, [few] * len(once)), MAX_SAMPLES)
+        )
 
     def map(self, change: Callable[[Value], Value]) -> LazySet:
         return FunctionSet(change(self.domain), change(self.codomain))
@@ -202,11 +211,6 @@ class FunctionSet(LazySet):
             and compare.equal(self.domain, other.domain, work) is True
             and compare.subset(self.codomain, other.codomain, work) is True
         )
-
-    @staticmethod
-    def _made(arguments: Collection[Value], values: Iterable[Value]) -> Iterator[Value]:
-        rows = product(values, repeat=len(arguments))
-        return (function(zip(arguments, row, strict=True)) for row in rows)
 
 
 class _Fields(LazySet):
@@ -244,20 +248,16 @@ class _Fields(LazySet):
         self.limit(work)
         sets = self.sets()
         keys = work.order.sorted(frozenset(sets))  # the first field in this order changes last
-        rows = product(*(compare.each(sets[key], work) for key in keys))
-        return (function(zip(keys, row, strict=True)) for row in rows)
+        return _functions(keys, [compare.each(sets[key], work) for key in keys])
 
     def samples(self, work: Work) -> Iterator[Value]:
-        return islice(self._made(some(s, work, 4) for s in self.sets().values()), MAX_SAMPLES)
+        sets = self.sets()
+        return islice(_functions(sets, [some(s, work, 4) for s in sets.values()]), MAX_SAMPLES)
 
     def inside(self, other: Value, work: Work) -> bool:
         if not isinstance(other, _Fields) or (sets := other.sets()).keys() != self.sets().keys():
             return False
         return all(compare.subset(s, sets[k], work) is True for k, s in self.sets().items())
-
-    def _made(self, columns: Iterable[Iterable[Value]]) -> Iterator[Value]:
-        names = list(self.sets())
-        return (function(zip(names, row, strict=True)) for row in product(*columns))
 
 
 @dataclass(frozen=True, slots=True)

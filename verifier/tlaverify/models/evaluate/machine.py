@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final
 
@@ -13,9 +13,10 @@ from tlaverify.models.evaluate.binders import bind
 from tlaverify.models.evaluate.enabled import enabled
 from tlaverify.models.evaluate.frames import Closure, Env, Frame, Thunk
 from tlaverify.models.evaluate.kleene import all_of, any_of, negate
-from tlaverify.models.evaluate.library import NATIVE
-from tlaverify.models.evaluate.rules import STRICT, from_truth
+from tlaverify.models.evaluate.rules import NATIVE, STRICT, from_truth
 from tlaverify.models.evaluate.values import (
+    FALSE,
+    TRUE,
     Boolean,
     FiniteFunction,
     LazyFunction,
@@ -60,9 +61,7 @@ class Machine:
         self.work.spend()
         if isinstance(term, Apply):
             return self._apply(term, env, frame)
-        if isinstance(term, Num):
-            return term.value
-        if isinstance(term, Str):
+        if isinstance(term, (Num, Str)):
             return term.value
         if isinstance(term, Bind):
             return bind(self, term, env, frame)
@@ -215,11 +214,9 @@ class Machine:
         return from_truth(negate(self.truth(args[0], env, frame)))
 
     def _implies(self, args: tuple[Term, ...], env: Env, frame: Frame) -> Result:
-        def parts() -> Iterable[Truth]:
-            yield negate(self.truth(args[0], env, frame))
-            yield self.truth(args[1], env, frame)
-
-        return from_truth(any_of(parts()))
+        if (premise := self.truth(args[0], env, frame)) is False:
+            return TRUE
+        return from_truth(any_of((negate(premise), self.truth(args[1], env, frame))))
 
     def _iff(self, args: tuple[Term, ...], env: Env, frame: Frame) -> Result:
         left = self.truth(args[0], env, frame)
@@ -310,18 +307,14 @@ class Machine:
         return from_truth(self._same(args[0], env, frame))
 
     def _box(self, args: tuple[Term, ...], env: Env, frame: Frame) -> Result:
-        def parts() -> Iterable[Truth]:
-            yield self.truth(args[0], env, frame)
-            yield self._same(args[1], env, frame)
-
-        return from_truth(any_of(parts()))
+        if (action := self.truth(args[0], env, frame)) is True:
+            return TRUE
+        return from_truth(any_of((action, self._same(args[1], env, frame))))
 
     def _angle(self, args: tuple[Term, ...], env: Env, frame: Frame) -> Result:
-        def parts() -> Iterable[Truth]:
-            yield self.truth(args[0], env, frame)
-            yield negate(self._same(args[1], env, frame))
-
-        return from_truth(all_of(parts()))
+        if (action := self.truth(args[0], env, frame)) is False:
+            return FALSE
+        return from_truth(all_of((action, negate(self._same(args[1], env, frame)))))
 
     def _enabled(self, args: tuple[Term, ...], env: Env, frame: Frame) -> Result:
         return from_truth(enabled(self, args[0], env, frame))

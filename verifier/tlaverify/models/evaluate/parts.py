@@ -125,7 +125,6 @@ class Filter(Part, Unpicklable):
 
     base: Value
     test: Callable[[Value], Truth]
-    __reduce__ = Unpicklable.__reduce__
 
     def __repr__(self) -> str:
         return f"{{x \\in {to_text(self.base)} : ...}}"
@@ -138,37 +137,23 @@ class Filter(Part, Unpicklable):
 
 
 @dataclass(frozen=True, slots=True)
-class Cap(Part):
-    """``base \\cap other``."""
+class CapOrDiff(Part):
+    """``base \\cap other`` if ``is_cap``, else ``base \\ other``."""
 
     base: Value
     other: Value
+    is_cap: bool
 
     def __repr__(self) -> str:
-        return f"({to_text(self.base)} \\cap {to_text(self.other)})"
+        operator = "\\cap" if self.is_cap else "\\"
+        return f"({to_text(self.base)} {operator} {to_text(self.other)})"
 
     def keeps(self, value: Value, work: Work) -> Truth:
-        return compare.member(value, self.other, work)
+        inside = compare.member(value, self.other, work)
+        return inside if self.is_cap else negate(inside)
 
     def map(self, change: Callable[[Value], Value]) -> LazySet:
-        return Cap(change(self.base), self.other)
-
-
-@dataclass(frozen=True, slots=True)
-class Diff(Part):
-    """``base \\ other``."""
-
-    base: Value
-    other: Value
-
-    def __repr__(self) -> str:
-        return f"({to_text(self.base)} \\ {to_text(self.other)})"
-
-    def keeps(self, value: Value, work: Work) -> Truth:
-        return negate(compare.member(value, self.other, work))
-
-    def map(self, change: Callable[[Value], Value]) -> LazySet:
-        return Diff(change(self.base), self.other)
+        return CapOrDiff(change(self.base), self.other, self.is_cap)
 
 
 @dataclass(frozen=True, slots=True)
@@ -210,7 +195,6 @@ class Image(LazySet, Unpicklable):
 
     sources: Value
     call: Callable[[Value], Value | Undefined]
-    __reduce__ = Unpicklable.__reduce__
 
     def __repr__(self) -> str:
         return f"{{e : x \\in {to_text(self.sources)}}}"

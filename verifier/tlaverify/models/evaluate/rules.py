@@ -24,7 +24,7 @@ from tlaverify.models.evaluate.lazy import (
     RecordSet,
     Sequences,
 )
-from tlaverify.models.evaluate.parts import BigUnion, Cap, Cup, Diff
+from tlaverify.models.evaluate.parts import BigUnion, CapOrDiff, Cup
 from tlaverify.models.evaluate.symbolic import Ray, int_less
 from tlaverify.models.evaluate.values import (
     FALSE,
@@ -59,47 +59,38 @@ def _cup(args: tuple[Value, ...], work: Work) -> Result:
     if isinstance(a, frozenset) and isinstance(b, frozenset):
         work.spend(len(a) + len(b))
         return frozenset(a | b)
-    return Cup(a, b) if compare.is_set(a) and compare.is_set(b) else _no_set(a, b)
+    return Cup(a, b) if compare.is_set(a) and compare.is_set(b) else compare.no_set(a, b)
 
 
-def _no_set(*args: Value) -> Undefined:
-    odd = next(a for a in args if not compare.is_set(a))
-    return Undefined(f"TLA+ does not say what the elements of {to_text(odd)} are")
-
-
-def _part(make: Callable[[Value, Value], Cap | Diff]) -> Rule:
-    def rule(args: tuple[Value, ...], work: Work) -> Result:
-        a, b = args
-        if not compare.is_set(a) or not compare.is_set(b):
-            return _no_set(a, b)
-        part = make(a, b)
-        if isinstance(a, frozenset):
-            listed = compare.elements(part, work)
-            return listed if isinstance(listed, Undefined) else frozenset(listed)
-        return part
-
-    return rule
+def _part(a: Value, b: Value, work: Work, is_cap: bool) -> Result:
+    if not compare.is_set(a) or not compare.is_set(b):
+        return compare.no_set(a, b)
+    part = CapOrDiff(a, b, is_cap)
+    if isinstance(a, frozenset):
+        listed = compare.elements(part, work)
+        return listed if isinstance(listed, Undefined) else frozenset(listed)
+    return part
 
 
 def _cap(args: tuple[Value, ...], work: Work) -> Result:
     a, b = args
     if isinstance(b, frozenset) and not isinstance(a, frozenset):
         a, b = b, a
-    return _part(Cap)((a, b), work)
+    return _part(a, b, work, is_cap=True)
 
 
 def _powerset(args: tuple[Value, ...], work: Work) -> Result:
-    return Powerset(args[0]) if compare.is_set(args[0]) else _no_set(args[0])
+    return Powerset(args[0]) if compare.is_set(args[0]) else compare.no_set(args[0])
 
 
 def _union(args: tuple[Value, ...], work: Work) -> Result:
     family = args[0]
     if not compare.is_set(family):
-        return _no_set(family)
+        return compare.no_set(family)
     if isinstance(family, frozenset):
         odd = [s for s in ORDER.sorted(family) if not compare.is_set(s)]
         if odd:
-            return _no_set(*odd)
+            return compare.no_set(*odd)
         if all(isinstance(s, frozenset) for s in family):
             return frozenset(x for s in family if isinstance(s, frozenset) for x in s)
     return BigUnion(family)
@@ -213,6 +204,13 @@ def _subseq(s: _Items, m: Value, n: Value) -> Result:
     return s[m - 1 : n]
 
 
+def _is_finite(args: tuple[Value, ...], work: Work) -> Result:
+    s = args[0]
+    if isinstance(s, frozenset) or not isinstance(compare.elements(s, work), Undefined):
+        return boolean(True)
+    return boolean(False) if s in (NAT, INT, REAL, STRING) else Undefined(f"IsFiniteSet({to_text(s)})")
+
+
 STRICT: Final[dict[str, Rule]] = {
     "TRUE": lambda a, w: TRUE,
     "FALSE": lambda a, w: FALSE,
@@ -223,7 +221,7 @@ STRICT: Final[dict[str, Rule]] = {
     "\\subseteq": lambda a, w: from_truth(compare.subset(a[0], a[1], w)),
     "\\cup": _cup,
     "\\cap": _cap,
-    "\\": _part(Diff),
+    "\\": lambda a, w: _part(a[0], a[1], w, is_cap=False),
     "SUBSET": _powerset,
     "UNION": _union,
     "{}": lambda a, w: frozenset(a),
@@ -258,3 +256,10 @@ STRICT: Final[dict[str, Rule]] = {
     "\\o": _on_sequences(2, lambda s, t: s + t),
     "SubSeq": _on_sequences(1, _subseq),
 }
+
+
+NATIVE: Final[dict[tuple[str, str], Rule]] = {
+    ("FiniteSets", "IsFiniteSet"): _is_finite,
+    ("FiniteSets", "Cardinality"): lambda a, w: compare.size(a[0], w),
+}
+"""The standard operators whose TLA+ definitions are not executable, by their module and name."""

@@ -16,8 +16,8 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Symbol, Term, ref
 from tlaverify.language.semantics.readings import is_project_copy
 from tlaverify.models.evaluate.evaluate import Interpretation, evaluate
-from tlaverify.models.evaluate.library import NATIVE
 from tlaverify.models.evaluate.machine import Argument, Implementation, as_truth
+from tlaverify.models.evaluate.rules import NATIVE
 from tlaverify.models.evaluate.show import explicit
 from tlaverify.models.evaluate.values import NoValue, Result, Undecided, Undefined, Unlisted, Value, boolean
 from tlaverify.models.states.compile.facts import TermProperties

@@ -11,7 +11,7 @@ from typing import Any, Final, TypeAlias
 
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.lazy import FunctionSet, Sequences
-from tlaverify.models.evaluate.library import NATIVE
+from tlaverify.models.evaluate.rules import NATIVE
 from tlaverify.models.evaluate.values import (
     TRUE,
     Function,
