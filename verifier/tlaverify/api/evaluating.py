@@ -11,12 +11,13 @@ from tlaverify.check.session.modules.formulas import read_expressions
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
+from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Term, builtin
 from tlaverify.language.semantics.program import Program
 from tlaverify.models.evaluate.values import Value
-from tlaverify.models.modelcheck.model import TlcModel, symbols_under
+from tlaverify.models.modelcheck.model import TlcModel
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.states.tlc.apply_record import apply_record

@@ -54,6 +54,17 @@ def symbols_in(term: Term, definitions: Mapping[Symbol, Definition] | None = Non
     return found
 
 
+def symbols_under(terms: Iterable[Term], definitions: Mapping[Symbol, Definition]) -> dict[Symbol, None]:
+    """The symbols in the terms and in the definitions that they use, also in those of replaced constants."""
+    found: dict[Symbol, None] = {}
+    todo = list(terms)
+    for term in todo:  # grows during the iteration
+        applied = _list_applied(term, id(term))
+        todo += [definitions[s].body for s in applied if s not in found and s in definitions]
+        found.update(applied)
+    return found
+
+
 def variables_in(term: Term, definitions: Mapping[Symbol, Definition]) -> tuple[Symbol, ...]:
     """The variables that the term mentions, directly or through definitions."""
     return tuple(s for s in symbols_in(term, definitions) if s.kind is Kind.VARIABLE)

@@ -302,6 +302,11 @@ class Bind(Term):
         free = body.free - {b.symbol for b in bounds}
         self._seal(free | _free(b.domain for b in bounds if b.domain is not None))
 
+    @property
+    def domains(self) -> list[Term]:
+        """The domains of those variables that have one."""
+        return [b.domain for b in self.bounds if b.domain is not None]
+
     def _parts(self) -> tuple[object, ...]:
         return (self.binder, self.bounds, self.body)
 

@@ -12,11 +12,11 @@ import pytest
 from compare_values import compare
 
 from tlaverify.kernel.deep import more_recursion
+from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Bind, Binder, builtin
 from tlaverify.language.semantics.load import library_modules, load_module
 from tlaverify.models.evaluate.recursive_functions import recursive_constructor
-from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.states.compile import operators
 from tlaverify.models.states.overrides.table import OVERRIDES, override_of
 

@@ -17,6 +17,7 @@ from tlaverify.induction.assumptions.annotations import TypeAnnotations
 from tlaverify.induction.assumptions.shapes import find_domain
 from tlaverify.induction.problem.finiteness import CARDINALITY, IS_FINITE
 from tlaverify.kernel.binders import bind, exists, fresh, inline_first, open_bind, open_first
+from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.rewrite import expand_call, substitute, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.structs import replace
@@ -41,7 +42,6 @@ from tlaverify.language.semantics.annotations import AnnotatedType
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.program import Program
 from tlaverify.language.semantics.readings import is_guess, name_in_tlc
-from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.systems.actions import disjuncts
 from tlaverify.models.systems.system import Action, TransitionSystem
 

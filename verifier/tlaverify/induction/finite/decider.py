@@ -21,10 +21,10 @@ from tlaverify.induction.finite.cells import (
 from tlaverify.induction.finite.constants import FixedConstants
 from tlaverify.induction.finite.problem import FixedSystem, evaluate_claim, show_briefly
 from tlaverify.induction.graph.cells import INIT, CellKey, deduplicate
+from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, builtin, is_builtin
 from tlaverify.models.evaluate.evaluate import Interpretation, evaluate, truth
-from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.solvers.schedule.calls import CallFailure, WorkerCall

@@ -12,6 +12,7 @@ from tlaverify.encodings.finite.elements import pick_element
 from tlaverify.encodings.finite.ground import Grounder, Limits, Precision
 from tlaverify.encodings.finite.symbolic import Ternary, TooLarge, or_undefined
 from tlaverify.kernel.binders import exists, fresh, open_bind
+from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.rewrite import map_children, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.structs import replace
@@ -38,7 +39,6 @@ from tlaverify.language.semantics.readings import name_in_tlc
 from tlaverify.models.evaluate.evaluate import Interpretation, truth
 from tlaverify.models.evaluate.values import ORDER, Order, Undefined, Value
 from tlaverify.models.evaluate.work import OutOfFuel
-from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.overrides.table import Effect, override_of
 from tlaverify.models.states.overrides.warnings import may_differ_from_definition

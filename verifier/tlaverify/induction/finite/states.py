@@ -20,10 +20,9 @@ from tlaverify.encodings.finite.spaces import estimate_size
 from tlaverify.encodings.finite.step import StepBuilder, SymbolicState, SymbolicStep
 from tlaverify.encodings.finite.symbolic import ALWAYS, OpaqueSequence, Symbolic, SymbolicInt, TooLarge
 from tlaverify.induction.finite.problem import FixedSystem
-from tlaverify.kernel.mentions import reached_subterms
+from tlaverify.kernel.mentions import reached_subterms, symbols_under
 from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.term import Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
-from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.solvers.circuits import CircuitSolver
 

@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from contextlib import suppress
 
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.term import Term
 from tlaverify.language.semantics.readings import name_in_tlc
-from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.modelcheck.results import ASSERTIONS, Check, CheckKind, Finding, Status
 from tlaverify.models.states.constants import SIZES, small_instances
 from tlaverify.models.states.instance import Instance

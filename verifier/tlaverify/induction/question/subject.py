@@ -21,6 +21,7 @@ from tlaverify.check.session.modules.translations import judge_staleness, requir
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
+from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Level, Symbol, Term, ref
@@ -33,7 +34,7 @@ from tlaverify.language.semantics.program import ModuleInfo, Program
 from tlaverify.language.semantics.readings import FREE_CHOICE
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.language.syntax import ast
-from tlaverify.models.modelcheck.model import TlcModel, check_of, default_system, own_spec, symbols_under
+from tlaverify.models.modelcheck.model import TlcModel, check_of, default_system, own_spec
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.modelcheck.warnings import is_about_initial_states, question_warnings, stub_problem
 from tlaverify.models.states.tlc.find import configurations_of, own_configurations

@@ -13,7 +13,7 @@ from tlaverify.induction.assumptions.shapes import list_assigned, list_typed
 from tlaverify.induction.question.subject import Subject
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.mentions import symbols_under, variables_in
 from tlaverify.kernel.rewrite import canonical
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
@@ -32,7 +32,7 @@ from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.printing import show
 from tlaverify.language.semantics.readings import name_in_tlc
 from tlaverify.language.semantics.scope import Defined
-from tlaverify.models.modelcheck.model import own_spec, symbols_under
+from tlaverify.models.modelcheck.model import own_spec
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 

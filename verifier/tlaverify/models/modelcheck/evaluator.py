@@ -63,7 +63,7 @@ class ModelEvaluator:
 
 def _rename_replaced(instance: Instance) -> tuple[Interpretation, dict[Symbol, Symbol]]:
     """The interpretation, with new symbols for those whose replacements the evaluator would ignore."""
-    meaning = instance.interpretation()
+    meaning = instance.interpretation
 
     def needs_new_symbol(symbol: Symbol) -> bool:
         """The evaluator has its own rules for Nat and Cardinality, and expands no constant."""

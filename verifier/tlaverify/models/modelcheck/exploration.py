@@ -19,6 +19,7 @@ from msgspec import Struct
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, Severity
 from tlaverify.kernel.hypotheses import module_assumption
+from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term
@@ -32,7 +33,7 @@ from tlaverify.models.modelcheck.decision import Proof
 from tlaverify.models.modelcheck.fairness import COMPARED_STATES, check_fairness
 from tlaverify.models.modelcheck.instances import AssumptionValues, evaluate_assumptions
 from tlaverify.models.modelcheck.machine_closure import is_fair_only_to_actions_of_next, may_need_fairness
-from tlaverify.models.modelcheck.model import FiniteModel, TlcModel, symbols_under
+from tlaverify.models.modelcheck.model import FiniteModel, TlcModel
 from tlaverify.models.modelcheck.reduction import with_level_variable, without_large_symmetry
 from tlaverify.models.modelcheck.replicas import compute_chunk, pack_model
 from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources, Simulation

@@ -9,13 +9,14 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.meter import uninterrupted
 from tlaverify.kernel.sequent import Hypothesis, Place
 from tlaverify.kernel.term import Kind, Term
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.modelcheck.checker import ModelChecker
 from tlaverify.models.modelcheck.checks import not_checked
-from tlaverify.models.modelcheck.model import FiniteModel, symbols_under
+from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.modelcheck.results import Check, Coverage, Finding, Status
 from tlaverify.models.states.constants import SIZES, small_instances
 from tlaverify.models.states.instance import Instance

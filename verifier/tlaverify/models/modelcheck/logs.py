@@ -64,7 +64,7 @@ class _LogReader(Machine):
     """An evaluator that counts how often it reads a field of each line."""
 
     def __init__(self, instance: Instance) -> None:
-        super().__init__(instance.interpretation(), Work(order=instance.order))
+        super().__init__(instance.interpretation, Work(order=instance.order))
         self._instance = instance
         self.lines: Final = Counter[Place]()
 

@@ -11,7 +11,8 @@ from typing import Final
 from msgspec import Struct, field
 
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
-from tlaverify.kernel.rewrite import children, conjuncts, expand_call, subterms
+from tlaverify.kernel.mentions import symbols_under
+from tlaverify.kernel.rewrite import children, conjuncts, expand_call
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
@@ -90,17 +91,6 @@ class FiniteModel(Struct, frozen=True):
         outsiders = _outsiders(instance, given)
         changed = (s for s in given if s not in outsiders and not _is_constant(instance, s))
         return tuple(dict.fromkeys(s.name for s in changed))
-
-
-def symbols_under(terms: Iterable[Term], definitions: Mapping[Symbol, Definition]) -> dict[Symbol, None]:
-    """The symbols in the terms and in the definitions that they use, also in those of replaced constants."""
-    found: dict[Symbol, None] = {}
-    todo = list(terms)
-    for term in todo:  # grows during the iteration
-        for op in (t.op for t in subterms(term) if isinstance(t, Apply) and t.op not in found):
-            found[op] = None
-            todo += [definitions[op].body] if op in definitions else []
-    return found
 
 
 def _temporal_calls(term: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Symbol]:

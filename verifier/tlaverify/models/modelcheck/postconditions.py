@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
+from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.term import Term
 from tlaverify.models.evaluate.values import function
-from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.modelcheck.results import Check
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.step_tests import StepTest

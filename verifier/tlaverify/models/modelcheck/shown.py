@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 
+from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term
 from tlaverify.language.semantics.readings import original_name
 from tlaverify.models.evaluate.values import Function, Value
-from tlaverify.models.modelcheck.model import FiniteModel, symbols_under
+from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.states.problems import NotExplored

@@ -79,7 +79,7 @@ def split_property(instance: Instance, formula: Term) -> SplitProperty:
 def _conjuncts(instance: Instance, formula: Term) -> Iterator[Term]:
     """The conjuncts as TLC finds them, through definitions; the temporal ones are unfolded."""
     inner = unfold_head(formula, instance.own_definitions)
-    if not instance.is_temporal(formula):
+    if not instance.facts.temporal(formula):
         yield formula
     elif is_builtin(inner, "/\\"):
         for part in inner.args:

@@ -155,7 +155,7 @@ class _Translation:
 
     def of(self, term: Term, bindings: Bindings) -> Ltl:
         term = self._replaced(term)
-        if not self._instance.is_temporal(term):
+        if not self._instance.facts.temporal(term):
             inner = unfold_head(term, self._instance.own_definitions)
             term = inner if is_builtin_of(inner, ("[]_", "<<>>_")) else term
             return StepAtom(term, tuple((s, v) for s, v in dict(bindings).items() if s in term.free))

@@ -16,6 +16,7 @@ from typing import Final, TypeAlias
 
 from msgspec import Struct, field
 
+from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.rewrite import children, expand_call
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, is_builtin, is_builtin_of
@@ -27,7 +28,6 @@ from tlaverify.models.modelcheck.ground import (
     tlc_actions,
 )
 from tlaverify.models.modelcheck.keys import CaseName, CaseResult, KeySpace, Steps
-from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.modelcheck.trees import GUARD_BITS, Tree, TreeNode
 from tlaverify.models.states.cells import Projection
 from tlaverify.models.states.explore import State

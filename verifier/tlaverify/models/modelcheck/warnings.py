@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Final
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
-from tlaverify.kernel.mentions import symbols_in, variables_in
+from tlaverify.kernel.mentions import symbols_in, symbols_under, variables_in
 from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, is_builtin
@@ -24,7 +24,7 @@ from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.pluscal.locate import algorithm_of
 from tlaverify.language.syntax.walk import nodes
 from tlaverify.models.evaluate.show import show_value
-from tlaverify.models.modelcheck.model import TlcModel, symbols_under
+from tlaverify.models.modelcheck.model import TlcModel
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.overrides.table import AS_DEFINED, override_of

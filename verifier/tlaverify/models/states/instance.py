@@ -18,7 +18,6 @@ from tlaverify.kernel.term import Bind, Binder, Kind, Str, Symbol, Term, is_buil
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.places import Places
 from tlaverify.language.semantics.program import ModuleInfo
-from tlaverify.models.evaluate.evaluate import Interpretation
 from tlaverify.models.evaluate.reach import Reach
 from tlaverify.models.evaluate.show import show_value
 from tlaverify.models.evaluate.values import (
@@ -114,17 +113,22 @@ class Instance:
         definitions = {**system.definitions, **self.replaced}
         for symbol in constants:
             definitions.pop(symbol, None)
-        self._facts: Final = TermProperties(definitions, in_order, {*self.replaced, *constants}, like_tlc)
+        self.facts: Final = TermProperties(definitions, in_order, {*self.replaced, *constants}, like_tlc)
+        """The properties of terms, after the replacements of the configuration."""
+        self.reads: Final = self.facts.reads
+        self.reads_run: Final = self.facts.reads_run
         self.run: Final = TlcRun(self.order, like_tlc)
         self.work: Final = WorkCounter(is_bounded=not like_tlc)
         self._globals: Final = runtime(self.run, self.reach)
         """The names of generated code.  It looks up ``step`` each time, so a new limit applies at once."""
         self._globals.update(KEPT=KEPT, TrackedSuccessor=TrackedSuccessor, step=self.work.make_step(None))
         self._meaning = SymbolValues(
-            self.constants, definitions, lambda: self._globals["step"](), self.run, self._facts
+            self.constants, definitions, lambda: self._globals["step"](), self.run, self.facts
         )
+        self.interpretation: Final = self._meaning.interpretation
+        """The constants and definitions for the evaluator, which shares no code with generated functions."""
         self._writer: Final = TermCompiler(
-            system.variables, self._facts, self._globals, self._source, self._meaning, work=self.work
+            system.variables, self.facts, self._globals, self._source, self._meaning, work=self.work
         )
         self._questions: dict[Callable[..., Any], Callable[..., Any]] = {}
         """For a compiled function, another one that asks the evaluator for the same value."""
@@ -183,7 +187,7 @@ class Instance:
     @property
     def relied(self) -> tuple[str, ...]:
         """Describe in words the TLC-specific behaviours that computed values may depend on."""
-        return tuple(self._facts.relied)
+        return tuple(self.facts.relied)
 
     @property
     def departures(self) -> tuple[str, ...]:
@@ -210,7 +214,7 @@ class Instance:
 
     def note_all(self, notes: Notes) -> None:
         self.run.departures.update(dict.fromkeys(notes.departures))
-        self._facts.relied.update(dict.fromkeys(notes.relied))
+        self.facts.relied.update(dict.fromkeys(notes.relied))
         self.reach.cut |= notes.cut
         self.run.files.states.update(notes.files)
         self.run.files.reads_environment |= notes.reads_environment
@@ -228,7 +232,7 @@ class Instance:
 
     def strict(self) -> Instance:
         """Return the instance with pure TLA+ semantics; ``self`` if no TLC-specific behaviour is used."""
-        if not self._facts.relied:
+        if not self.facts.relied:
             return self
         return Instance(self.system, self.constants, self.replaced, self.reach, self.names)
 
@@ -265,7 +269,7 @@ class Instance:
         """Like ``initial``, with every outcome of each random choice."""
         if self.reads_run(self.system.init):  # the level is 0, because no state exists yet
             return self._in_turn(lambda _: self.initial(), self.system.init, (), level=0)
-        if not self._facts.random(self.system.init):
+        if not self.facts.random(self.system.init):
             return self.initial()
         return self._enumerated(lambda _: self.initial(), self.system.init)(())
 
@@ -280,7 +284,7 @@ class Instance:
     def _in_turn(
         self, generator: Callable[[State], Iterator[State]], formula: Term, state: State, level: int
     ) -> Iterator[State]:
-        if self._facts.random(formula):
+        if self.facts.random(formula):
             generator = self.run.dice.all_outcomes(generator)
         states, moment = self._guarded(generator(state)), Moment(level)
         while True:
@@ -294,7 +298,7 @@ class Instance:
         self, generator: Callable[[State], Iterator[State]], formula: Term
     ) -> Callable[[State], list[State]]:
         compiled = generator
-        if self._facts.random(formula):
+        if self.facts.random(formula):
             generator = self.run.dice.all_outcomes(generator)
 
         def states(state: State) -> list[State]:
@@ -309,19 +313,7 @@ class Instance:
     @property
     def has_random_steps(self) -> bool:
         """Whether TLC draws a random value when it takes a step."""
-        return self._facts.random(self.system.next)
-
-    def reads_run(self, term: Term) -> bool:
-        """Whether the term uses the level, a register or a statistic, so that its value may not be cached."""
-        return self._facts.reads_run(term)
-
-    def is_temporal(self, term: Term) -> bool:
-        """Whether the term has a temporal operator, after the replacements of the configuration."""
-        return self._facts.temporal(term)
-
-    def reads(self, term: Term) -> Reads:
-        """The variables that the term reads in the current state and in the next state."""
-        return self._facts.reads(term)
+        return self.facts.random(self.system.next)
 
     def remembering(self, formula: Term, test: Callable[[State], T]) -> Callable[[State], T]:
         """Test a state formula only once for each combination of the values that it reads."""
@@ -343,7 +335,7 @@ class Instance:
     @property
     def definitions(self) -> Mapping[Symbol, Definition]:
         """The system's definitions after the replacements, without those with a value or an override."""
-        return self._facts.definitions
+        return self.facts.definitions
 
     @cached_property
     def own_definitions(self) -> Mapping[Symbol, Definition]:
@@ -354,7 +346,7 @@ class Instance:
     def steady_predicate(self, term: Term, params: Sequence[Symbol] = ()) -> Callable[..., bool]:
         """Like ``predicate``, but it fails rather than hold for only some outcomes of a random choice."""
         holds = self.predicate(term, params)
-        if not self._facts.random(term):
+        if not self.facts.random(term):
             return holds
         outcomes = self.run.dice.all_outcomes(lambda args: [self.call(holds, *args)])
 
@@ -371,10 +363,6 @@ class Instance:
         """``Node = {n1, n2}, Max = 2``, for those of these constants that have a value."""
         shown = (c for c in self.system.constants if c in among and c in self.constants)
         return ", ".join(f"{c.name} = {show_value(self.constants[c])}" for c in shown)
-
-    def interpretation(self) -> Interpretation:
-        """The constants and definitions for the evaluator, which shares no code with generated functions."""
-        return self._meaning.interpretation()
 
     def explore(
         self,
@@ -523,7 +511,7 @@ class Instance:
             found = w.define_function(term, bound, write(term, here))
             if w.like_tlc and not w.facts.enumerates_infinite(term):  # then each failure is final
                 return found
-            question = w.with_fallback(term, here, "infinite()", truth=write == w.truth)
+            question = w.ask_evaluator(term, here, truth=write == w.truth)
             self._questions[found] = w.define_function(term, bound, question)
             return found
 
@@ -538,7 +526,7 @@ class Instance:
 
     def is_trackable(self, term: Term) -> bool:
         """Whether the states alone determine the term's value."""
-        return not self.reads_run(term) and not self._facts.random(term)
+        return not self.reads_run(term) and not self.facts.random(term)
 
     def tracked(
         self, term: Term, params: Mapping[Symbol, frozenset[Value]], action: bool, split: Collection[Symbol]
@@ -574,10 +562,20 @@ class Instance:
         """Charge the meter for calls of a function that this instance has made."""
         self.work.count_nodes(calls * self._sizes.get(function, 1))
 
-    def value(self, term: Term) -> Value:
-        """The value of a term that reads no variables."""
-        found: Value = self.call(self.function(term), ())
+    def value(self, term: Term, *states: State, given: Mapping[Symbol, Value] = {}) -> Value:
+        """The value of a term in as many of the states as it reads.  ``given`` binds its free variables."""
+        found: Value = self._evaluate(self.function, term, states, given)
         return found
+
+    def holds(self, formula: Term, *states: State, given: Mapping[Symbol, Value] = {}) -> bool:
+        """Like ``value``, for a formula."""
+        return bool(self._evaluate(self.predicate, formula, states, given))
+
+    def _evaluate(
+        self, compile_: Callable[..., Any], term: Term, states: Sequence[State], given: Mapping[Symbol, Value]
+    ) -> Any:
+        read = states[: 2 if self.reads(term).after else 1] or [()]
+        return self.call(compile_(term, [*given]), *read, *given.values())
 
     def call(self, function: Callable[..., Any], *args: Any) -> Any:
         """Call a function that this instance has made.  Raises NotExplored with the place of a failure."""

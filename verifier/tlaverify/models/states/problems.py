@@ -31,18 +31,9 @@ DATA_ORDER: Final = "TLC may read the data files in another order, and CHOOSE ma
 # TLC has the same value, and warns.  A field may follow this text.
 OUTSIDE_DOMAIN: Final = "an EXCEPT changes nothing, because its argument is outside the domain"
 
-FAILURES = (
-    Unlisted,
-    KeyError,
-    IndexError,
-    TypeError,
-    ValueError,
-    AttributeError,
-    ArithmeticError,
-    RecursionError,
-    MemoryError,
-    NameError,
-)
+_WRONG_VALUES: Final = (KeyError, IndexError, TypeError, ValueError, AttributeError, ArithmeticError)
+"""What Python raises if an operator is applied to values outside its domain."""
+FAILURES = (Unlisted, *_WRONG_VALUES, RecursionError, MemoryError, NameError)
 """Exceptions that generated code raises for an undefined value or an untranslatable definition."""
 
 
@@ -91,16 +82,5 @@ class NotExplored(DiagnosticError):
         self.fault = fault
 
 
-UNDEFINED: Final = (
-    TypeError,
-    KeyError,
-    IndexError,
-    NotImplementedError,
-    AttributeError,
-    ValueError,
-    ArithmeticError,
-    RecursionError,
-    Unlisted,
-    NotExplored,
-)
+UNDEFINED: Final = (Unlisted, *_WRONG_VALUES, RecursionError, NotImplementedError, NotExplored)
 """The exceptions for a formula without a value in a state."""

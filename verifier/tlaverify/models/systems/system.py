@@ -18,7 +18,7 @@ from tlaverify.models.systems.unfold import components
 from tlaverify.obligations.context import ContextFact
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Action:
     """One disjunct of a next-state relation: ``\\E parameters : formula``.
 
@@ -37,7 +37,7 @@ class Action:
     place: Place = field(compare=False)
     wrapper: str = field(default="", compare=False)
 
-    @property
+    @cached_property
     def closed(self) -> Term:
         """``\\E b \\in Ballot : Phase1a(b)``: the action with its parameters bound."""
         term = self.formula

@@ -10,11 +10,10 @@ from tlaverify.encodings.finite.environment import SymbolicFrame, Unassigned
 from tlaverify.encodings.finite.ground import Limits, Precision
 from tlaverify.induction.finite.problem import TOO_LARGE, FixedSystem
 from tlaverify.induction.finite.states import make_state
-from tlaverify.kernel.mentions import reached_subterms
+from tlaverify.kernel.mentions import reached_subterms, symbols_under
 from tlaverify.kernel.term import Num, Term, conjunction
 from tlaverify.models.modelcheck.exploration import Exploration
 from tlaverify.models.modelcheck.machine_closure import looks_machine_closed
-from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.overrides.table import override_of
 from tlaverify.solvers.circuits import CircuitSolver

@@ -137,12 +137,8 @@ def _applied_function(w: TermCompiler, bound: Bound, body: Term, here: CodeScope
 
 def _partial_domains(w: TermCompiler, term: Bind, here: CodeScope) -> list[str]:
     """The source of the domains after the first that may have no value."""
-    _, *later = dict.fromkeys(b.domain for b in term.bounds if b.domain is not None)
-    return [
-        w.raw(domain, here)
-        for domain in later
-        if not (w.is_total(domain, here) or w.is_infinite(domain, here))
-    ]
+    _, *later = dict.fromkeys(term.domains)
+    return [w.raw(s, here) for s in later if not (w.is_total(s, here) or w.is_infinite(s, here))]
 
 
 def _guard(binder: Binder, body: Term, symbols: frozenset[Symbol]) -> tuple[Apply, Term] | None:
@@ -170,23 +166,22 @@ def _guard(binder: Binder, body: Term, symbols: frozenset[Symbol]) -> tuple[Appl
 
 def items(w: TermCompiler, domain: Term, here: CodeScope, ordered: bool) -> tuple[str, Var]:
     """Return the source of an iterable over the set, and the static type of its elements."""
+    found, listing = w.constant(domain), "reached" if ordered else "items"
     if w.facts.constant(domain):
-        found = w.constant(domain)
         if type(found) is frozenset:
             return w.keep(w.names["each"](found)), element_of(found)
         if isinstance(found, LazySet) and 0 < (found.size() or 0) <= _MAX_CACHED_SIZE:
             with suppress(Exception):  # the failure is reported where the elements are needed
                 return w.keep(tuple(w.names["each"](found))), element_of(found)
         if isinstance(found, LazySet) and (found.size() or 0) > _MAX_CACHED_SIZE:
-            elements = f"{'reached' if ordered else 'items'}({w.raw(domain, here)})"
+            elements = f"{listing}({w.raw(domain, here)})"
             return f"{w.keep(_charge_by_size)}({elements})", element_of(found)
     elif is_builtin(domain, "..") and w.facts.definition(domain) is None:
         low, high = (w.value(a, here) for a in domain.args)
         return f"range({low}, {high} + 1)", Var("", kind="int", of="integer")
     elif is_builtin(domain, "DOMAIN") and not w.may_be_raw(domain.args[0], here):
         return f"arguments({tracked.for_domain(w, domain.args[0], here)})", Var("")
-    known = element_of(w.constant(domain)) if w.facts.constant(domain) else Var("")
-    return f"{'reached' if ordered else 'items'}({w.raw(domain, here)})", known
+    return f"{listing}({w.raw(domain, here)})", element_of(found)
 
 
 def _charge_by_size(elements: Iterable[object]) -> Iterator[object]:
@@ -205,7 +200,7 @@ def quantifier(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     """
     if (action := _as_action(w, term)) is not None and (text := w.satisfiable(action, here)) is not None:
         return text
-    infinite = any(b.domain is not None and w.is_infinite(b.domain, here) for b in term.bounds)
+    infinite = any(w.is_infinite(domain, here) for domain in term.domains)
     ranges = range_of_numbers(w, term, here) if infinite else None
     partly = infinite and ranges is None
     through, inner, body = loops(w, term, here, partly, ranges)
@@ -217,7 +212,7 @@ def quantifier(w: TermCompiler, term: Bind, here: CodeScope) -> str:
         conditions, body = hoisted
         clauses[0] += f" if {w.truth(conditions, inner)}"
     text = f"{word}(({count}{w.truth(body, inner)}) {' '.join(clauses)})"
-    if any(b.domain is not None and w.facts.infinite(b.domain) for b in term.bounds):
+    if any(map(w.facts.infinite, term.domains)):
         text = _departing(w, INFINITE, text)
     return f"conclusive({text}, {word == 'any'})" if partly else text
 
@@ -268,7 +263,7 @@ def comprehension(
 def bind(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     """Translate a binder other than a quantifier."""
     if term.binder is Binder.MAP:
-        if any(b.domain is not None and w.is_infinite(b.domain, here) for b in term.bounds):
+        if any(w.is_infinite(domain, here) for domain in term.domains):
             return _image(w, term, here)
         if (function := function_of_range(term)) is not None and not w.is_applied_lazily(function, here):
             return f"range_of({w.value(function, here)})"
@@ -285,16 +280,14 @@ def bind(w: TermCompiler, term: Bind, here: CodeScope) -> str:
 def _test(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     """``lambda x: P``."""
     domain = term.bounds[0].domain
-    constant = domain is not None and w.facts.constant(domain)
-    x = (element_of(w.constant(domain)) if domain is not None and constant else Var("")).named(w.fresh("x"))
+    x = element_of(domain and w.constant(domain)).named(w.fresh("x"))
     return f"lambda {x.text}: step() or {w.truth(term.body, here.binding({term.bounds[0].symbol: x}))}"
 
 
 def _filter(w: TermCompiler, term: Bind, here: CodeScope) -> str:
-    domain = term.bounds[0].domain
-    assert domain is not None
+    (domain,) = term.domains
     if w.may_be_raw(domain, here):
-        exact = f", {_evaluator_thunk(w, term, here)}" if w.is_infinite(domain, here) else ""
+        exact = f", lambda: {w.ask_evaluator(term, here, truth=False)}" if w.is_infinite(domain, here) else ""
         return f"select({_subsets(w, term, here) or w.raw(domain, here)}, {_test(w, term, here)}{exact})"
     through, inner, body = loops(w, term, here)
     return f"frozenset([{through[0].names} {through[0]} if {w.truth(body, inner)}])"
@@ -318,23 +311,17 @@ def _subsets(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     return ""
 
 
-def _evaluator_thunk(w: TermCompiler, term: Bind, here: CodeScope) -> str:
-    """Return the source of a thunk that asks the evaluator for the set, for use when a domain is infinite."""
-    return f"lambda: {w.with_fallback(term, here, 'infinite()', truth=False)}"
-
-
 def _image(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     """``{e : x \\in S}`` for an infinite S."""
     through, inner, body = loops(w, term, here)
     names = ", ".join(loop.names for loop in through)
-    sets = "".join(f"{w.raw(b.domain, here)}, " for b in term.bounds if b.domain is not None)
+    sets = "".join(f"{w.raw(domain, here)}, " for domain in term.domains)
     element = fresh("element")
     name = w.fresh("x")
-    member = w.with_fallback(
-        builtin("\\in", ref(element), term), here.binding({element: Var(name)}), "infinite()"
-    )
+    member = w.ask_evaluator(builtin("\\in", ref(element), term), here.binding({element: Var(name)}))
     call = f"lambda {names}: {w.value(body, inner)}"
-    return f"Image(({sets}), {call}, lambda {name}: {member}, {_evaluator_thunk(w, term, here)})"
+    exact = w.ask_evaluator(term, here, truth=False)
+    return f"Image(({sets}), {call}, lambda {name}: {member}, lambda: {exact})"
 
 
 def _choose(w: TermCompiler, term: Bind, here: CodeScope) -> str:
@@ -359,7 +346,7 @@ def _departing(w: TermCompiler, departure: str, text: str) -> str:
 
 
 def _function(w: TermCompiler, term: Bind, here: CodeScope) -> str:
-    if any(b.domain is not None and w.may_be_raw(b.domain, here) for b in term.bounds):
+    if any(w.may_be_raw(domain, here) for domain in term.domains):
         return lazy_function(w, term, here, "_", w.value)
     through, inner, body = loops(w, term, here)
     key = through[0].names if len(through) == 1 else f"({', '.join(t.names for t in through)})"
@@ -370,7 +357,7 @@ def lazy_function(
     w: TermCompiler, term: Bind, here: CodeScope, name: str, write: Callable[[Term, CodeScope], str]
 ) -> str:
     """Translate a function whose values are computed on demand. Recursive calls use ``name``."""
-    sets = [w.raw(b.domain, here) for b in term.bounds if b.domain is not None]
+    sets = [w.raw(domain, here) for domain in term.domains]
     names = [w.fresh("x") for _ in term.bounds]
     inner = here.binding({b.symbol: Var(n) for b, n in zip(term.bounds, names, strict=True)})
     domain = sets[0] if len(sets) == 1 else f"Product(({', '.join(sets)}))"

@@ -48,9 +48,7 @@ def _parts(w: TermCompiler, term: Term) -> tuple[Term, ...]:
         return ()
     if (definition := w.facts.definition(term)) is not None:
         evaluated_once = not term.args and w.facts.constant(term)
-        if evaluated_once:
-            return ()
-        return (expand_call(definition, term.args),)
+        return () if evaluated_once else (expand_call(definition, term.args),)
     if is_builtin_of(term, ("=>", "IF", "CASE")):
         return split_arms(term.args)[1]
     if is_builtin_of(term, ("[]_", "<<>>_")):
@@ -64,7 +62,7 @@ def _is_only_split(operator: Symbol, term: Term) -> bool:
         return True
     split: tuple[Term, ...] = ()
     if isinstance(term, Bind) and term.binder in (Binder.FORALL, Binder.EXISTS):
-        split, whole = (term.body,), [b.domain for b in term.bounds if b.domain is not None]
+        split, whole = (term.body,), term.domains
     elif is_builtin_of(term, ("/\\", "\\/")):
         split, whole = term.args, []
     elif is_builtin_of(term, ("=>", "IF")):

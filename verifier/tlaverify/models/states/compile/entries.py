@@ -25,7 +25,7 @@ def has_lazy_entries(w: TermCompiler, term: Term, here: CodeScope) -> bool:
     """Whether the term can be a function whose entries have not been computed yet."""
     if isinstance(term, Apply) and term.op.kind is Kind.BOUND:
         return term.op in here.bound and here.bound[term.op].entries
-    if w.facts.formula(term) or (w.facts.constant(term) and w.constant(term) is not None):
+    if w.facts.formula(term) or w.constant(term) is not None:
         return False
     if is_constructor(term):
         return True

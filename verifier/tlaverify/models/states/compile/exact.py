@@ -8,8 +8,10 @@ The evaluator calls the overrides, so that it reads a model as generated code do
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import Any, Final
+
+from msgspec import Struct
 
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.structs import replace
@@ -57,36 +59,27 @@ class SymbolValues:
     ) -> None:
         self.given: Final = constants
         self.run: Final = run
-        self.constants: Final = dict(constants)
-        self.definitions: Final = dict(definitions)
         self.count: Final = count
-        self._in_order: Final = facts.like_tlc
-        self._overrides: Final[dict[Symbol, Implementation]] = {}
         self.answers: int | None = None
         self.usable: Final = not any(map(has_own_rule, (*constants, *facts.replaced)))
+        values, visible, overrides = dict(constants), dict(definitions), {}
         for symbol in definitions:
             if (row := facts.override_of(symbol)) is not None:
-                self._overrides[symbol] = for_evaluator(row, run)
+                overrides[symbol] = for_evaluator(row, run)
                 if row.differs or row.placeholder or is_project_copy(symbol):
-                    del self.definitions[symbol]
+                    del visible[symbol]
         for symbol in constants:
             if symbol.kind is Kind.DEFINED:
                 own = Symbol(f"{symbol.name}!value", Kind.CONSTANT, scope=symbol.scope)
-                self.constants[own] = constants[symbol]
-                self.definitions[symbol] = Definition(symbol, (), ref(own))
-
-    def interpretation(self) -> Interpretation:
-        """The meaning of all but the variables."""
-        return Interpretation(
-            self.constants,
-            definitions=self.definitions,
-            order=self.run.order,
-            overrides=self._overrides,
-            first_arm=self._in_order,
+                values[own] = constants[symbol]
+                visible[symbol] = Definition(symbol, (), ref(own))
+        self.interpretation: Final = Interpretation(
+            values, definitions=visible, order=run.order, overrides=overrides, first_arm=facts.like_tlc
         )
+        """The meaning of all but the variables."""
 
 
-class ExactTerm:
+class ExactTerm(Struct, dict=True):
     """A term to evaluate for given values of its variables.
 
     now, after  the variables in the current state and in the next state.
@@ -94,17 +87,14 @@ class ExactTerm:
     truth       whether the term is a formula; the answer is then Python's True or False.
     """
 
-    def __init__(
-        self,
-        term: Term,
-        meaning: SymbolValues,
-        now: Iterable[Symbol],
-        after: Iterable[Symbol],
-        bound: Iterable[Symbol],
-        truth: bool,
-    ) -> None:
-        self._term, self._meaning, self._truth = term, meaning, truth
-        self._now, self._after, self._bound = tuple(now), tuple(after), tuple(bound)
+    term: Term
+    meaning: SymbolValues
+    now: Collection[Symbol]
+    after: Collection[Symbol]
+    bound: Collection[Symbol]
+    truth: bool
+
+    def __post_init__(self) -> None:
         self._cache = Memo[tuple[Any, ...], Any](lambda given: self._ask(*given), _MAX_CACHED)
 
     def __call__(self, *given: tuple[Value, ...]) -> Any:
@@ -115,38 +105,32 @@ class ExactTerm:
         found = self._cache[given]
         if isinstance(found, Undefined):
             raise Undecided(found.reason)
-        self._meaning.run.departures[INFINITE] = None
+        self.meaning.run.departures[INFINITE] = None
         return found
 
     def _ask(self, now: tuple[Value, ...], after: tuple[Value, ...], bound: tuple[Value, ...]) -> Any:
-        if not self._meaning.usable:
+        if not self.meaning.usable:
             return Undefined("a set is infinite")
-        if self._meaning.answers is not None:
-            if not self._meaning.answers:
+        if self.meaning.answers is not None:
+            if not self.meaning.answers:
                 raise OutOfSteps
-            self._meaning.answers -= 1
+            self.meaning.answers -= 1
         for _ in range(_ITERATIONS_PER_CALL):
-            self._meaning.count()
-        found = evaluate(
-            self._term,
-            replace(
-                self._meaning.interpretation(),
-                state=_values(self._now, now),
-                next_state=_values(self._after, after),
-                steps=_MAX_STEPS,
-                bound=_values(self._bound, bound),
-            ),
+            self.meaning.count()
+        here = replace(
+            self.meaning.interpretation,
+            state=dict(zip(self.now, now, strict=True)),
+            next_state=dict(zip(self.after, after, strict=True)),
+            steps=_MAX_STEPS,
+            bound=dict(zip(self.bound, bound, strict=True)),
         )
-        if self._truth:
+        found = evaluate(self.term, here)
+        if self.truth:
             return as_truth(found)
         try:
             return found if isinstance(found, Undefined) else explicit(found)
         except ValueError:
             return Undefined("a set is infinite")
-
-
-def _values(symbols: tuple[Symbol, ...], values: tuple[Value, ...]) -> dict[Symbol, Value]:
-    return dict(zip(symbols, values, strict=True))
 
 
 def or_evaluator(find: Callable[[], Any], ask: Callable[[], Any], like_tlc: bool = False) -> Any:

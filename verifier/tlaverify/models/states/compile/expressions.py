@@ -149,7 +149,7 @@ class TermCompiler:
             if self._is_truth(term, here):
                 return self._reference(term, here)
             text = self.value(term, here)
-            if self.facts.constant(term) and type(self.constant(term)) in (int, str):
+            if type(self.constant(term)) in (int, str):
                 return f"fail({f'{text} is neither TRUE nor FALSE'!r})"
             return f"TRUTH[{text}]"
         return self._outlined(term, here) or self._truth(term, here)
@@ -169,6 +169,10 @@ class TermCompiler:
         groups = (now.values(), after.values(), (here.bound[s].code for s in free))
         given = ", ".join(f"({' '.join(f'{code},' for code in group)})" for group in groups)
         return f"or_evaluator(lambda: {text}, lambda: {question}({given}), {self.like_tlc})"
+
+    def ask_evaluator(self, term: Term, here: CodeScope, truth: bool = True) -> str:
+        """Source that leaves the whole term to the evaluator."""
+        return self.with_fallback(term, here, "infinite()", truth)
 
     def _truth(self, term: Term, here: CodeScope) -> str:
         if isinstance(term, Bind):
@@ -268,12 +272,12 @@ class TermCompiler:
             return "Boolean"
         if isinstance(term, Apply) and term.op.kind is Kind.BOUND and not term.args:
             return here.bound[term.op].kind
-        if isinstance(term, Apply) and self.facts.definition(term) is None:
+        if self.facts.definition(term) is None:
             if is_builtin_of(term, NUMBERS):
                 return "int"
             if is_builtin_of(term, ("<<>>", "REC", "{}")):
                 return "other"
-        known = self.constant(term) if self.facts.constant(term) else None
+        known = self.constant(term)
         return "" if known is None else kind_name((known,))
 
     def elements_kind(self, term: Term, here: CodeScope) -> str:
@@ -281,7 +285,7 @@ class TermCompiler:
         if is_builtin(term, "{}") and self.facts.definition(term) is None:
             kinds = {self.kind(e, here) for e in term.args}
             return kinds.pop() if len(kinds) == 1 else ""
-        known = self.constant(term) if self.facts.constant(term) else None
+        known = self.constant(term)
         return kind_name(known) if type(known) is frozenset else ""
 
     def is_total(self, term: Term, here: CodeScope) -> bool:
@@ -301,8 +305,8 @@ class TermCompiler:
         return has_branches(self, formula)
 
     def constant(self, term: Term) -> Any:
-        """The value of a term that reads no variable; None where it cannot be computed."""
-        text = self._constant(term)
+        """The value of a term that is the same in all states; None if it varies or cannot be computed."""
+        text = self._constant(term) if self.facts.constant(term) else None
         # Whoever asks for the value uses it without the source that would note its departures.
         return None if text is None else eval(text, self.names)
 
@@ -334,9 +338,7 @@ class TermCompiler:
         """Whether a next state satisfies the action."""
         if (text := self.satisfiable(action, here)) is not None:
             return text
-        return self.with_fallback(
-            builtin("ENABLED", action), here, "infinite()"
-        )  # only the evaluator can tell
+        return self.ask_evaluator(builtin("ENABLED", action), here)  # only the evaluator can tell
 
     def satisfiable(self, action: Term, here: CodeScope) -> str | None:
         """Like ``enabled``; None if the action tests a primed variable that no conjunct determines."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import cache
 from itertools import compress
@@ -10,7 +11,7 @@ from typing import Final, TypeGuard
 from msgspec import Struct
 
 from tlaverify.kernel.binders import open_first
-from tlaverify.kernel.mentions import reached_subterms, variables_in
+from tlaverify.kernel.mentions import reached_subterms, symbols_under, variables_in
 from tlaverify.kernel.operators import PREDICATES
 from tlaverify.kernel.rewrite import children, conjuncts, expand_call, subterms
 from tlaverify.kernel.sequent import Definition
@@ -139,17 +140,13 @@ class TermProperties:
         self.definitions = {s: d for s, d in definitions.items() if self.override_of(s) is None}
         """The definitions that may be unfolded.  Those of overrides are missing, so nothing bypasses one."""
         self.relied: dict[str, None] = {}
-        self._reads: dict[Term, Reads] = {}
         self._bodies: dict[Symbol, Reads] = {}
-        self._reads_run: dict[Term, bool] = {}
-        self._does_io: dict[Term, bool] = {}
-        self._random: dict[Term, bool] = {}
         self._endless: dict[Term, bool] = {}
         self._strict: dict[Symbol, tuple[bool, ...]] = {}
         self._open_recursions: set[Symbol] = set()
-        self._varying: dict[Term, bool] = {}
-        self._slow: dict[Term, bool] = {}
-        self._temporal: dict[Term, bool] = {}
+        self._answers: defaultdict[str, dict[Term, bool]] = defaultdict(dict)
+        """The results of ``_reaches``, by question."""
+        self.reads: Final = cache(self._find_reads)
         self.total: Final = cache(self._find_total)
         self.depth: Final = cache(self._find_depth)
 
@@ -185,14 +182,8 @@ class TermProperties:
         """Whether the result depends only on the arguments' values, and no parameter is an operator."""
         return all(definition.leibniz) and not any(p.arity for p in definition.params)
 
-    def reads(self, term: Term) -> Reads:
-        """The variables that the term reads, directly or through definitions."""
-        found = self._reads.get(term)
-        if found is None:
-            found = self._reads[term] = self._find_reads(term)
-        return found
-
     def _find_reads(self, term: Term) -> Reads:
+        """The variables that the term reads, directly or through definitions."""
         if isinstance(term, Apply):
             if term.op.kind is Kind.VARIABLE:
                 return Reads(frozenset((term.op,)))
@@ -257,7 +248,7 @@ class TermProperties:
 
     def has_effects(self, term: Term) -> bool:
         """Whether it matters when, and how often, the term is evaluated."""
-        does_io = self._has_effect(term, (Effect.INPUT, Effect.OUTPUT), self._does_io)
+        does_io = self._has_effect("io", term, Effect.INPUT, Effect.OUTPUT)
         return does_io or self.random(term) or self.reads_run(term)
 
     def has_varying_loop(self, term: Term) -> bool:
@@ -265,10 +256,10 @@ class TermProperties:
 
         def loops(part: Term) -> bool:
             if isinstance(part, Bind) and function_of_range(part) is None:
-                return any(b.domain is not None and not self.constant(b.domain) for b in part.bounds)
+                return not all(map(self.constant, part.domains))
             return isinstance(part, Lambda)
 
-        return self._reaches(term, loops, self._is_evaluated_again, self._varying)
+        return self._reaches("varying", term, loops)
 
     def may_be_slow(self, term: Term) -> bool:
         """Whether the term has a recursion, or builds a set that is much larger than its operands."""
@@ -282,11 +273,11 @@ class TermProperties:
                 return any(bound.domain is None for bound in part.bounds)
             return is_builtin_of(part, (*_LAZY, "ENABLED")) or self.override(part) in _EXPONENTIAL
 
-        return self._reaches(term, is_slow, self._is_evaluated_again, self._slow)
+        return self._reaches("slow", term, is_slow)
 
     def temporal(self, term: Term) -> bool:
         """Whether the term has a temporal operator."""
-        return self._reaches(term, _is_temporal_operator, lambda _: True, self._temporal)
+        return self._reaches("temporal", term, _is_temporal_operator, everywhere=True)
 
     def reads_run(self, term: Term) -> bool:
         """Whether the term may use the level, a register or a statistic, which are not in the state."""
@@ -299,34 +290,33 @@ class TermProperties:
             has_key = self.calls(part, "TLC", "TLCGet") or self.calls(part, "TLC", "TLCSet")
             return not (has_key and isinstance(key, Str) and key.value in FIXED_KEYS)
 
-        return self._reaches(term, asks, lambda _: True, self._reads_run)
+        return self._reaches("run", term, asks, everywhere=True)
 
     def random(self, term: Term) -> bool:
         """Whether TLC draws a random value each time that it evaluates the term."""
-        return self._has_effect(term, (Effect.RANDOM,), self._random)
+        return self._has_effect("random", term, Effect.RANDOM)
 
-    def _has_effect(self, term: Term, effects: Collection[Effect], known: dict[Term, bool]) -> bool:
+    def _has_effect(self, question: str, term: Term, *effects: Effect) -> bool:
         def has_effect(part: Term) -> bool:
             row = self.override(part)
             return row is not None and row.effect in effects
 
-        return self._reaches(term, has_effect, self._is_evaluated_again, known)
+        return self._reaches(question, term, has_effect)
 
     def _is_evaluated_again(self, definition: Definition) -> bool:
         """TLC evaluates a constant definition without parameters only once."""
         return bool(definition.params) or self.body_reads(definition) != NOTHING
 
     def _reaches(
-        self,
-        term: Term,
-        is_wanted: Callable[[Term], bool],
-        enters: Callable[[Definition], bool],
-        known: dict[Term, bool],
+        self, question: str, term: Term, is_wanted: Callable[[Term], bool], everywhere: bool = False
     ) -> bool:
-        """Whether the term has a wanted part, also inside the definitions that ``enters`` accepts.
+        """Whether the term has a wanted part, also inside definitions.
+
+        everywhere  whether to enter also those that are evaluated only once.
 
         With mutual recursion, a part's answer is final only if the whole search has found nothing.
         """
+        known = self._answers[question]
         if term not in known:
             seen, todo = {term}, [term]
             while todo:
@@ -334,8 +324,8 @@ class TermProperties:
                 if known.get(part) or is_wanted(part):
                     known[term] = True
                     return True
-                definition = self.definition(part)
-                body = [definition.body] if definition is not None and enters(definition) else []
+                inner = self.definition(part)
+                body = [inner.body] if inner and (everywhere or self._is_evaluated_again(inner)) else []
                 new = {p for p in (*children(part), *body) if known.get(p) is not False} - seen
                 seen |= new
                 todo += new
@@ -384,9 +374,8 @@ class TermProperties:
         if definition is not None:
             # the value can be that of an argument
             return self._is_body_lazy(definition) or any(map(self.lazy, term.args))
-        if term.op.kind is Kind.BOUND:  # an operator of a LET may be inlined
-            return any(map(self.lazy, term.args))
-        if is_builtin_of(term, ("\\cup", "\\cap", "\\", "'", "CASE")):
+        # An operator of a LET may be inlined.
+        if term.op.kind is Kind.BOUND or is_builtin_of(term, ("\\cup", "\\cap", "\\", "'", "CASE")):
             return any(map(self.lazy, term.args))
         if is_builtin(term, "IF"):
             return any(map(self.lazy, term.args[1:]))
@@ -419,8 +408,8 @@ class TermProperties:
         if isinstance(term, Let):
             return any(map(self.infinite, children(term)))
         if isinstance(term, Bind):
-            domains = (bound.domain for bound in (recursive_constructor(term) or term).bounds)
-            return term.binder not in _FORMULAS and any(map(self.infinite, filter(None, domains)))
+            domains = (recursive_constructor(term) or term).domains
+            return term.binder not in _FORMULAS and any(map(self.infinite, domains))
         definition = self.definition(term)
         if definition is not None:
             return not definition.recursive and self.infinite(definition.body)
@@ -439,9 +428,8 @@ class TermProperties:
     def _find_infinite_search(self, term: Term) -> bool:
         # A filter and a recursive function stay lazy, so they enumerate nothing.
         if isinstance(term, Bind) and term.binder is not Binder.FILTER and not recursive_constructor(term):
-            domains = [bound.domain for bound in term.bounds]
-            is_unbounded = term.binder in _FORMULAS and None in domains
-            if is_unbounded or any(map(self.infinite, filter(None, domains))):
+            is_unbounded = term.binder in _FORMULAS and any(bound.domain is None for bound in term.bounds)
+            if is_unbounded or any(map(self.infinite, term.domains)):
                 return True
         if is_builtin_of(term, ("=", "\\subseteq")) and any(map(self.infinite, term.args)):
             return True
@@ -454,14 +442,10 @@ class TermProperties:
 
     def all_of(self, term: Term) -> Iterator[Term]:
         """All subterms, also in the definitions that the term uses."""
-        todo, seen = [term], set[Symbol]()
-        while todo:
-            for t in subterms(todo.pop()):
-                yield t
-                inner = self.definition(t)
-                if inner is not None and inner.symbol not in seen:
-                    seen.add(inner.symbol)
-                    todo.append(inner.body)
+        yield from subterms(term)
+        for symbol in symbols_under([term], self.definitions):
+            if symbol in self.definitions:
+                yield from subterms(self.definitions[symbol].body)
 
     def _find_total(self, term: Term) -> bool:
         """Whether the term has a value in every state, so that it can be evaluated before it is needed."""

@@ -67,9 +67,8 @@ def _primed(term: Term, definitions: Mapping[Symbol, Definition]) -> set[Symbol]
             inner += part.defs
         elif isinstance(part, Apply) and part.args and part.free:
             known = definitions.get(part.op)
-            if is_builtin_of(part, ("'", "UNCHANGED", "ENABLED", "\\cdot")) or (
-                known and not all(known.leibniz)
-            ):
+            is_by_name = known and not all(known.leibniz)
+            if is_by_name or is_builtin_of(part, ("'", "UNCHANGED", "ENABLED", "\\cdot")):
                 found |= part.free
             elif is_builtin_of(part, ("[]_", "<<>>_")):
                 found |= part.args[1].free

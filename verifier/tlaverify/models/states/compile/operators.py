@@ -234,12 +234,8 @@ def _application(w: TermCompiler, args: Args, here: CodeScope) -> str:
     if is_applied_lazily(w, f, here):
         return f"whole(apply({w.lazily(f, here)}, {w.value(x, here)}))"
     function, argument = w.raw(f, here), w.value(x, here)
-    if (
-        isinstance(x, Apply)
-        and x.op in here.bound
-        and (entry := here.bound[x.op].entry)
-        and entry[0] == function
-    ):
+    entry = here.bound[x.op].entry if isinstance(x, Apply) and x.op in here.bound else None
+    if entry and entry[0] == function:
         return entry[1]
     plain = w.kind(x, here) not in ("", "int") and w.kind(f, here) not in SIMPLE
     return f"{function}[{argument}]" if plain else f"apply({function}, {argument})"

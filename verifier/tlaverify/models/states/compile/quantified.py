@@ -8,13 +8,12 @@ the order of the integers, a formula with ``d`` nested infinite quantifiers cann
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
-from contextlib import suppress
+from collections.abc import Callable
 from functools import lru_cache
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.rewrite import children
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Num, Str, Term
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Num, Str, Term, is_builtin_of
 from tlaverify.models.evaluate.values import Function, Undecided, Value
 
 if TYPE_CHECKING:
@@ -37,10 +36,9 @@ def range_of_numbers(w: TermCompiler, term: Bind, here: CodeScope) -> Callable[[
     The function takes the Python names of the quantifier's earlier variables, and the domain. Returns None if
     the formula does arithmetic.
     """
-    try:
-        depth, most, indexed = _measure(w, term)
-    except _UsesArithmetic:
+    if (measure := _measure(w, term)) is None:
         return None
+    depth, most, indexed = measure
     reads = w.facts.reads(term)
     state = [here.now.codes[v] for v in w.variables if v in reads.now]
     after = [here.after.codes[v] for v in w.variables if here.after and v in reads.after]
@@ -56,10 +54,6 @@ def range_of_numbers(w: TermCompiler, term: Bind, here: CodeScope) -> Callable[[
     return text
 
 
-class _UsesArithmetic(Exception):
-    """Raised when the formula does arithmetic instead of only comparing numbers."""
-
-
 def _number_set_name(w: TermCompiler, term: Term | None) -> str:
     """ "Nat" or "Int" if the term is that set, also by definition; else the empty string."""
     while term is not None and (definition := w.facts.definition(term)) is not None and not definition.params:
@@ -67,59 +61,50 @@ def _number_set_name(w: TermCompiler, term: Term | None) -> str:
     return term.op.name if isinstance(term, Apply) and term.op.name in ("Nat", "Int") else ""
 
 
-def _measure(w: TermCompiler, term: Term) -> tuple[int, int, bool]:
+def _measure(w: TermCompiler, term: Term) -> tuple[int, int, bool] | None:
     """Return (nesting depth of infinite quantifiers, largest numeral, whether tuple indices are used).
 
-    If it uses indices, the lengths of tuples count as numbers in the state.
+    If it uses indices, the lengths of tuples count as numbers in the state.  None if it does arithmetic.
     """
     if term not in w.measures:
         w.measures[term] = None
-        with suppress(_UsesArithmetic):
-            w.measures[term] = _measure_uncached(w, term)
-    found = w.measures[term]
-    if found is None:
-        raise _UsesArithmetic
-    return found
+        w.measures[term] = _measure_uncached(w, term)
+    return w.measures[term]
 
 
-def _measure_uncached(w: TermCompiler, term: Term) -> tuple[int, int, bool]:
-    if isinstance(term, Num):
-        return 0, term.value, False
-    if isinstance(term, Str):
-        return 0, 0, False
-    if w.facts.constant(term) and not w.facts.infinite(term) and not isinstance(term, Bind):
-        value = w.constant(term)
-        if value is not None:
-            return 0, max(_sizes(value)), False
-    parts = list(_parts(w, term))
-    measures = [_measure(w, p) for p in parts]
-    depth, most = (max((x[i] for x in measures), default=0) for i in (0, 1))
-    indexed = any(x[2] for x in measures) or _is_indexed(term)
+def _measure_uncached(w: TermCompiler, term: Term) -> tuple[int, int, bool] | None:
+    if isinstance(term, Num | Str):
+        return 0, term.value if isinstance(term, Num) else 0, False
+    if not isinstance(term, Bind) and not w.facts.infinite(term) and (value := w.constant(term)) is not None:
+        return 0, max(_sizes(value)), False
+    parts = list(children(term))
+    if (definition := w.facts.definition(term)) is not None and not definition.recursive:
+        parts.append(definition.body)
+    elif not _only_compares(w, term):
+        return None
+    depth, most, indexed = 0, 0, _is_indexed(term)
+    for part in parts:
+        if (inner := _measure(w, part)) is None:
+            return None
+        depth, most, indexed = max(depth, inner[0]), max(most, inner[1]), indexed or inner[2]
     if isinstance(term, Apply) and term.op.name in ("<<>>", "\\X"):
         most = max(most, len(parts))
     if isinstance(term, Bind):
         endless = [b for b in term.bounds if b.domain is None or w.facts.infinite(b.domain)]
-        if endless and (
-            term.binder not in _QUANTIFIERS or not all(_number_set_name(w, b.domain) for b in endless)
-        ):
-            raise _UsesArithmetic
+        if not all(term.binder in _QUANTIFIERS and _number_set_name(w, b.domain) for b in endless):
+            return None
         depth += len(endless)
     return depth, most, indexed
 
 
-def _parts(w: TermCompiler, term: Term) -> Iterator[Term]:
-    yield from children(term)
-    if isinstance(term, Apply):
-        definition = w.facts.definition(term)
-        if definition is not None and not definition.recursive:
-            yield definition.body
-        elif term.op.kind is Kind.BUILTIN and term.op.name in _COMPARING:
-            if term.op.name in ("=", "\\subseteq") and any(map(w.facts.infinite, term.args)):
-                raise _UsesArithmetic
-        elif term.op.kind not in (Kind.BOUND, Kind.VARIABLE) or term.args:
-            raise _UsesArithmetic
-    elif not isinstance(term, Bind) or term.binder is Binder.CHOOSE:
-        raise _UsesArithmetic
+def _only_compares(w: TermCompiler, term: Term) -> bool:
+    """Whether the outermost operator does nothing with numbers but compare or store them."""
+    if isinstance(term, Bind):
+        return term.binder is not Binder.CHOOSE
+    if is_builtin_of(term, ("=", "\\subseteq")):
+        return not any(map(w.facts.infinite, term.args))
+    is_variable = isinstance(term, Apply) and term.op.kind in (Kind.BOUND, Kind.VARIABLE) and not term.args
+    return is_variable or is_builtin_of(term, _COMPARING)
 
 
 def _is_indexed(term: Term) -> bool:

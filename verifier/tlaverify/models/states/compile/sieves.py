@@ -58,9 +58,7 @@ def sift_domain(w: TermCompiler, term: Bind, here: CodeScope) -> str | None:
         return _is_fixed(w, condition, term, here) and not w.has_branches(condition)
 
     guard = conjunction([*takewhile(is_usable, _conditions(w, term))])
-    if not _reads_field(guard, term) and is_builtin(term.bounds[0].domain, "DOMAIN"):
-        return None  # the elements are probably positions in a sequence
-    if term.bounds[0].symbol not in guard.free:
+    if _is_about_positions(guard, term) or term.bounds[0].symbol not in guard.free:
         return None
     sieve, arguments = _write_sieve(w, guard, term, here)
     return f"{w.keep(sieve.candidates)}({arguments})"
@@ -75,15 +73,15 @@ def decide_by_sieve(w: TermCompiler, term: Bind, here: CodeScope, exhaustive: bo
         return None
     if not _has_varying_set(w, term, here) or not _is_fixed(w, term.body, term, here):
         return None
-    if not _reads_field(term.body, term) and is_builtin(term.bounds[0].domain, "DOMAIN"):
+    if _is_about_positions(term.body, term):
         return None
     wanted = builtin("~", term.body) if term.binder is Binder.FORALL else term.body
     sieve, arguments = _write_sieve(w, wanted, term, here)
     needs_all = term.binder is Binder.FILTER or (exhaustive and term.binder is Binder.EXISTS)
     found = f"{w.keep(sieve.select)}({arguments}, {None if needs_all else 1})"
-    return {Binder.FILTER: found, Binder.EXISTS: f"(not not {found})", Binder.FORALL: f"(not {found})"}[
-        term.binder
-    ]
+    if term.binder is Binder.FILTER:
+        return found
+    return f"(not {found})" if term.binder is Binder.FORALL else f"(not not {found})"
 
 
 def _has_varying_set(w: TermCompiler, term: Bind, here: CodeScope) -> bool:
@@ -93,15 +91,16 @@ def _has_varying_set(w: TermCompiler, term: Bind, here: CodeScope) -> bool:
     return not (is_builtin(domain, "..") or w.may_be_raw(domain, here) or w.needs_infinite_search(term, here))
 
 
-def _reads_field(condition: Term, term: Bind) -> bool:
+def _is_about_positions(condition: Term, term: Bind) -> bool:
+    """Whether the elements are probably positions in a sequence: no field of one is read."""
     element = ref(term.bounds[0].symbol)
-    return any(is_builtin(part, "APPLY") and part.args[0] == element for part in subterms(condition))
+    reads_field = any(is_builtin(part, "APPLY") and part.args[0] == element for part in subterms(condition))
+    return not reads_field and is_builtin(term.bounds[0].domain, "DOMAIN")
 
 
 def _write_sieve(w: TermCompiler, condition: Term, term: Bind, here: CodeScope) -> tuple[_Sieve, str]:
     """A sieve for the binder's variable, and the source of the set and of the condition's other inputs."""
-    element, domain = term.bounds[0].symbol, term.bounds[0].domain
-    assert domain is not None
+    element, domain = term.bounds[0].symbol, term.domains[0]
     inputs = {s: var for s, var in here.bound.items() if s in condition.free and s != element}
     params = {s: var.named(w.fresh("p")) for s, var in {**inputs, element: Var("")}.items()}
     test, head = w.fresh("d"), ", ".join(var.text for var in params.values())
@@ -136,10 +135,8 @@ def _is_fixed(w: TermCompiler, condition: Term, term: Bind, here: CodeScope) -> 
     inside = here.binding({term.bounds[0].symbol: Var("")})
     if w.facts.reads(condition) != NOTHING or any(inside.bound[symbol].delayed for symbol in condition.free):
         return False
-    if w.facts.has_varying_loop(
-        condition
-    ):  # it may take very long for an element that the loop never reaches
-        return False
+    if w.facts.has_varying_loop(condition):
+        return False  # it may take very long for an element that the loop never reaches
     if any(is_builtin_of(part, lets.ON_STEPS) for part in w.facts.all_of(condition)):
         return False
     return w.is_harmless(condition, inside)

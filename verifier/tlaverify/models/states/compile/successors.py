@@ -173,9 +173,10 @@ class _Writer:
                     return
         # Only now, because a later conjunct may give the variables their values without a loop.
         with self.w.source.inside(todo[0].owner):
-            if self._for_all(todo[0], todo[1:], state, depth):
-                return
-        self._emit_unassigned(todo, state, depth)
+            if not self._for_all(todo[0], todo[1:], state, depth):
+                missing = min(v.name for v in self._missing(todo[0].term, state))
+                why = f"nothing gives {missing}{self._prime} a value before this test"
+                self._refuse(self.w.refuse(todo[0].term, why), depth)
 
     def _beyond_tlc(self) -> None:
         """Note that a variable gets its value in a way that TLC does not know."""
@@ -189,13 +190,6 @@ class _Writer:
             self._refuse(NotExplored(why, self._place), depth)
             return
         self.line(depth, f"yield {state.row}")
-
-    def _emit_unassigned(self, todo: _Todo, state: StateView, depth: int) -> None:
-        item = todo[0]
-        missing = sorted(v.name for v in self._missing(item.term, state))
-        with self.w.source.inside(item.owner):
-            why = f"nothing gives {missing[0]}{self._prime} a value before this test"
-            self._refuse(self.w.refuse(item.term, why), depth)
 
     def _refuse(self, error: NotExplored, depth: int) -> None:
         """Write code that raises the error. As in TLC, the error only occurs if a step reaches this point."""
@@ -264,40 +258,21 @@ class _Writer:
     ) -> bool:
         """Emit an assigning conjunct and the rest. Returns False if it reads unassigned variables."""
         term, rest = item.term, (*before, *after)
-
-        def go_on(*parts: _Item) -> bool:
+        if (parts := self._expand(item, state, depth)) is not None:
             self.emit((*before, *parts, *after), state, depth)
             return True
-
         if isinstance(term, Bind):
-            return self._binder(item, rest, state, depth)
-        if isinstance(term, Let):
-            return self._let(item, before, after, state, depth)
+            return self._binder(item, term, rest, state, depth)
         assert isinstance(term, Apply)
-        if self.w.facts.definition(term) is not None:
-            return self._unfold_action(item, before, after, state, depth)
+        if (definition := self.w.facts.definition(term)) is not None:
+            return self._recursive(item, definition, rest, state, depth)
         name, args = term.op.name, term.args
-        if name == "/\\":
-            return go_on(*map(item.part, args))
-        if name == "UNCHANGED":
-            parts = components(args[0], self.w.facts.definitions)
-            return go_on(*(item.part(builtin("=", builtin("'", p), p)) for p in parts))
-        if name == "\\/":
-            self._branch([("", item.part(a)) for a in args], rest, state, depth)
-            return True
-        if name in ("[]_", "<<>>_"):
-            same = builtin("UNCHANGED", args[1])
-            if name == "<<>>_":
-                return go_on(item.part(args[0]), item.part(builtin("~", same)))
-            self._branch([("", item.part(a)) for a in (args[0], same)], rest, state, depth)
+        if name in ("\\/", "[]_"):
+            ways = args if name == "\\/" else (args[0], builtin("UNCHANGED", args[1]))
+            self._branch([("", item.part(way)) for way in ways], rest, state, depth)
             return True
         if name == "\\cdot":
             return self._composition(item, rest, state, depth)
-        if name == "APPLY" and (entry := self._entry(*args)) is not None:
-            return go_on(item.part(entry))
-        has_constant_test = name == "IF" and self.w.facts.constant(args[0])
-        if has_constant_test and (test := self.w.constant(args[0])) in (TRUE, FALSE):
-            return go_on(item.part(args[1] if test is TRUE else args[2]))  # this ends a recursion by name
         if name == "=>":
             return self._cases(item.part(builtin("IF", *args, builtin("TRUE"))), rest, state, depth)
         if name in ("IF", "CASE"):
@@ -305,6 +280,29 @@ class _Writer:
         if name == "=":
             return self._equation(item, before, after, state, depth)
         return name in ("\\in", "\\subseteq") and self._element(item, rest, state, depth)
+
+    def _expand(self, item: _Item, state: StateView, depth: int) -> list[_Item] | None:
+        """Simpler conjuncts to take the place of this one; None if it has none.  They may need new lines."""
+        term = item.term
+        if isinstance(term, Let):
+            return [self._let(item, term, state, depth)]
+        if not isinstance(term, Apply):
+            return None
+        if (definition := self.w.facts.definition(term)) is not None:
+            return self._unfold_action(item, definition, state, depth)
+        name, args = term.op.name, term.args
+        if name == "/\\":
+            return [*map(item.part, args)]
+        if name == "UNCHANGED":
+            parts = components(args[0], self.w.facts.definitions)
+            return [item.part(builtin("=", builtin("'", p), p)) for p in parts]
+        if name == "<<>>_":
+            return [item.part(args[0]), item.part(builtin("~", builtin("UNCHANGED", args[1])))]
+        if name == "APPLY" and (entry := self._entry(*args)) is not None:
+            return [item.part(entry)]
+        if name == "IF" and (test := self.w.constant(args[0])) in (TRUE, FALSE):
+            return [item.part(args[1] if test is TRUE else args[2])]  # this ends a recursion by name
+        return None
 
     def _entry(self, function: Term, argument: Term) -> Term | None:
         r"""The action ``f[a]`` for ``f[x \in S] == A``; None for other functions."""
@@ -388,21 +386,19 @@ class _Writer:
         self.emit(rest, state.with_value(variable, name), depth + 1)
         return True
 
-    def _binder(self, item: _Item, rest: _Todo, state: StateView, depth: int) -> bool:
-        term = item.term
-        assert isinstance(term, Bind)
-        if any(b.domain is not None and self._missing(b.domain, state) for b in term.bounds):
+    def _binder(self, item: _Item, term: Bind, rest: _Todo, state: StateView, depth: int) -> bool:
+        facts, outer = self.w.facts, self._here(item, state)
+        if any(self._missing(domain, state) for domain in term.domains):
             return False
         if term.binder is Binder.EXISTS:
-            for domain in (bound.domain for bound in term.bounds if bound.domain is not None):
-                facts = self.w.facts
+            for domain in term.domains:
                 reads_level = facts.reads_run(domain) and Str("level") in facts.all_of(domain)
                 if reads_level and not facts.reads(domain).now:
                     self.w.departures[LEVEL_DOMAIN] = None
-            through, here, body = binders.loops(self.w, term, self._here(item, state), True)
-            through, body = self._select_first(item, state, through, here, body)
+            through, here, body = binders.loops(self.w, term, outer, True)
+            through, body = self._select_first(term, outer, through, here, body)
             # ``ground_actions`` splits a constant domain, and must get the same steps.
-            is_varying = any(b.domain and self.w.facts.reads(b.domain).now for b in term.bounds)
+            is_varying = any(facts.reads(domain).now for domain in term.domains)
             for loop in _without_repetitions(term, body if is_varying else term.body, through):
                 self.line(depth, f"{loop}:", term)
                 depth += 1
@@ -410,7 +406,7 @@ class _Writer:
             self.emit((replace(item, term=body, bound=here.bound), *rest), state, depth)
             return True
         bound = term.bounds[0]
-        if term.binder is Binder.FORALL and bound.domain is not None and self.w.facts.constant(bound.domain):
+        if term.binder is Binder.FORALL and bound.domain is not None and facts.constant(bound.domain):
             # Each element becomes a conjunct, because each may assign another variable.
             variable = fresh_like(bound.symbol)
             inner = instantiate(term, (ref(variable),))
@@ -422,15 +418,13 @@ class _Writer:
         return False
 
     def _select_first(
-        self, item: _Item, state: StateView, loops: list[binders.Loop], inner: CodeScope, body: Term
+        self, term: Bind, here: CodeScope, loops: list[binders.Loop], inner: CodeScope, body: Term
     ) -> tuple[list[binders.Loop], Term]:
         r"""For ``\E x \in SUBSET S : P /\ A``, cache the list of the x that satisfy the guard P.
 
         Such a set is large, and P reads less than A.  Returns the new loops, and what is left of the body.
         """
-        w, term, here = self.w, item.term, self._here(item, state)
-        assert isinstance(term, Bind)
-        domain = term.bounds[0].domain
+        w, domain = self.w, term.bounds[0].domain
         if not w.like_tlc or not self.whole or self.initial or len(term.bounds) > 1 or domain is None:
             return loops, body
         if not w.facts.lazy(domain) or w.is_infinite(domain, here) or w.facts.has_effects(term):
@@ -507,9 +501,7 @@ class _Writer:
             self.line(depth, "else: no_case()", item.term)
         return True
 
-    def _let(self, item: _Item, before: _Todo, after: _Todo, state: StateView, depth: int) -> bool:
-        term = item.term
-        assert isinstance(term, Let)
+    def _let(self, item: _Item, term: Let, state: StateView, depth: int) -> _Item:
         first, rest = open_first(term)
         changes = self.w.facts.reads(first.body)
         is_better_inlined = (
@@ -520,41 +512,34 @@ class _Writer:
         )
         must_inline = lets.must_inline(first, rest, self.w.facts.definitions)
         if must_inline or (is_better_inlined and not first.recursive):
-            self.emit((*before, item.part(lets.inline(first, rest)), *after), state, depth)
-            return True
+            return item.part(lets.inline(first, rest))
         text, var = lets.defined(self.w, first, rest, self._here(item, state))
         self.line(depth, f"{var.text} = {text}", first.body)
-        inner = replace(item, term=rest, bound={**item.bound, first.symbol: var})
-        self.emit((*before, inner, *after), state, depth)
-        return True
+        return replace(item, term=rest, bound={**item.bound, first.symbol: var})
 
-    def _unfold_action(self, item: _Item, before: _Todo, after: _Todo, state: StateView, depth: int) -> bool:
+    def _unfold_action(
+        self, item: _Item, definition: Definition, state: StateView, depth: int
+    ) -> list[_Item] | None:
         """Expand the definition of an action; its parameters become names for the arguments' values."""
-        w, term = self.w, item.term
-        definition = w.facts.definition(term)
-        assert definition is not None and isinstance(term, Apply)
-        unassigned = [a for a in term.args if self._missing(a, state)]
+        w, args, here = self.w, item.args, self._here(item, state)
+        unassigned = [a for a in args if self._missing(a, state)]
         # A recursive generator takes only values, so a call that assigns through an argument is unrolled.
-        unrolled = unassigned and all(a in unassigned or w.facts.constant(a) for a in term.args)
+        unrolled = unassigned and all(a in unassigned or w.facts.constant(a) for a in args)
         if definition.recursive and not unrolled:
-            return self._recursive(item, definition, (*before, *after), state, depth)
-        here = self._here(item, state)
+            return None
 
         def needs_substitution(a: Term) -> bool:
             return a in unassigned or w.may_be_raw(a, here) or (w.like_tlc and has_branches(w, a))
 
-        if not w.facts.by_value(definition) or any(map(needs_substitution, term.args)):
-            opened = _Item(expand_call(definition, term.args), item.bound, definition.symbol)
-        else:
-            bound: dict[Symbol, Var] = {}
-            given = w.arguments(definition, term.args, here)
-            for p, a, (text, var) in zip(definition.params, term.args, given, strict=True):
-                bound[p] = var.named(text if text.isidentifier() else w.fresh("p"))
-                if not text.isidentifier():
-                    self.line(depth, f"{bound[p].text} = {text}", a)
-            opened = _Item(definition.body, bound, definition.symbol)
-        self.emit((*before, opened, *after), state, depth)
-        return True
+        if not w.facts.by_value(definition) or any(map(needs_substitution, args)):
+            return [_Item(expand_call(definition, args), item.bound, definition.symbol)]
+        bound: dict[Symbol, Var] = {}
+        given = w.arguments(definition, args, here)
+        for p, a, (text, var) in zip(definition.params, args, given, strict=True):
+            bound[p] = var.named(text if text.isidentifier() else w.fresh("p"))
+            if not text.isidentifier():
+                self.line(depth, f"{bound[p].text} = {text}", a)
+        return [_Item(definition.body, bound, definition.symbol)]
 
     def _recursive(
         self, item: _Item, definition: Definition, rest: _Todo, state: StateView, depth: int
@@ -570,27 +555,19 @@ class _Writer:
             name = w.generators[key] = w.fresh("g")
             bound = {p: Var(w.fresh("p"), delayed=True) for p in definition.params}
             with w.source.inside(definition.symbol):
-                write_generator(
-                    w,
-                    formula=definition.body,
-                    initial=self.initial,
-                    place=definition.place,
-                    bound=bound,
-                    whole=False,
-                    known=known,
-                    name=name,
-                )
-        here, new = self._here(item, state), self._unassigned(w.facts.body_reads(definition), state)
+                body, place = definition.body, definition.place
+                write_generator(w, body, self.initial, place, bound, whole=False, known=known, name=name)
+        here, unassigned = self._here(item, state), self._unassigned(w.facts.body_reads(definition), state)
+        new = [v for v in w.variables if v in unassigned]
         arguments = (f"Delayed(lambda: {w.value(a, here)})" for a in item.args)
         given = ["S", *arguments, *(state.assigned[v] for v in known)]
         targets = "".join(f"{self._names[v] if v in new else '_'}, " for v in w.variables)
         call = w.count_calls(f"{name}({', '.join(given)})")  # a branch may end without a state
         self.line(depth, f"for {targets}in {call}:", item.term)
         self.line(depth + 1, "step()")
-        for v in w.variables:
-            if v in new:  # another case of the definition may have left the variable unassigned
-                self.line(depth + 1, f"if {self._names[v]} is None: fail('nothing gives {v.name} a value')")
-        self.emit(rest, self.with_values(state, (v for v in w.variables if v in new)), depth + 1)
+        for v in new:  # another case of the definition may have left the variable unassigned
+            self.line(depth + 1, f"if {self._names[v]} is None: fail('nothing gives {v.name} a value')")
+        self.emit(rest, self.with_values(state, new), depth + 1)
         return True
 
 

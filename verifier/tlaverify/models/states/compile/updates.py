@@ -7,6 +7,7 @@ generated text computes each old value once.
 
 from __future__ import annotations
 
+from functools import cache
 from typing import TYPE_CHECKING
 
 from tlaverify.kernel.binders import fresh
@@ -24,7 +25,7 @@ def update(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
     old = builtin("APPLY", f, x)
     function, argument = w.value(f, here), w.value(x, here)
     # Any other value may be undefined outside the domain.
-    if w.is_total(value, here) and _replaced(value, old, f, {}) is value:
+    if w.is_total(value, here) and _replaced(value, old, f) == value:
         return f"except_({function}, {argument}, {w.value(value, here)})"
     return f"update({function}, {argument}, {new_entry(w, old, value, here)})"
 
@@ -32,24 +33,21 @@ def update(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
 def new_entry(w: TermCompiler, old: Term, value: Term, here: CodeScope) -> str:
     """The source of a function that computes ``value`` from the value of its subterm ``old``."""
     symbol, name = fresh("old"), w.fresh("x")
-    new = _replaced(value, old, ref(symbol), {})
+    new = _replaced(value, old, ref(symbol))
     return f"lambda {name}: {w.value(new, here.binding({symbol: Var(name)}))}"
 
 
-def _replaced(term: Term, old: Term, new: Term, done: dict[Term, Term]) -> Term:
+def _replaced(term: Term, old: Term, new: Term) -> Term:
     """Replace ``old`` by ``new``, except under primes and where a variable of ``old`` is rebound."""
-    if term == old:
-        return new
-    known = done.get(term)
-    if known is None:
-        primes = isinstance(term, Apply) and term.op.name in ("'", "UNCHANGED", "ENABLED")
-        if bound_by(term) & old.free or primes:
-            known = term
-        else:
-            known = map_children(term, lambda t: _replaced(t, old, new, done))
-            known = term if known == term else known
-        done[term] = known
-    return known
+
+    @cache
+    def visit(part: Term) -> Term:
+        if part == old:
+            return new
+        primes = isinstance(part, Apply) and part.op.name in ("'", "UNCHANGED", "ENABLED")
+        return part if primes or bound_by(part) & old.free else map_children(part, visit)
+
+    return visit(term)
 
 
 def bound_by(term: Term) -> frozenset[Symbol]:
