@@ -8,7 +8,6 @@ from typing import Any
 import pytest
 from dask_cluster import Cluster, running_scheduler
 
-from tlaverify.models.modelcheck import traversal
 from tlaverify.models.modelcheck.cluster import ClusterTrial
 from tlaverify.models.modelcheck.parcels import Parcels
 from tlaverify.solvers.schedule import cluster as pool
@@ -49,7 +48,7 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
 @pytest.fixture(autouse=True)
 def no_trial(monkeypatch: pytest.MonkeyPatch) -> None:
     """These models are too small for a cluster to pay."""
-    monkeypatch.setattr(traversal, "ClusterTrial", lambda _: ClusterTrial(0))
+    monkeypatch.setattr("tlaverify.models.modelcheck.cluster.ClusterTrial", lambda _: ClusterTrial(0))
 
 
 def run_both(folder: Folder, cluster: Cluster, flags: str = "", victims: Any = ()) -> tuple[str, str]:
@@ -125,7 +124,7 @@ def test_only_a_slow_cluster_is_left(
         def record(self, work: int, seconds: float) -> str:
             return super().record(speed if self.is_remote else 100, 1)
 
-    monkeypatch.setattr(traversal, "ClusterTrial", lambda _: Scripted(1))
+    monkeypatch.setattr("tlaverify.models.modelcheck.cluster.ClusterTrial", lambda _: Scripted(1))
     folder.module("M", GRID, BASE + "CHECK_DEADLOCK FALSE")
     assert folder.verify(f"{CHECK} --cluster {cluster.address}") == 0
     assert "all 28561 states" in folder.output
@@ -138,7 +137,9 @@ def script_trial(monkeypatch: pytest.MonkeyPatch, seconds_per_wave: float) -> No
         def record(self, work: int, seconds: float) -> str:
             return super().record(work, seconds_per_wave)
 
-    monkeypatch.setattr(traversal, "ClusterTrial", lambda _: Scripted(seconds_per_wave))
+    monkeypatch.setattr(
+        "tlaverify.models.modelcheck.cluster.ClusterTrial", lambda _: Scripted(seconds_per_wave)
+    )
 
 
 def test_cheap_states_cause_no_connection(folder: Folder, monkeypatch: pytest.MonkeyPatch) -> None:

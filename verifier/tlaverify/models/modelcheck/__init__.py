@@ -18,7 +18,7 @@
 ``cluster``     the same work on other machines, whose side is in ``replicas``; ``parcels`` carries the keys.
 ``simulation``  the random choices of a walk.
 ``resources``   the number of jobs, and the limit on memory.
-``space``       states as integers (``keys``), with the cached ``transitions`` and ``formulas``.
+``keys``        states as integers, for the cached ``transitions`` and ``formulas``.
 ``ground``      the ground instances of actions and invariants; ``trees`` keeps their results by cells.
 ``reduction``   SYMMETRY and VIEW, and the choice of one state of each orbit.
 ``temporal``    temporal formulas in negation normal form, and their truth on a lasso.
@@ -29,7 +29,7 @@
 ``step_tests``  its guards and conditions, evaluated on the steps of the graph.
 ``liveness``    the search for a fair cycle in the product of the state graph and that automaton.
 ``instances``   the assumptions of an instance; small instances in place of a configuration.
-``evaluator``   the evaluator with the meanings of a model; ``recompute`` checks a sample with it.
+``recompute``   the evaluator's second opinion on each lasso, and on a sample of the states.
 ``shown``       ALIAS, and the abstract state of a refinement.
 ``violations``  from a path to a trace: its actions, the culprit in the formula, and what it depends on.
 

@@ -23,7 +23,7 @@ from tlaverify.models.modelcheck.graph import ExploredGraph, LabelledGraph, labe
 from tlaverify.models.modelcheck.liveness import LassoSearch
 from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.modelcheck.postconditions import postcondition_holds
-from tlaverify.models.modelcheck.recompute import recompute_sample
+from tlaverify.models.modelcheck.recompute import recompute_sample, unconfirmed
 from tlaverify.models.modelcheck.resources import (
     NO_MEMORY,
     ONE_PROCESS,
@@ -41,9 +41,8 @@ from tlaverify.models.modelcheck.results import (
     Finding,
     Status,
 )
-from tlaverify.models.modelcheck.space import StateSpace
+from tlaverify.models.modelcheck.transitions import StateSpace
 from tlaverify.models.modelcheck.traversal import ITERATIONS_PER_STATE, STATES_PER_BATCH, Traversal
-from tlaverify.models.modelcheck.violations import unconfirmed
 from tlaverify.models.modelcheck.workers import WaveWorkers
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.problems import SAMPLED, NotExplored, OutOfSteps
@@ -108,22 +107,9 @@ class ModelChecker:
         self._capacity = 0
         """The number of states that stay in memory; 0 until the first ones have gone to the disk."""
         self._checks: Final = Checks(
-            model,
-            self._space,
-            self._graph,
-            coverage=lambda: self.coverage,
-            undecided=undecided,
-            violated=violated,
+            model, self._space, self._graph, lambda: self.coverage, undecided, violated=violated
         )
-        self._traversal: Final = Traversal(
-            model,
-            self._space,
-            self._graph,
-            self._checks,
-            workers=self._workers,
-            resources=resources,
-            remote=remote,
-        )
+        self._traversal: Final = Traversal(self._checks, self._workers, resources, remote)
         self._liveness_checked = STATES_PER_BATCH // _LIVENESS_GROWTH
         self._live_coverage: dict[Check, Coverage] = {}
         """For each property, the states in which the last search has found no lasso."""
@@ -183,7 +169,7 @@ class ModelChecker:
         """Let the evaluator recompute some of what was explored.  Raises Disagreement."""
         if self.error is None and not self._checks.failures and not self._shortage:
             with self._limited(0), self.model.instance.run.without_effects(), suppress(NotExplored):
-                recompute_sample(self.model, self._space, self._graph, self._checks)
+                recompute_sample(self._checks)
 
     def is_open(self, check: Check) -> bool:
         """Whether the check is one of the exploration's, and is not settled."""
@@ -238,7 +224,7 @@ class ModelChecker:
             reason = f"no witness in all {coverage.states} states{within}"
             return Finding(Status.VIOLATED, coverage, reason=reason)
         self.model.instance.run.statistics = self._graph.statistics
-        plain = not (self._graph.fingerprint or self._traversal.action_constraints)
+        plain = not (self._graph.fingerprint or self._checks.action_constraints)
         try:
             holds = postcondition_holds(
                 self._space, check.formula, self._possible, self._graph.parents if plain else None
@@ -301,7 +287,7 @@ class ModelChecker:
             self._make_room()
             self._take_stock()
 
-        checkpoints = Checkpoints(file, self._space, self._graph, self._checks)
+        checkpoints = Checkpoints(file, self._checks)
         with self._limited(0):
             checkpoints.restore(between)
             self._checkpoints = checkpoints
@@ -484,7 +470,7 @@ class ModelChecker:
             raise NotExplored("the steps may depend on registers or statistics, which have changed since")
 
         def allows(key: int, after: int) -> bool:
-            return all(holds(key, after) for _, holds in self._traversal.action_constraints)
+            return all(holds(key, after) for _, holds in self._checks.action_constraints)
 
         with self.model.instance.run.without_effects():
             return label_graph(self._space, self._graph, allows)

@@ -22,9 +22,8 @@ from typing import Any, Final, NamedTuple
 
 from tlaverify.language.semantics.files import state_of
 from tlaverify.models.modelcheck.checks import Checks, Incident
-from tlaverify.models.modelcheck.graph import ExploredGraph, last_items
+from tlaverify.models.modelcheck.graph import last_items
 from tlaverify.models.modelcheck.resources import DiskLimit
-from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.value_log import ValueTable
 from tlaverify.models.states.instance import Notes
 from tlaverify.models.states.tlc.record import environment_digest
@@ -70,9 +69,9 @@ class _Increment(NamedTuple):
 class Checkpoints:
     """The checkpoints of a search.  Create this before the first state is encoded."""
 
-    def __init__(self, file: CheckpointFile, space: StateSpace, graph: ExploredGraph, checks: Checks) -> None:
-        self._file, self._space, self._graph, self._checks = file, space, graph, checks
-        self._journal: Final = space.layout.start_journal()
+    def __init__(self, file: CheckpointFile, checks: Checks) -> None:
+        self._file, self._space, self._graph, self._checks = file, checks.space, checks.graph, checks
+        self._journal: Final = checks.space.layout.start_journal()
         self._saved_states, self._saved_at = 0, time.monotonic()
         self._saved_numbers = self._saved_edges = 0
 

@@ -12,6 +12,7 @@ from msgspec import Struct
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, builtin, is_builtin, negation
+from tlaverify.models.modelcheck.formulas import CachedTerm
 from tlaverify.models.modelcheck.graph import ExploredGraph
 from tlaverify.models.modelcheck.liveness import TRACE_ITERATIONS
 from tlaverify.models.modelcheck.logs import rejected_line
@@ -28,10 +29,10 @@ from tlaverify.models.modelcheck.results import (
     Violation,
 )
 from tlaverify.models.modelcheck.shown import write_alias
-from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.split import SplitProperty, split_property, state_predicates
 from tlaverify.models.modelcheck.step_tests import BatchTest, StepTest, StepTests
 from tlaverify.models.modelcheck.temporal import Ltl, StepAtom, both, fairness_of, negated
+from tlaverify.models.modelcheck.transitions import StateSpace
 from tlaverify.models.modelcheck.violations import violation_of
 from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.states.problems import Fault, NotExplored
@@ -42,6 +43,8 @@ Incident: TypeAlias = tuple[list[int], int | None, int | None]
 
 An initial state has no first key.  A deadlock, or an error in an action, has no second one.
 """
+Constraints: TypeAlias = list[tuple[str, StepTest]]
+"""The name and the test of each."""
 
 
 class PartialCheck(Struct, frozen=True):
@@ -75,12 +78,11 @@ class Checks:
         model: FiniteModel,
         space: StateSpace,
         graph: ExploredGraph,
-        *,
-        coverage: Callable[[], Coverage],
-        undecided: Sequence[str],
-        violated: Callable[[Check, Finding], None],
+        coverage: Callable[[], Coverage] = Coverage,
+        undecided: Sequence[str] = (),
+        violated: Callable[[Check, Finding], None] = lambda *_: None,
     ) -> None:
-        self._model, self._space, self._graph = model, space, graph
+        self.model, self.space, self.graph = model, space, graph
         self._coverage, self._undecided, self._violated = coverage, undecided, violated
         self._reported = False
         self.tests: Final = StepTests(space)
@@ -90,6 +92,8 @@ class Checks:
         self.initial_tests: list[PartialCheck] = []
         self.state_tests: list[PartialCheck] = []
         self.step_tests: list[PartialCheck] = []
+        self.constraints: Constraints = []
+        self.action_constraints: Constraints = []
         self.liveness: dict[Check, Ltl] = {}
         """For each property, the formula of the behaviours that violate its liveness part."""
         self.predicates: dict[Check, list[StepAtom]] = {}
@@ -105,19 +109,19 @@ class Checks:
 
     def add_all(self, checks: Sequence[Check]) -> None:
         """Add the checks.  Those of the configuration that write a register are evaluated in any case."""
-        for name, formula in self._model.writers.items():
+        for name, formula in self.model.writers.items():
             selected = [check for check in checks if check.name == name]
             for check in selected:
                 self.add(check)
             if formula is not None and not selected:
-                unselected = check_of(self._model.instance.system.module, name, formula)
+                unselected = check_of(self.model.instance.system.module, name, formula)
                 try:
                     self._add(unselected)  # it is not open, so it has no finding
                 except NotExplored as error:
                     self.incomplete = f"{name} writes a register, but {error.reason}"
                 self.liveness.pop(unselected, None)
         for check in checks:
-            if check.name not in self._model.writers:
+            if check.name not in self.model.writers:
                 self.add(check)
 
     def add(self, check: Check) -> None:
@@ -128,7 +132,7 @@ class Checks:
             self.give_up(check, error)
 
     def _add(self, check: Check) -> None:
-        instance, formula = self._model.instance, check.formula
+        instance, formula = self.model.instance, check.formula
         if formula is None or check.kind is CheckKind.POSTCONDITION:
             return
         if check.kind is CheckKind.INVARIANT:
@@ -152,8 +156,8 @@ class Checks:
             self._add_always(check, atom, tentative)
 
     def _add_always(self, check: Check, atom: StepAtom, tentative: bool = False) -> None:
-        instance = self._model.instance
-        if instance.reads(atom.term).after:
+        instance = self.model.instance
+        if self.tests.is_action(atom):
             self.step_tests.append(self._new_test(check, atom, tentative))
             return
         # Most conjuncts of an invariant read few variables, so their results are found in the cache.
@@ -161,7 +165,7 @@ class Checks:
             self.state_tests.append(self._new_test(check, replace(atom, term=term), tentative))
 
     def _new_test(self, check: Check, atom: StepAtom, tentative: bool) -> PartialCheck:
-        is_action = bool(self._model.instance.reads(atom.term).after)
+        is_action = self.tests.is_action(atom)
         if not atom.positive:
             holds = self.tests(atom)
             if is_action:
@@ -169,17 +173,19 @@ class Checks:
             return PartialCheck(check, atom, holds, lambda keys: all(map(holds, keys, keys)), tentative)
         if (narrow := self._test_action_first(atom)) is not None:
             return PartialCheck(check, atom, *narrow, tentative)
-        formula = self._space.invariant(atom.term, atom.bindings)
+        formula = CachedTerm(self.space, atom.term, atom.bindings, invariant=True)
         batch: BatchTest = formula.holds_on_all if is_action else formula.holds_in_all
         return PartialCheck(check, atom, formula.value, batch, tentative)
 
     def _test_action_first(self, atom: StepAtom) -> tuple[StepTest, BatchTest] | None:
         """Test ``[A]_vars`` by A alone, if that reads fewer variables.  Its cache then hits more often."""
-        space, term = self._space, atom.term
+        space, term = self.space, atom.term
         reads = space.instance.reads
         if not is_builtin(term, "[]_") or not reads(term.args[0]).after < reads(term).after:
             return None
-        action, whole = (space.invariant(part, atom.bindings) for part in (term.args[0], term))
+        action, whole = (
+            CachedTerm(space, part, atom.bindings, invariant=True) for part in (term.args[0], term)
+        )
         changed = space.projection(reads(term).after)
 
         def holds(key: int, after: int) -> bool:
@@ -210,38 +216,37 @@ class Checks:
                 if test.check in self.open:
                     self._note_incident(parent, after)
                     self.give_up(test.check, error)
-                    self.fault([*self._graph.path(parent), after], error, test.check.formula)
+                    self.fault([*self.graph.path(parent), after], error, test.check.formula)
                 continue
             self._note_incident(parent, after)
+            keys = [*self.graph.path(parent), after]
             if test.check.kind is CheckKind.POSSIBLE:
-                witness = self.violation([*self._graph.path(parent), after], negation(test.atom.term)).trace
+                witness = self.violation(keys, negation(test.atom.term)).trace
                 self._close(test.check, Finding(Status.WITNESSED, self._coverage(), witness=witness))
-                continue
-            if test.tentative:
+            elif test.tentative:
                 self.false_if_fair.add(test.check)
                 self._drop_tests(lambda t: t.tentative and t.check in self.false_if_fair)
-                continue
-            assert test.check.formula is not None
-            keys = [*self._graph.path(parent), after]
-            self.violate(test.check, self.violation(keys, test.check.formula, test.atom))
+            else:
+                assert test.check.formula is not None
+                self.violate(test.check, self.violation(keys, test.check.formula, test.atom))
 
     def _note_incident(self, key: int | None, after: int | None) -> None:
-        self.incidents.append(([*self._graph.walk], key, after))
+        self.incidents.append(([*self.graph.walk], key, after))
 
     def replay(self, incidents: Iterable[Incident]) -> None:
         """Find again what another search has found in the same graph.  Raises NotExplored."""
         for walk, key, after in incidents:
-            self._graph.walk, failures = walk, self.failures
+            self.graph.walk, failures = walk, self.failures
             if after is None:
                 assert key is not None
-                if not self._space.successors(key, self.failed) and failures == self.failures:
-                    self.deadlock(key)
+                if not self.space.successors(key, self.failed):
+                    self.deadlock(key, failures)
             elif key is None:
                 self.test([*self.initial_tests, *self.state_tests], None, after, after)
             else:
                 self.test(self.step_tests, key, key, after)
                 self.test(self.state_tests, key, after, after)
-        self._graph.walk = []
+        self.graph.walk = []
 
     def summary(self) -> str:
         """Tells whether two searches have come to the same conclusions."""
@@ -265,29 +270,29 @@ class Checks:
     def violation(
         self, keys: Sequence[int], goal: Term, false: StepAtom | None = None, loop: int | None = None
     ) -> Violation:
-        instance = self._model.instance
+        instance = self.model.instance
         with instance.run.without_effects(), instance.allowing(TRACE_ITERATIONS):
             violation = violation_of(
-                self._model, self._space, keys, goal, self._undecided, false=false, loop=loop
+                self.model, self.space, keys, goal, self._undecided, false=false, loop=loop
             )
         if false is None and (rejected := self.rejected_line(keys[-1])):
             violation = replace(violation, place=rejected[0], cause=rejected[1])
-        return replace(violation, shortest=False) if self._graph.walk else violation
+        return replace(violation, shortest=False) if self.graph.walk else violation
 
     def rejected_line(self, key: int) -> tuple[Place, str] | None:
         """If the model has read a log and cannot leave this state: the line at which it stops, and why."""
-        instance = self._model.instance
-        if not instance.run.files.lines or self._graph.walk or not self._graph.knows(key):
+        instance = self.model.instance
+        if not instance.run.files.lines or self.graph.walk or not self.graph.knows(key):
             return None
-        with instance.run.without_effects(), instance.run.at(Moment(self._graph.level(key))):
+        with instance.run.without_effects(), instance.run.at(Moment(self.graph.level(key))):
             with suppress(NotExplored):
-                if all(after == key for after in self._space.successors(key)):
-                    return rejected_line(instance, self._space.state(key))
+                if all(after == key for after in self.space.successors(key)):
+                    return rejected_line(instance, self.space.state(key))
             return None
 
     def violate(self, check: Check, violation: Violation) -> None:
         if not self._reported:  # TLC prints only one trace
-            write_alias(self._model, violation.trace)
+            write_alias(self.model, violation.trace)
         status = Status.VIOLATED if violation.certain else Status.NOT_CHECKED
         reason = "" if violation.certain else f"violated if {' and '.join(violation.trace.given)}"
         self._report(
@@ -304,11 +309,12 @@ class Checks:
         self._close(check, finding)
         self._violated(check, finding)
 
-    def deadlock(self, key: int) -> None:
-        if DEADLOCK in self.open:
+    def deadlock(self, key: int, earlier_failures: int) -> None:
+        """Report a state without steps.  If one of its actions has failed, that error explains it."""
+        if DEADLOCK in self.open and self.failures == earlier_failures:
             self._note_incident(key, None)
             violation = self.violation(
-                self._graph.path(key), builtin("ENABLED", self._model.instance.system.next)
+                self.graph.path(key), builtin("ENABLED", self.model.instance.system.next)
             )
             self.violate(DEADLOCK, replace(violation, trace=replace(violation.trace, fault="a deadlock")))
 
@@ -321,7 +327,7 @@ class Checks:
         self.failures += 1
         self.incomplete = self.incomplete or f"steps are missing where {error.fault.value}"
         if _check_of(error) not in self.findings:
-            self.fault(self._graph.path(key), error, None)
+            self.fault(self.graph.path(key), error, None)
 
     def fault(self, keys: Sequence[int], error: NotExplored, formula: Term | None) -> None:
         """Report an error of the specification in the last state: in ``formula``, or else in an action."""
@@ -343,10 +349,5 @@ def _check_of(error: NotExplored) -> Check:
 
 def not_checked(coverage: Coverage, error: NotExplored) -> Finding:
     return Finding(
-        status=Status.NOT_CHECKED,
-        coverage=coverage,
-        reason=error.reason,
-        place=error.place,
-        hints=error.hints,
-        failed=True,
+        Status.NOT_CHECKED, coverage, reason=error.reason, place=error.place, hints=error.hints, failed=True
     )

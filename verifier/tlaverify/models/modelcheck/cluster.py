@@ -17,8 +17,8 @@ from msgspec import Struct
 
 from tlaverify.models.modelcheck.parcels import Parcel, Parcels
 from tlaverify.models.modelcheck.resources import Cluster
-from tlaverify.models.modelcheck.space import StateSpace
-from tlaverify.models.modelcheck.waves import KEYS_IN, Agenda, ChunkWorkers
+from tlaverify.models.modelcheck.transitions import StateSpace
+from tlaverify.models.modelcheck.waves import KEYS_IN, Agenda
 from tlaverify.models.modelcheck.workers import WorkBatch
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Notes
@@ -114,44 +114,13 @@ class ClusterTrial:
         )
 
 
-class RehearsingWorkers:
-    """Local workers that tell a trial how long shipping would take.  They pack one chunk of each batch."""
-
-    def __init__(self, workers: ChunkWorkers, space: StateSpace, trial: ClusterTrial) -> None:
-        self._workers, self._trial = workers, trial
-        self._parcels: Final = Parcels(space.layout)
-
-    def start(self, jobs: int, functions: Sequence[Callable[[Any], Any]]) -> None:
-        self._workers.start(jobs, functions)
-
-    def submit(self, function: Callable[[A], R], chunks: Sequence[A]) -> WorkBatch[A, R]:
-        return self._workers.submit(function, chunks)
-
-    def results(self, batch: WorkBatch[A, R]) -> list[R]:
-        results = self._workers.results(batch)
-        self._rehearse(batch.function, batch.chunks, results)
-        return results
-
-    def map(self, function: Callable[[A], R], chunks: Sequence[A]) -> list[R]:
-        results = self._workers.map(function, chunks)
-        self._rehearse(function, chunks, results)
-        return results
-
-    def _rehearse(self, function: Callable[[A], R], chunks: Sequence[A], results: Sequence[R]) -> None:
-        if not chunks or not self._trial.is_rehearsing:
-            return
-        keys_in, middle = KEYS_IN[function.__name__], len(chunks) // 2
-        reply = pickle.dumps(self._parcels.pack(results[middle], keys_in.result))  # a worker's part
-        begin = time.perf_counter()
-        pickle.dumps(self._parcels.pack(chunks[middle], keys_in.chunk))
-        self._parcels.unpack(pickle.loads(reply), keys_in.result)
-        self._trial.shipping += len(chunks) * (time.perf_counter() - begin)
-
-
 class ClusterWorkers:
     """Stands in for ``WaveWorkers``.  ``pulse`` is called during each wait."""
 
-    def __init__(self, model: RemoteModel, space: StateSpace, pulse: Callable[[], None]) -> None:
+    def __init__(
+        self, model: RemoteModel, space: StateSpace, pulse: Callable[[], None], period: float
+    ) -> None:
+        self.trial: Final = ClusterTrial(period)
         self._model, self._space, self._pulse = model, space, pulse
         self._parcels: Final = Parcels(space.layout)
         self._cluster: Cluster | None = None
@@ -168,15 +137,34 @@ class ClusterWorkers:
         except ValueError as problem:
             if not self._submitted:
                 raise
-            self.give_up(str(problem))
+            self._give_up(str(problem))
 
-    def leave_if_small(self, jobs: int) -> None:
-        """Give up a cluster that cannot beat so many local processes.  Raises ValueError like ``begin``."""
-        self._cluster = self._cluster or self._model.connect()
-        if self._cluster.count_workers() < _WORKERS_PER_JOB * jobs:
-            self.give_up(
-                f"shipping the states does not pay with fewer than {_WORKERS_PER_JOB * jobs} workers"
-            )
+    def rehearse(self, function: Callable[[A], R], chunks: Sequence[A], results: Sequence[R]) -> None:
+        """Tell the trial how long shipping a local batch would have taken.  One of its chunks is packed."""
+        if not chunks or not self.trial.is_rehearsing:
+            return
+        keys_in, middle = KEYS_IN[function.__name__], len(chunks) // 2
+        reply = pickle.dumps(self._parcels.pack(results[middle], keys_in.result))  # a worker's part
+        begin = time.perf_counter()
+        pickle.dumps(self._parcels.pack(chunks[middle], keys_in.chunk))
+        self._parcels.unpack(pickle.loads(reply), keys_in.result)
+        self.trial.shipping += len(chunks) * (time.perf_counter() - begin)
+
+    def judge(self, work: int, seconds: float, jobs: int) -> bool:
+        """Count a wave for the trial.  Returns whether the other side takes over.  Raises like ``begin``.
+
+        jobs  the number of local processes.  A cluster that is too small to beat them gets no turn.
+        """
+        if not self.is_usable:
+            return False
+        was_remote, least = self.trial.is_remote, _WORKERS_PER_JOB * jobs
+        if reason := self.trial.record(work, seconds):
+            self._give_up(reason)
+        elif was_remote != self.trial.is_remote:
+            self._cluster = self._cluster or self._model.connect()
+            if self._cluster.count_workers() < least:
+                self._give_up(f"shipping the states does not pay with fewer than {least} workers")
+        return was_remote != (self.trial.is_remote and self.is_usable)
 
     def start(self, jobs: int, functions: Sequence[Callable[[Any], Any]]) -> None:
         """The cluster's workers run already."""
@@ -190,7 +178,7 @@ class ClusterWorkers:
         if cluster is not None:
             cluster.close()
 
-    def give_up(self, reason: str) -> None:
+    def _give_up(self, reason: str) -> None:
         self.is_usable = False
         self._model.warn(reason)
         self.close()
@@ -211,7 +199,7 @@ class ClusterWorkers:
                 priority = 0 if urgent else -self._submitted
                 self._futures[self._submitted] = self._cluster.submit(self._model.compute, tasks, priority)
             except ValueError as problem:
-                self.give_up(str(problem))
+                self._give_up(str(problem))
         return WorkBatch(function, chunks, self._submitted, in_order=True)
 
     def results(self, batch: WorkBatch[A, R]) -> list[R]:
@@ -220,7 +208,7 @@ class ClusterWorkers:
             try:
                 replies = self._cluster.gather(futures, self._pulse)
             except ValueError as problem:
-                self.give_up(str(problem))
+                self._give_up(str(problem))
         results = []
         for chunk, reply in zip(batch.chunks, replies, strict=True):
             if reply is None:

@@ -16,27 +16,26 @@ from typing import Final
 
 from msgspec import Struct
 
-from tlaverify.kernel.binders import forall, open_bind
+from tlaverify.kernel.binders import forall
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, is_builtin, is_builtin_of
-from tlaverify.models.evaluate.show import show_value
+from tlaverify.kernel.term import builtin, is_builtin_of
 from tlaverify.models.modelcheck.graph import NumberedEdges
 from tlaverify.models.modelcheck.liveness import LassoSearch, bottom_components
 from tlaverify.models.modelcheck.machine_closure import (
     is_fair_only_to_actions_of_next,
     is_only_fairness,
+    list_doubtful,
     looks_machine_closed,
 )
 from tlaverify.models.modelcheck.resources import MemoryLimit, MemoryWatch, Resources
 from tlaverify.models.modelcheck.results import Coverage, Finding, Status
-from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.step_tests import StepTests
 from tlaverify.models.modelcheck.temporal import fairness_of
+from tlaverify.models.modelcheck.transitions import StateSpace
 from tlaverify.models.states.explore import State, is_huge
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
-from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.trace import Trace
 
 _FIRST_STATES: Final = 64
@@ -123,8 +122,7 @@ def check_fairness(
     if found is False:
         return FairnessDoubt(_NO_BEHAVIOUR, is_fatal=True, is_certain=True)
     if dead_end is not None:
-        pairs = zip(instance.system.variables, dead_end, strict=True)
-        state = shorten(", ".join(f"{v.name} = {show_value(value)}" for v, value in pairs), _SHOWN_WIDTH)
+        state = shorten(instance.show_state(dead_end), _SHOWN_WIDTH)
         return FairnessDoubt(f"{_DEAD_END} ({state})", is_fatal=True, is_dead_end=True)
     if found:  # other behaviours may still lack a fair continuation
         return replace(doubt, is_fatal=False) if doubt and doubt.reason in _FAULTS else None
@@ -178,24 +176,14 @@ def _has_fair_step_outside_next(instance: Instance, states: Sequence[State]) -> 
 
     Raises OutOfSteps, NotExplored and RecursionError.
     """
-    system, definitions = instance.system, instance.own_definitions
-
-    def is_allowed(formula: Term, around: tuple[Bound, ...] = ()) -> Term:
-        inner = unfold_head(formula, definitions)
-        if looks_machine_closed(instance, [inner], around):
-            return builtin("TRUE")  # each test compiles all of Next again
-        if isinstance(inner, Bind) and inner.binder is Binder.FORALL:
-            bounds, body = open_bind(inner)
-            return forall(bounds, is_allowed(body, (*around, *bounds)))
-        if is_builtin(inner, "/\\"):
-            return builtin("/\\", *(is_allowed(part, around) for part in inner.args))
-        if not is_builtin_of(inner, ("WF_", "SF_")):
-            return builtin("TRUE")
-        step = builtin("<<>>_", inner.args[1], inner.args[0])
-        return builtin("=>", builtin("ENABLED", step), builtin("ENABLED", builtin("/\\", system.next, step)))
-
+    allowed = []
+    for part, around in list_doubtful(instance, instance.system.fairness):  # each test compiles Next again
+        if is_builtin_of(part, ("WF_", "SF_")):
+            step = builtin("<<>>_", part.args[1], part.args[0])
+            in_next = builtin("ENABLED", builtin("/\\", instance.system.next, step))
+            allowed.append(forall(around, builtin("=>", builtin("ENABLED", step), in_next)))
     with instance.allowing(_ITERATIONS_PER_STATE * len(states) + _SPARE_ITERATIONS):
-        tests = [instance.predicate(is_allowed(formula)) for formula in system.fairness]
+        tests = [*map(instance.predicate, allowed)]
         return not all(instance.call(holds, state) for holds in tests for state in states)
 
 

@@ -65,7 +65,12 @@ class CachedTerm:
     """
 
     def __init__(
-        self, space: KeySpace, term: Term, bindings: Bindings, formula: bool, invariant: bool
+        self,
+        space: KeySpace,
+        term: Term,
+        bindings: Bindings = (),
+        formula: bool = True,
+        invariant: bool = False,
     ) -> None:
         instance, reads = space.instance, space.instance.reads(term)
         self._space, self._term, self._bindings = space, term, bindings

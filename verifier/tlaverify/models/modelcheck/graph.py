@@ -16,7 +16,7 @@ from msgspec import Struct, field
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.disk import DiskParents, DiskQueue
 from tlaverify.models.modelcheck.results import ActionCoverage
-from tlaverify.models.modelcheck.space import StateSpace
+from tlaverify.models.modelcheck.transitions import StateSpace
 from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.systems.system import Action
 

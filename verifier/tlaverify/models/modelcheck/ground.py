@@ -9,7 +9,7 @@ The instances are in the order in which generated code evaluates the whole formu
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from functools import cache
+from functools import cache, partial
 from itertools import product
 from typing import Any, Final, TypeAlias
 
@@ -34,7 +34,7 @@ from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.keys import KeySpace
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.models.systems.unfold import is_variable, unfold_head
 
 Bindings: TypeAlias = tuple[tuple[Symbol, Value], ...]
 """Values for the free variables of a term."""
@@ -53,20 +53,21 @@ class GroundCode(Struct, frozen=True):
 
 def ground_actions(instance: Instance, action: Term) -> list[GroundTerm]:
     """Actions whose disjunction is the given one.  Raises NotExplored."""
-    return _Splitter(instance, "\\/", Binder.EXISTS).split(action, (), _MAX_INSTANCES)
+    return _Splitter(instance, Binder.EXISTS).split(action, (), _MAX_INSTANCES)
 
 
 def tlc_actions(instance: Instance, action: Term) -> list[GroundTerm]:
     """Like ``ground_actions``, but split only the outermost disjunctions and quantifiers, as TLC does."""
     try:
-        return _OuterSplitter(instance, "\\/", Binder.EXISTS).split(action, (), _MAX_INSTANCES)
+        unfold = partial(unfold_head, definitions=instance.definitions)
+        return _Splitter(instance, Binder.EXISTS, unfold).split(action, (), _MAX_INSTANCES)
     except NotExplored:  # the first step reports the error, with a trace
         return [(action, ())]
 
 
 def ground_conjuncts(instance: Instance, formula: Term, bindings: Bindings) -> list[GroundTerm]:
     """Formulas whose conjunction implies the given one.  Raises NotExplored."""
-    return _Splitter(instance, "/\\", Binder.FORALL).split(formula, bindings, _MAX_INSTANCES)
+    return _Splitter(instance, Binder.FORALL).split(formula, bindings, _MAX_INSTANCES)
 
 
 def compile_ground(space: KeySpace, parts: Sequence[GroundTerm], action: bool) -> list[GroundCode]:
@@ -81,10 +82,13 @@ def compile_ground(space: KeySpace, parts: Sequence[GroundTerm], action: bool) -
 
 
 class _Splitter:
-    def __init__(self, instance: Instance, junction: str, binder: Binder) -> None:
-        self._instance, self._junction, self._binder = instance, junction, binder
+    def __init__(
+        self, instance: Instance, binder: Binder, unfold: Callable[[Term], Term] | None = None
+    ) -> None:
+        self._instance, self._binder = instance, binder
+        self._junction = "/\\" if binder is Binder.FORALL else "\\/"
         # All instances of a term get the same fresh variables, so that they can share their code.
-        self._opened, self._rewritten = cache(open_bind), cache(self._rewrite)
+        self._opened, self._rewritten = cache(open_bind), cache(unfold or self._rewrite)
 
     def split(self, term: Term, bindings: Bindings, room: int) -> list[GroundTerm]:
         cases = self._cases(self._rewritten(term), bindings, room)
@@ -149,9 +153,4 @@ def _is_cheap(argument: Term) -> bool:
 def _is_cell(term: Term) -> bool:
     if is_builtin(term, "APPLY"):
         return _is_cell(term.args[0])
-    return isinstance(term, Apply) and term.op.kind is Kind.VARIABLE
-
-
-class _OuterSplitter(_Splitter):
-    def _rewrite(self, term: Term) -> Term:
-        return unfold_head(term, self._instance.definitions)
+    return is_variable(term)

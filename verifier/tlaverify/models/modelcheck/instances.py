@@ -55,7 +55,7 @@ def evaluate_assumptions(instance: Instance, assumptions: Iterable[Hypothesis]) 
                 continue
             holds = None
             try:
-                holds = instance.call(instance.predicate(statement), ())
+                holds = instance.holds(statement)
             except NotExplored as error:
                 first_error = first_error or error
             except (OutOfSteps, RecursionError):

@@ -1,4 +1,8 @@
-"""What all cached actions and formulas of one instance share."""
+"""The states of an instance as keys (``states/cells.py``), and what its cached actions and formulas share.
+
+Source: S. Blom, J. van de Pol and M. Weber, "LTSmin: distributed and symbolic reachability" (2010), for
+caching on projections.
+"""
 
 from __future__ import annotations
 

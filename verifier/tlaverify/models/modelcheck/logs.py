@@ -35,9 +35,8 @@ def rejected_line(instance: Instance, state: State) -> tuple[Place, str] | None:
     None if they read no particular line, as when the file is a table and not a log.
     """
     reader, branches = _LogReader(instance), list[FalseConjunct]()
-    before = dict(zip(instance.system.variables, state, strict=True))
     with suppress(OutOfFuel, RecursionError):
-        branches += false_conjuncts(reader, instance.system.next, before)
+        branches += false_conjuncts(reader, instance.system.next, instance.by_variable(state))
     for place, count in reader.lines.most_common(1):
         if 2 * count > reader.lines.total():
             sentence = f"no step matches line {place.line} of {Path(place.path).name}"

@@ -5,7 +5,7 @@ Source: L. Lamport, "Specifying Systems", section 8.9.2.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Final, TypeAlias
 
 from tlaverify.kernel.binders import exists, open_bind
@@ -21,7 +21,6 @@ from tlaverify.kernel.term import (
     Symbol,
     Term,
     builtin,
-    is_builtin,
     is_builtin_of,
 )
 from tlaverify.language.semantics.levels import level_of
@@ -30,7 +29,7 @@ from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.actions import disjuncts
 from tlaverify.models.systems.system import Action, TransitionSystem
-from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.models.systems.unfold import is_fairness, unfold_head, universal_conjuncts
 
 _GroundCall: TypeAlias = "tuple[Symbol, Value]"
 """An action's definition, and the tuple of its arguments."""
@@ -51,14 +50,13 @@ def may_need_fairness(formulas: Iterable[Term | None], system: TransitionSystem)
     return not all(is_safety(formula) for formula in formulas if formula is not None)
 
 
-def looks_machine_closed(
-    instance: Instance, formulas: Sequence[Term] | None = None, outer: tuple[Bound, ...] = ()
-) -> bool:
-    """Whether all formulas are WF and SF of actions that Next lists with the same arguments.
+def looks_machine_closed(instance: Instance) -> bool:
+    """Whether all temporal conjuncts are WF and SF of actions that Next lists with the same arguments."""
+    return not any(list_doubtful(instance, instance.system.fairness))
 
-    formulas  by default, the temporal conjuncts of the specification.
-    outer     the quantifiers around the formulas.
-    """
+
+def list_doubtful(instance: Instance, formulas: Iterable[Term]) -> Iterator[tuple[Term, tuple[Bound, ...]]]:
+    """The ``universal_conjuncts`` of the formulas that do not look machine closed."""
     system, definitions = instance.system, instance.own_definitions
     listed = {_closed_form(action, ()) for action in disjuncts(system.next, definitions, system.place)}
 
@@ -68,19 +66,21 @@ def looks_machine_closed(
         return all(_closed_form(a, around) in listed for a in disjuncts(action, definitions, system.place))
 
     def is_closed(action: Term, around: tuple[Bound, ...]) -> bool:
-        around = (*outer, *around)
         if any(bound.domain and variables_in(bound.domain, definitions) for bound in around):
             return False  # fairness ranges over the set's first value, but Next over its present one
         # PlusCal writes WF_vars(pc[self] # "ncs" /\ p(self)).  A guard adds no steps.
         steps = [part for part in conjuncts(action) if mentions_next(part, definitions)]
         return is_listed(action, around) or (len(steps) == 1 and is_listed(steps[0], around))
 
-    return _all_fair_actions(instance, system.fairness if formulas is None else formulas, is_closed)
+    for formula in formulas:
+        for part, around in universal_conjuncts(formula, definitions):
+            if not (is_builtin_of(part, ("WF_", "SF_")) and is_closed(part.args[1], around)):
+                yield part, around
 
 
 def is_only_fairness(instance: Instance) -> bool:
     """Whether all temporal conjuncts of the specification are WF or SF, of any actions."""
-    return _all_fair_actions(instance, instance.system.fairness, lambda *_: True)
+    return all(is_fairness(formula, instance.own_definitions) for formula in instance.system.fairness)
 
 
 def is_fair_only_to_actions_of_next(instance: Instance) -> bool:
@@ -91,18 +91,15 @@ def is_fair_only_to_actions_of_next(instance: Instance) -> bool:
     listed: set[_GroundCall] = set()
     for action in disjuncts(system.next, definitions, system.place):
         listed.update(_ground_calls(instance, action.formula, action.parameters, {}) or ())
-
-    def is_listed(fair: Term, around: tuple[Bound, ...]) -> bool:
-        for action in disjuncts(fair, definitions, system.place):
+    doubtful = (formula for formula in system.fairness if any(list_doubtful(instance, [formula])))
+    for part, around in (pair for formula in doubtful for pair in universal_conjuncts(formula, definitions)):
+        if not is_builtin_of(part, ("WF_", "SF_")):
+            return False
+        for action in disjuncts(part.args[1], definitions, system.place):
             calls = _ground_calls(instance, action.formula, (*around, *action.parameters), {})
             if calls is None or not listed.issuperset(calls):
                 return False
-        return True
-
-    return all(
-        looks_machine_closed(instance, [formula]) or _all_fair_actions(instance, [formula], is_listed)
-        for formula in system.fairness
-    )
+    return True
 
 
 def _ground_calls(
@@ -128,23 +125,6 @@ def _ground_calls(
             return None
         calls += found
     return calls
-
-
-def _all_fair_actions(
-    instance: Instance, formulas: Sequence[Term], test: Callable[[Term, tuple[Bound, ...]], bool]
-) -> bool:
-    """Whether all formulas are WF or SF, and each action passes with the bounds around it."""
-
-    def passes(formula: Term, around: tuple[Bound, ...]) -> bool:
-        inner = unfold_head(formula, instance.own_definitions)
-        if isinstance(inner, Bind):
-            bounds, body = open_bind(inner)
-            return inner.binder is Binder.FORALL and passes(body, (*around, *bounds))
-        if is_builtin(inner, "/\\"):
-            return all(passes(part, around) for part in inner.args)
-        return is_builtin_of(inner, ("WF_", "SF_")) and test(inner.args[1], around)
-
-    return all(passes(formula, ()) for formula in formulas)
 
 
 def action_name(action: Term) -> Symbol | Term:

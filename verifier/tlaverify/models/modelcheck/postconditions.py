@@ -10,9 +10,10 @@ from collections.abc import Collection, Sequence
 from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.term import Term
 from tlaverify.models.evaluate.values import function
+from tlaverify.models.modelcheck.formulas import CachedTerm
 from tlaverify.models.modelcheck.results import Check
-from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.step_tests import StepTest
+from tlaverify.models.modelcheck.transitions import StateSpace
 from tlaverify.models.states.problems import COUNTED, COUNTER, GENERATED, NotExplored
 
 
@@ -30,7 +31,7 @@ def postcondition_holds(
         with instance.run.without_effects():
             counts = function({check.name: _count_witnesses(space, check, keys) for check in possible})
         instance.run.registers["s:_possible"] = counts
-    holds = bool(instance.call(instance.predicate(formula), ()))
+    holds = instance.holds(formula)
     if counted:
         instance.note_departure(COUNTED)
     for doubt in (COUNTED, COUNTER, GENERATED):
@@ -42,7 +43,7 @@ def postcondition_holds(
 def _count_witnesses(space: StateSpace, check: Check, keys: Collection[int]) -> int:
     """TLC tests a predicate on each state or step that it generates, also on those that it has seen."""
     assert check.formula is not None
-    holds: StepTest = space.evaluator(check.formula)
+    holds: StepTest = CachedTerm(space, check.formula).value
     steps = ((key, after) for key in keys for after in space.successors(key) if after in keys)
     if space.instance.reads(check.formula).after:
         return sum(holds(key, after) for key, after in steps)

@@ -1,4 +1,4 @@
-"""Recompute a sample of an exploration with the evaluator, before the model passes.
+"""The evaluator's second opinion: on each lasso, and on a sample of the exploration before a model passes.
 
 A violation comes with a trace that people can check, but a pass rests on generated code and its caches.  The
 evaluator shares neither.  Where it finds no value, it says nothing.
@@ -6,25 +6,35 @@ evaluator shares neither.  Where it finds no value, it says nothing.
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from functools import partial
+from collections.abc import Callable, Iterator
+from contextlib import nullcontext
+from functools import cache, partial
 from itertools import islice
 from random import Random
 from typing import Final
 
 from tlaverify.kernel.meter import METER, SECOND
-from tlaverify.kernel.term import Term
+from tlaverify.kernel.rewrite import with_symbols
+from tlaverify.kernel.structs import replace
+from tlaverify.kernel.term import Kind, Level, Symbol, Term, builtin, declared_symbol, is_builtin
 from tlaverify.language.semantics.printing import show
-from tlaverify.models.evaluate.values import to_text
+from tlaverify.models.evaluate.enabled import solutions
+from tlaverify.models.evaluate.evaluate import Interpretation, truth
+from tlaverify.models.evaluate.frames import Frame
+from tlaverify.models.evaluate.machine import Machine
+from tlaverify.models.evaluate.show import tabulate
+from tlaverify.models.evaluate.values import Truth, Undefined, is_lazy
 from tlaverify.models.evaluate.work import OutOfFuel, Work
 from tlaverify.models.modelcheck.checks import Checks
-from tlaverify.models.modelcheck.evaluator import ModelEvaluator
-from tlaverify.models.modelcheck.graph import ExploredGraph
+from tlaverify.models.modelcheck.ground import Bindings
+from tlaverify.models.modelcheck.liveness import StateLasso
 from tlaverify.models.modelcheck.model import FiniteModel
-from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.step_tests import StepTest
-from tlaverify.models.modelcheck.temporal import StepAtom
+from tlaverify.models.modelcheck.temporal import Ltl, StepAtom, always, both, truth_on_lasso
+from tlaverify.models.modelcheck.transitions import StateSpace
+from tlaverify.models.states.compile.exact import has_own_rule
 from tlaverify.models.states.explore import State
+from tlaverify.models.states.instance import Instance
 
 _STATES: Final = 32
 _STEPS_PER_STATE: Final = 4
@@ -44,8 +54,9 @@ class Disagreement(Exception):
     """The evaluator contradicts the exploration.  This is an internal error."""
 
 
-def recompute_sample(model: FiniteModel, space: StateSpace, graph: ExploredGraph, checks: Checks) -> None:
+def recompute_sample(checks: Checks) -> None:
     """Compare initial states, steps, constraints and checks.  Raises Disagreement and NotExplored."""
+    model, space, graph = checks.model, checks.space, checks.graph
     comparison, chance = _Comparison(model, space), Random(0)
     limits = [
         StepAtom(term, ()) for term in (*model.constraints.values(), *model.action_constraints.values())
@@ -79,7 +90,7 @@ def recompute_sample(model: FiniteModel, space: StateSpace, graph: ExploredGraph
 class _Comparison:
     def __init__(self, model: FiniteModel, space: StateSpace) -> None:
         self._name, self._space, self._instance = model.name, space, model.instance
-        self._evaluator = ModelEvaluator(model.instance)
+        self._evaluator = _ModelEvaluator(model.instance)
         self.budget = _BASE_BUDGET + model.instance.work.nodes // _NODES_PER_STEP
         self._share = self.budget // _SHARES
         self._too_costly: set[object] = set()
@@ -132,6 +143,93 @@ class _Comparison:
     def _disagree(self, subject: str, *states: State) -> Disagreement:
         lines = [f"the evaluator and the exploration of {self._name} disagree about {subject}"]
         for state in states:
-            values = zip(self._instance.system.variables, state, strict=True)
-            lines.append(", ".join(f"{variable.name} = {to_text(value)}" for variable, value in values))
+            lines.append(self._instance.show_state(state))
         return Disagreement("\n".join(lines))
+
+
+def unconfirmed(space: StateSpace, lasso: StateLasso, formula: Ltl) -> str | None:
+    """Why the evaluator does not confirm that the lasso is a behaviour that satisfies ``formula``; None if
+    it does.
+
+    The evaluator checks the initial state, every step, and the formula with its fairness conditions.
+    """
+    system, evaluator = space.instance.system, _ModelEvaluator(space.instance)
+    keys = lasso.keys if lasso.loop < len(lasso.keys) - 1 else (*lasso.keys, lasso.keys[-1])
+    states = [space.state(key) for key in keys]
+
+    def atom(part: StepAtom, step: int) -> Truth:
+        if keys[step] == keys[step + 1] and (is_builtin(part.term, "[]_") or is_builtin(part.term, "<<>>_")):
+            return is_builtin(part.term, "[]_")
+        with space.instance.run.at(space.moment_of(keys[step])) if space.moment_of else nullcontext():
+            return evaluator.truth(part.term, part.bindings, states[step], states[step + 1])
+
+    steps = always(StepAtom(builtin("[]_", system.next, system.subscript), ()))
+    holds = truth_on_lasso(both([StepAtom(system.init, ()), steps, formula]), len(keys) - 1, lasso.loop, atom)
+    if isinstance(holds, Undefined):
+        return holds.reason
+    return None if holds else "it finds that the behaviour is not a violation"
+
+
+class _ModelEvaluator:
+    """Evaluates terms on the states of an instance, with its replacements and overrides."""
+
+    def __init__(self, instance: Instance) -> None:
+        self._variables, self._values = instance.system.variables, instance.by_variable
+        self._meaning, new = _rename_replaced(instance)
+        self._renamed: Final = cache(lambda term: with_symbols(term, new))
+
+    def truth(self, term: Term, bindings: Bindings, before: State, after: State) -> Truth:
+        """The truth of a formula on a step, with the evaluator's full budget."""
+        here = replace(
+            self._meaning, state=self._values(before), next_state=self._values(after), bound=dict(bindings)
+        )
+        return truth(self._renamed(term), here)
+
+    def truth_within(self, work: Work, term: Term, bindings: Bindings, before: State, after: State) -> Truth:
+        """Like ``truth``, but it spends ``work``.  Raises OutOfFuel."""
+        frame = Frame(self._values(before), Frame(self._values(after), None))
+        return Machine(self._meaning, work).truth(self._renamed(term), dict(bindings), frame)
+
+    def states(self, work: Work, formula: Term, before: State | None) -> Iterator[State]:
+        """States that an action allows after ``before``, or else an initial predicate.  Raises OutOfFuel.
+
+        Some may be missing, where the evaluator finds no value.
+        """
+        known = None if before is None else self._values(before)
+        for values in solutions(Machine(self._meaning, work), self._renamed(formula), known):
+            if len(values) == len(self._variables):
+                state = tuple(
+                    values[v] if known and values[v] is known[v] else tabulate(values[v])
+                    for v in self._variables
+                )
+                if not is_lazy(state):
+                    yield state
+
+
+def _rename_replaced(instance: Instance) -> tuple[Interpretation, dict[Symbol, Symbol]]:
+    """The interpretation, with new symbols for those whose replacements the evaluator would ignore."""
+    meaning = instance.interpretation
+
+    def needs_new_symbol(symbol: Symbol) -> bool:
+        """The evaluator has its own rules for Nat and Cardinality, and expands no constant."""
+        if symbol.kind is Kind.DEFINED:
+            return symbol in instance.replaced and has_own_rule(symbol)
+        return has_own_rule(symbol) or symbol in meaning.definitions
+
+    given = (*meaning.constants, *meaning.definitions)
+    kind = {True: Kind.DEFINED, False: Kind.CONSTANT}
+    new = {
+        s: declared_symbol(f"{s.name}!replaced", kind[s in meaning.definitions], s.arity, Level.CONSTANT)
+        for s in given
+        if needs_new_symbol(s)
+    }
+    if new:
+        meaning = replace(
+            meaning,
+            constants={new.get(s, s): v for s, v in meaning.constants.items()},
+            definitions={
+                new.get(s, s): replace(d, symbol=new.get(s, s), body=with_symbols(d.body, new))
+                for s, d in meaning.definitions.items()
+            },
+        )
+    return meaning, new

@@ -27,8 +27,9 @@ from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Level, Num, Str, Symbol, Term, builtin, declared_symbol, ref
 from tlaverify.models.evaluate.values import ORDER, FiniteFunction, Function, Model, Value, pairs, to_text
+from tlaverify.models.modelcheck.formulas import CachedTerm
 from tlaverify.models.modelcheck.model import FiniteModel
-from tlaverify.models.modelcheck.space import StateSpace
+from tlaverify.models.modelcheck.transitions import StateSpace
 from tlaverify.models.states.cells import StateCell, StatePart
 from tlaverify.models.states.memo import Memo
 from tlaverify.models.states.problems import NotExplored
@@ -90,7 +91,7 @@ def fingerprints(space: StateSpace, symmetry: Term | None, view: Term | None) ->
         terms = [view]  # as it is written, so that a failure has its place
     # A component of the view that is not a variable gets a cell of its own.
     computed = [
-        (space.evaluator(term, formula=False), StateCell(layout, f"view {i}"))
+        (CachedTerm(space, term, formula=False).value, StateCell(layout, f"view {i}"))
         for i, term in enumerate(terms)
         if term not in named
     ]

@@ -23,8 +23,8 @@ from tlaverify.models.modelcheck.graph import ExploredGraph
 from tlaverify.models.modelcheck.model import FiniteModel, TlcModel
 from tlaverify.models.modelcheck.parcels import Parcels
 from tlaverify.models.modelcheck.resources import ONE_PROCESS, MemoryWatch
-from tlaverify.models.modelcheck.results import Check, Coverage
-from tlaverify.models.modelcheck.space import StateSpace
+from tlaverify.models.modelcheck.results import Check
+from tlaverify.models.modelcheck.transitions import StateSpace
 from tlaverify.models.modelcheck.traversal import ITERATIONS_PER_STATE, Traversal
 from tlaverify.models.modelcheck.waves import KEYS_IN, MAX_SUBMITTED, Waves
 from tlaverify.models.modelcheck.workers import WaveWorkers
@@ -115,16 +115,12 @@ class _Replica:
     def __init__(self, model: bytes, first: State) -> None:
         self.origin: Final = model, first
         finite, wanted = _read_model(pickle.loads(zlib.decompress(model)))
-        self._space, graph = StateSpace(finite.instance), ExploredGraph()
+        self._space = StateSpace(finite.instance)
         self._space.forest.room = _CACHED_RESULTS
-        coverage = partial(Coverage, finite.name)
-        checks = Checks(finite, self._space, graph, coverage=coverage, undecided=(), violated=lambda *_: None)
-        for check in wanted:
-            checks.add(check)
-        workers = WaveWorkers(self._space, MemoryWatch(0), lambda: None)  # Dask limits the memory
-        self._traversal = Traversal(
-            finite, self._space, graph, checks, workers=workers, resources=ONE_PROCESS
-        )
+        self._checks = Checks(finite, self._space, ExploredGraph())
+        self._checks.add_all(wanted)
+        self._workers = WaveWorkers(self._space, MemoryWatch(0), lambda: None)  # Dask limits the memory
+        self._traversal = Traversal(self._checks, self._workers, ONE_PROCESS)
         self._traversal.prepare()
         self._space.key(first)
         self._parcels: Final = Parcels(self._space.layout)
@@ -136,7 +132,7 @@ class _Replica:
 
     def compute(self, task: ChunkTask) -> ChunkResult | None:
         if task.series not in self._waves:
-            self._waves = {task.series: self._traversal.new_waves(task.agenda)}
+            self._waves = {task.series: Waves(self._checks, task.agenda, self._workers)}
         keys_in, function = KEYS_IN[task.function], getattr(self._waves[task.series], task.function)
         self._traversal.allow(ITERATIONS_PER_STATE * MAX_SUBMITTED)
         try:

@@ -7,13 +7,14 @@ from contextlib import suppress
 
 from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.rewrite import children
-from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term
+from tlaverify.kernel.term import Apply, Level, Symbol, Term
 from tlaverify.language.semantics.readings import original_name
 from tlaverify.models.evaluate.values import Function, Value
 from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.unfold import is_variable
 from tlaverify.models.traces.trace import Trace
 
 
@@ -33,14 +34,11 @@ def shown_states(model: FiniteModel, states: Sequence[State], goal: Term) -> tup
     def evaluate(term: Term, index: int) -> Value:
         step = states[index], states[min(index + 1, len(states) - 1)]
         with instance.run.at(Moment(index + 1)):
-            found: Value = instance.call(
-                instance.function(term), *step[: 2 if instance.reads(term).after else 1]
-            )
-        return found
+            return instance.value(term, *step)
 
     shown = []
     for index, state in enumerate(states):
-        values = {v.name: value for v, value in zip(instance.system.variables, state, strict=True)}
+        values = {v.name: value for v, value in instance.by_variable(state).items()}
         if model.alias is not None:
             try:
                 values = _fields(evaluate(model.alias, index))
@@ -84,17 +82,13 @@ def refinement_mapping(model: FiniteModel, goal: Term) -> dict[str, Term]:
         prefix, original = copy.name.rpartition("!")[0], originals.get(original_name(copy))
         if prefix in instances and original is not None:
             for variable, term in _substitutions(original.body, definitions[copy].body):
-                if not (
-                    isinstance(term, Apply)
-                    and term.op.kind is Kind.VARIABLE
-                    and term.op.name == variable.name
-                ):
+                if not (is_variable(term) and term.op.name == variable.name):
                     mapping.setdefault(f"{prefix}!{variable.name}", term)
     return mapping
 
 
 def _substitutions(original: Term, copy: Term) -> Iterator[tuple[Symbol, Term]]:
-    if isinstance(original, Apply) and original.op.kind is Kind.VARIABLE:
+    if is_variable(original):
         if not copy.free:
             yield original.op, copy
     elif _shape(original) == _shape(copy):  # ENABLED and fairness are expanded in the copy

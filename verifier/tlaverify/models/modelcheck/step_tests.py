@@ -15,9 +15,9 @@ from tlaverify.kernel.term import Term, is_builtin, ref
 from tlaverify.models.modelcheck.formulas import CachedTerm
 from tlaverify.models.modelcheck.ground import Bindings, GroundCode, GroundTerm, compile_ground
 from tlaverify.models.modelcheck.machine_closure import action_name
-from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.tableau import StreettPair
 from tlaverify.models.modelcheck.temporal import Ltl, StepAtom
+from tlaverify.models.modelcheck.transitions import StateSpace
 from tlaverify.models.modelcheck.trees import TreeNode
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import FAILURES, NotExplored, OutOfSteps
@@ -41,7 +41,7 @@ class StepTests:
 
     def __init__(self, space: StateSpace) -> None:
         self.instance: Final = space.instance
-        self._atom = cache(partial(CachedTerm, space, formula=True, invariant=False))
+        self._atom = cache(partial(CachedTerm, space))
         self._generated, self._cells_from = cache(partial(_GeneratedSteps, space)), space.cells_from
         self._tests = cache(self._compiled)
         self.unfair_stops: Final[defaultdict[StreettPair, set[int]]] = defaultdict(set)

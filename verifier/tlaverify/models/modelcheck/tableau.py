@@ -168,8 +168,7 @@ def simplify_formula(instance: Instance, formula: Ltl) -> Ltl:
         bindings, reads = dict(part.bindings), instance.reads(part.term)
         if not reads.now and not reads.after and instance.is_trackable(part.term):
             with suppress(NotExplored):  # the failure is reported where the value is needed
-                holds = instance.call(instance.predicate(part.term, [*bindings]), (), *bindings.values())
-                return _TRUE if holds == part.positive else _FALSE
+                return _TRUE if instance.holds(part.term, given=bindings) == part.positive else _FALSE
         ground = substitute(part.term, {symbol: names[value] for symbol, value in bindings.items()})
         return first.setdefault((ground, part.positive), part)
 

@@ -212,7 +212,7 @@ class _Translation:
         for bound in bounds:
             if bound.domain is None or instance.reads(bound.domain).now:
                 raise NotExplored("a quantifier around a temporal formula has no constant domain")
-            elements = instance.call(instance.function(bound.domain, list(known)), (), *known.values())
+            elements = instance.value(bound.domain, given=known)
             if not isinstance(elements, frozenset):
                 raise NotExplored(f"`{show(bound.domain)}` is not a finite set")
             columns.append([(bound.symbol, v) for v in instance.order.sorted(elements)])

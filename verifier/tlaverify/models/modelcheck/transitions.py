@@ -35,7 +35,7 @@ from tlaverify.models.states.memo import Memo
 from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.states.problems import FAILURES, NotExplored
 from tlaverify.models.states.tracking import TrackedState
-from tlaverify.models.systems.unfold import components
+from tlaverify.models.systems.unfold import components, is_variable
 
 OnFailure: TypeAlias = Callable[[int, NotExplored], None]
 
@@ -347,6 +347,22 @@ class CachedTransitions:
         return _Guards([case for action in self._actions for case in action.cases])
 
 
+class StateSpace(KeySpace):
+    """The keys of an instance, with the steps between them."""
+
+    @cached_property
+    def transitions(self) -> CachedTransitions:
+        return CachedTransitions(self)
+
+    @property
+    def has_compiled_actions(self) -> bool:
+        return "transitions" in vars(self)
+
+    def successors(self, key: int, failed: OnFailure | None = None) -> list[int]:
+        """The second states of ``CachedTransitions.steps``."""
+        return [key ^ change for _, change in self.transitions.steps(key, failed)]
+
+
 def _alike(cases: Iterable[_Case]) -> list[list[GroundCode]]:
     """Join neighbours of which one reads all that the other does, like those of ``Write(p, value)``.
 
@@ -381,7 +397,7 @@ def _active_parts(action: Term, definitions: Mapping[Symbol, Definition]) -> Ite
         tests, steps = [c for c in children(action) if c is not action.body], (action.body,)
     elif is_builtin(action, "UNCHANGED"):
         parts = components(action.args[0], definitions)
-        tests = [p for p in parts if not (isinstance(p, Apply) and p.op.kind is Kind.VARIABLE)]
+        tests = [p for p in parts if not is_variable(p)]
     elif not (is_builtin(action, "=") and _is_copy(*action.args)):
         tests = (action,)
     for step in steps:
@@ -391,5 +407,4 @@ def _active_parts(action: Term, definitions: Mapping[Symbol, Definition]) -> Ite
 
 def _is_copy(left: Term, right: Term) -> bool:
     """Whether the sides are those of ``x' = x``."""
-    variable = isinstance(right, Apply) and right.op.kind is Kind.VARIABLE
-    return variable and is_builtin(left, "'") and left.args[0] == right
+    return is_variable(right) and is_builtin(left, "'") and left.args[0] == right

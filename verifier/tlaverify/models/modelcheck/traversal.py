@@ -14,17 +14,15 @@ from typing import Final
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.modelcheck.checks import Checks
-from tlaverify.models.modelcheck.cluster import ClusterTrial, ClusterWorkers, RehearsingWorkers, RemoteModel
-from tlaverify.models.modelcheck.graph import ExploredGraph
-from tlaverify.models.modelcheck.model import FiniteModel
+from tlaverify.models.modelcheck.cluster import ClusterWorkers, RemoteModel
+from tlaverify.models.modelcheck.formulas import CachedTerm
 from tlaverify.models.modelcheck.reduction import fingerprints
 from tlaverify.models.modelcheck.resources import Resources, Simulation
 from tlaverify.models.modelcheck.results import DEADLOCK, CheckKind
 from tlaverify.models.modelcheck.simulation import draw_step, start_walk
-from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.step_tests import StepTest
 from tlaverify.models.modelcheck.value_log import NotShared
-from tlaverify.models.modelcheck.waves import MAX_SUBMITTED, Agenda, Expectations, Walk, Waves
+from tlaverify.models.modelcheck.waves import MAX_SUBMITTED, Agenda, Walk, Waves
 from tlaverify.models.modelcheck.workers import WaveWorkers
 from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
@@ -47,20 +45,12 @@ class Traversal:
     """The order in which states are visited.  Its methods raise NotExplored, OutOfSteps and MemoryLimit."""
 
     def __init__(
-        self,
-        model: FiniteModel,
-        space: StateSpace,
-        graph: ExploredGraph,
-        checks: Checks,
-        *,
-        workers: WaveWorkers,
-        resources: Resources,
-        remote: RemoteModel | None = None,
+        self, checks: Checks, workers: WaveWorkers, resources: Resources, remote: RemoteModel | None = None
     ) -> None:
-        self._cluster: Final = None if remote is None else ClusterWorkers(remote, space, workers.pulse)
-        self._model, self._space, self._graph, self._checks = model, space, graph, checks
+        self._model, self._space, self._graph, self._checks = checks.model, checks.space, checks.graph, checks
         self._workers, self._resources = workers, resources
-        self._trial: Final = ClusterTrial(resources.trial_seconds)
+        period = resources.trial_seconds
+        self._cluster: Final = ClusterWorkers(remote, self._space, workers.pulse, period) if remote else None
         self.walked = 0
         self.reads_run = False
         """Whether a term uses the level, a register or a statistic.  States are then visited as in TLC."""
@@ -75,8 +65,6 @@ class Traversal:
         self.reductions: tuple[str, ...] = ()
         self.ignored: tuple[str, ...] = ()
         """SYMMETRY and VIEW, if the model has them and a liveness property forbids their use."""
-        self._constraints: list[tuple[str, StepTest]] = []
-        self.action_constraints: list[tuple[str, StepTest]] = []
         self._waves: Waves | None = None
         self._one_by_one = 0
         """The number of states to visit before the next wave."""
@@ -87,28 +75,30 @@ class Traversal:
 
     def prepare(self) -> None:
         """Call this once, after the checks are added.  Raises NotExplored."""
-        model, evaluator = self._model, self._space.evaluator
+        model, space, checks = self._model, self._space, self._checks
         terms = (
             model.instance.system.next,
             *model.constraints.values(),
             *model.action_constraints.values(),
-            *(c.formula for c in self._checks.open if c.formula and c.kind is not CheckKind.POSTCONDITION),
+            *(c.formula for c in checks.open if c.formula and c.kind is not CheckKind.POSTCONDITION),
             *filter(None, model.writers.values()),
         )
         self._in_turn = model.instance.reads_run(model.instance.system.next)
         self.reads_run = any(map(model.instance.reads_run, terms))
         if model.view is not None and model.instance.reads_run(model.view):
             raise NotExplored("the VIEW depends on the run of TLC")
-        self._constraints = [(name, evaluator(term)) for name, term in model.constraints.items()]
-        self.action_constraints = [(n, evaluator(term)) for n, term in model.action_constraints.items()]
-        if self.action_constraints and not self.reads_run:  # a CONSTRAINT may guard an ACTION_CONSTRAINT
-            self.action_constraints[:0] = [(name, _primed(holds)) for name, holds in self._constraints]
+        checks.constraints = [(n, CachedTerm(space, t).value) for n, t in model.constraints.items()]
+        checks.action_constraints = [
+            (n, CachedTerm(space, t).value) for n, t in model.action_constraints.items()
+        ]
+        if checks.action_constraints and not self.reads_run:  # a CONSTRAINT may guard an ACTION_CONSTRAINT
+            checks.action_constraints[:0] = [(name, _primed(holds)) for name, holds in checks.constraints]
         used = {"SYMMETRY": model.symmetry, "VIEW": model.view}
         names = tuple(name for name, term in used.items() if term is not None)
-        if self._checks.liveness:  # a cycle of fingerprints need not be a behaviour
+        if checks.liveness:  # a cycle of fingerprints need not be a behaviour
             self.ignored = names
         elif names:
-            self._graph.fingerprint = fingerprints(self._space, model.symmetry, model.view)
+            self._graph.fingerprint = fingerprints(space, model.symmetry, model.view)
             self.reductions = names
 
     @property
@@ -156,21 +146,12 @@ class Traversal:
             self._start(goal)
         found = len(known) - count
         expanded = queued + found - len(queue)
-        if is_wave and parallel and self.is_wide:
-            self._judge_cluster(found + expanded, time.perf_counter() - begin)
+        if is_wave and parallel and self.is_wide and self._cluster is not None:
+            seconds = time.perf_counter() - begin
+            if self._cluster.judge(found + expanded, seconds, self.jobs(parallel)):
+                self.end_waves()
         if started:
             self._branching = max(1.0, found / max(1, expanded))
-
-    def _judge_cluster(self, work: int, seconds: float) -> None:
-        if self._cluster is None or not self._cluster.is_usable:
-            return
-        was_remote = self._trial.is_remote
-        if reason := self._trial.record(work, seconds):
-            self._cluster.give_up(reason)
-        elif was_remote != self._trial.is_remote:
-            self._cluster.leave_if_small(self.jobs(parallel=True))
-        if was_remote != (self._trial.is_remote and self._cluster.is_usable):
-            self.end_waves()
 
     def _read_ahead(self, count: int) -> int:
         """Try to have so many upcoming initial states.  Returns the number that waves may take."""
@@ -193,39 +174,25 @@ class Traversal:
         charge(Operation.TRANSITION, (len(self._upcoming) - before) * len(layout.cells))
         return len(self._upcoming)
 
-    def _agenda(self) -> Agenda:
-        checks = self._checks
+    def _new_waves(self, remotely: bool) -> Waves:
+        checks, cluster = self._checks, self._cluster
         labels = tuple(test.label for test in (*checks.state_tests, *checks.step_tests))
-        return Agenda(labels, DEADLOCK in checks.open, bool(checks.liveness), frozenset(self._graph.rejected))
-
-    def new_waves(self, agenda: Agenda, remotely: bool = False) -> Waves:
-        """Raises ValueError if the agenda is that of a model with other tests."""
-        of_states = [test for test in self._checks.state_tests if test.label in agenda.tests]
-        of_steps = [test for test in self._checks.step_tests if test.label in agenda.tests]
-        if tuple(test.label for test in (*of_states, *of_steps)) != agenda.tests:
-            raise ValueError("not all of its checks can be evaluated")
-        expected = Expectations(
-            invariants=[test.holds_in_all for test in of_states],
-            step_tests=[test.holds_in_all for test in of_steps],
-            constraints=self._constraints,
-            action_constraints=self.action_constraints,
-            agenda=agenda,
-        )
-        if self._cluster is None or not self._cluster.is_usable:
-            return Waves(self._space, self._graph, self._workers, expected)
+        rejecting = frozenset(self._graph.rejected)
+        agenda = Agenda(labels, DEADLOCK in checks.open, bool(checks.liveness), rejecting)
+        if cluster is None or not cluster.is_usable:
+            return Waves(checks, agenda, self._workers)
         if remotely:
-            self._cluster.begin(agenda)
-            return Waves(self._space, self._graph, self._cluster, expected)
-        workers = RehearsingWorkers(self._workers, self._space, self._trial)
-        return Waves(self._space, self._graph, workers, expected)
+            cluster.begin(agenda)
+            return Waves(checks, agenda, cluster)
+        return Waves(checks, agenda, self._workers, cluster.rehearse)
 
     def _wave(self, room: int, limit: int, parallel: bool) -> None:
         if not self.is_wide and len(self._graph.parents) >= self._resources.workers_from:
             self.is_wide = True
             if self._cluster is not None:
                 self.end_waves()
-        remotely = parallel and self.is_wide and self._trial.is_remote
-        waves = self._waves = self._waves or self.new_waves(self._agenda(), remotely)
+        remotely = parallel and self.is_wide and self._cluster is not None and self._cluster.trial.is_remote
+        waves = self._waves = self._waves or self._new_waves(remotely)
         try:
             if not waves.advance(room, limit, self.jobs(parallel), self._upcoming):
                 self.end_waves()
@@ -312,7 +279,7 @@ class Traversal:
                 if not len(allowed) % STATES_PER_BATCH:
                     yield True
         if not allowed:
-            self._report_deadlock(key, failures)
+            self._checks.deadlock(key, failures)
         if self._checks.liveness:
             others = [after for after in allowed if allowed[after] and after != key]
             graph.edges.add([(key, *others)])
@@ -321,18 +288,14 @@ class Traversal:
         graph.queue.popleft()
         self._one_by_one -= 1
 
-    def _report_deadlock(self, key: int, earlier_failures: int) -> None:
-        """Report a state without steps.  If one of its actions has failed, that error explains it."""
-        if self._checks.failures == earlier_failures:
-            self._checks.deadlock(key)
-
     def _step(self, key: int, after: int) -> bool:
         """Check a step and its second state.  Returns whether the step belongs to the model."""
         if self.reads_run:
             return self._walk_like_tlc(key, after) if self._graph.walk else self._visit_like_tlc(key, after)
-        if self._checks.step_tests:
-            self._checks.test(self._checks.step_tests, key, key, after)
-        allowed = not self.action_constraints or self._within(self.action_constraints, key, key, after)
+        checks = self._checks
+        if checks.step_tests:
+            checks.test(checks.step_tests, key, key, after)
+        allowed = not checks.action_constraints or self._within(checks.action_constraints, key, key, after)
         if self._graph.walk:
             return self._admit(key, after, allowed)
         if self._graph.fingerprint is None and after in self._graph.parents:
@@ -383,11 +346,11 @@ class Traversal:
 
     def _is_in_model(self, parent: int | None, key: int, level: int) -> bool:
         with self._model.instance.run.at(Moment(level + 1)):
-            inside = self._within(self._constraints, parent, key, key)
-        if not inside or parent is None or not self.action_constraints:
+            inside = self._within(self._checks.constraints, parent, key, key)
+        if not inside or parent is None or not self._checks.action_constraints:
             return inside
         with self._model.instance.run.at(Moment(level)):
-            return self._within(self.action_constraints, parent, parent, key)
+            return self._within(self._checks.action_constraints, parent, parent, key)
 
     def _visit(self, parent: int | None, key: int, allowed: bool) -> bool:
         """Check a state, and add it to the queue if it is new.  Returns whether it belongs to the model."""
@@ -404,7 +367,7 @@ class Traversal:
     def _admit(self, parent: int | None, key: int, allowed: bool) -> bool:
         """Evaluate the invariants in a state.  Returns whether it is allowed and within the constraints."""
         self._checks.test(self._checks.state_tests, parent, key, key)
-        return allowed and self._within(self._constraints, parent, key, key)
+        return allowed and self._within(self._checks.constraints, parent, key, key)
 
     def _within(
         self, constraints: Iterable[tuple[str, StepTest]], parent: int | None, key: int, after: int
@@ -425,7 +388,7 @@ class Traversal:
         key, failures = self._graph.walk[-1], self._checks.failures
         following = self._space.successors(key, self._checks.failed)
         if not following:
-            self._report_deadlock(key, failures)
+            self._checks.deadlock(key, failures)
         self.walked += 1
         allowed = [after for after in dict.fromkeys(following) if self._step(key, after) and after != key]
         if allowed:
@@ -441,7 +404,7 @@ class Traversal:
             if not ready and self._cluster is not None and not self.reads_run and graph.walks:
                 count = min(_WALK_GROWTH * graph.walks, _STEPS_AHEAD // max(1, simulation.depth) + 1)
                 numbers = range(graph.walks, simulation.runs)[:count]
-                ready += self.new_waves(self._agenda(), remotely=True).take_walks(simulation, numbers)
+                ready += self._new_waves(remotely=True).take_walks(simulation, numbers)
             chance, start = start_walk(simulation.seed, graph.walks, len(graph.roots))
             graph.walks += 1
             graph.walk = [graph.roots[start]]
@@ -464,7 +427,7 @@ class Traversal:
         key, failures = self._graph.walk[-1], self._checks.failures
         steps = self._space.transitions.steps(key, self._checks.failed)
         if not steps:
-            self._report_deadlock(key, failures)
+            self._checks.deadlock(key, failures)
         if (step := draw_step(key, steps, chance, accepts)) is not None:
             self._take(step[0], key, step[1])
         return step is not None
@@ -481,7 +444,7 @@ class Traversal:
                 return True
             is_enabled |= bool(tested)
         if not is_enabled:
-            self._report_deadlock(key, failures)
+            self._checks.deadlock(key, failures)
         return False
 
     def _take(self, action: int, key: int, after: int) -> None:

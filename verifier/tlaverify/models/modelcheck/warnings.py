@@ -10,7 +10,7 @@ from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in, symbols_under, variables_in
 from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, is_builtin
+from tlaverify.kernel.term import Kind, Level, Symbol, Term, is_builtin
 from tlaverify.language.semantics.copies import differences
 from tlaverify.language.semantics.elaborate import FormulaFact, resolve_fact
 from tlaverify.language.semantics.levels import level_of
@@ -29,7 +29,7 @@ from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.overrides.table import AS_DEFINED, override_of
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.models.systems.unfold import is_variable, unfold_head
 
 _COMMUNITY_MODULES: Final = frozenset(
     [
@@ -108,7 +108,7 @@ def subscript_problem(system: TransitionSystem) -> str:
 def _kept_by(subscript: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Symbol]:
     """The variables whose values the value of the subscript determines."""
     term = unfold_head(subscript, definitions)
-    if isinstance(term, Apply) and term.op.kind is Kind.VARIABLE:
+    if is_variable(term):
         yield term.op
     elif is_builtin(term, "REC") or _is_tuple(term, definitions):
         for part in children(term):

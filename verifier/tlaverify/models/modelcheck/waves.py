@@ -16,15 +16,12 @@ from math import ceil
 from random import Random
 from typing import Any, Final, NamedTuple, Protocol, TypeAlias
 
-from msgspec import Struct
-
 from tlaverify.kernel.meter import Operation, charge
-from tlaverify.models.modelcheck.graph import ExploredGraph, last_items
+from tlaverify.models.modelcheck.checks import Checks
+from tlaverify.models.modelcheck.graph import last_items
 from tlaverify.models.modelcheck.parcels import KeyChange, MapKeys
 from tlaverify.models.modelcheck.resources import Simulation
 from tlaverify.models.modelcheck.simulation import draw_step, start_walk
-from tlaverify.models.modelcheck.space import StateSpace
-from tlaverify.models.modelcheck.step_tests import BatchTest, StepTest
 from tlaverify.models.modelcheck.value_log import NotShared
 from tlaverify.models.modelcheck.workers import A, R, WorkBatch
 from tlaverify.models.states.problems import NotExplored
@@ -33,7 +30,6 @@ _Origins: TypeAlias = dict[int, int]
 """For each state, the first step to it: its source's index times the number of actions, plus its action."""
 _Expansion: TypeAlias = tuple[list[int], list[int], list[int], list[tuple[int, ...]], list[int]]
 """The new successors, their origins, the counts, the rows of edges, and the ends of rejected steps."""
-_Constraints: TypeAlias = Sequence[tuple[str, StepTest]]
 
 _MAX_WAVE: Final = 4_096
 MAX_SUBMITTED: Final = 3 * _MAX_WAVE
@@ -70,19 +66,6 @@ class ChunkWorkers(Protocol):
     def map(self, function: Callable[[A], R], chunks: Sequence[A]) -> list[R]: ...
 
 
-class Expectations(Struct, frozen=True):
-    """What must hold in a wave.
-
-    invariants   each tests many states at once; ``step_tests`` take pairs of states.
-    """
-
-    invariants: Sequence[BatchTest]
-    step_tests: Sequence[BatchTest]
-    constraints: _Constraints
-    action_constraints: _Constraints
-    agenda: Agenda
-
-
 class Walk(NamedTuple):
     """The steps of a random behaviour: the index of each action, and the key after it."""
 
@@ -95,13 +78,27 @@ class _Remarkable(Exception):
 
 
 class Waves:
-    """Adds waves to a graph, as long as the expectations stay the same."""
+    """Adds waves to a graph, as long as the agenda stays the same.
+
+    observe  is called with a function, some chunks and their results.
+
+    The constructor raises ValueError if the agenda is that of a model with other tests.
+    """
 
     def __init__(
-        self, space: StateSpace, graph: ExploredGraph, workers: ChunkWorkers, expected: Expectations
+        self,
+        checks: Checks,
+        agenda: Agenda,
+        workers: ChunkWorkers,
+        observe: Callable[..., None] = lambda *_: None,
     ) -> None:
-        self._space, self._graph, self._workers, self._expected = space, graph, workers, expected
-        self._actions = len(space.instance.system.actions)
+        self._space, self._graph, self._checks = checks.space, checks.graph, checks
+        self._agenda, self._workers, self._observe = agenda, workers, observe
+        self._state_tests = [test for test in checks.state_tests if test.label in agenda.tests]
+        self._step_tests = [test for test in checks.step_tests if test.label in agenda.tests]
+        if tuple(test.label for test in (*self._state_tests, *self._step_tests)) != agenda.tests:
+            raise ValueError("not all of its checks can be evaluated")
+        self._actions = len(checks.model.instance.system.actions)
         self._wave = 0
         self._reported: _Origins = {}
         """The successors that this process has found in the chunks of a wave up to ``_position``."""
@@ -122,18 +119,20 @@ class Waves:
         """
         self._workers.start(jobs, (self._expand, self._fingerprints, self._test))
         waiting, most = initial or self._graph.queue, min(_MAX_WAVE, (room + 1) // 2)
-        submit = self._submit_tests if initial else self._submit_expansion
         taken = sum(len(keys) for keys, _ in self._submitted)
         while taken < room and len(self._submitted) < ceil(room / most):
-            self._submitted.append(submit([*islice(waiting, taken, min(room, taken + most))]))
+            keys = [*islice(waiting, taken, min(room, taken + most))]
+            self._submitted.append((keys, self._submit(keys, are_initial=bool(initial))))
             taken += most
         keys, batch = self._submitted.popleft()
         self.size = len(keys)
         try:
+            results = self._workers.results(batch)
+            self._observe(batch.function, batch.chunks, results)
             if initial:
-                self._add_roots(keys, self._workers.results(batch))
+                self._add_roots(keys, results)
             else:
-                self._merge(keys, self._workers.results(batch), limit)
+                self._merge(keys, results, limit)
         except (_Remarkable, NotExplored, NotShared, RecursionError):
             return False
         for _ in keys:
@@ -164,7 +163,7 @@ class Waves:
         walk = Walk([], [])
         for _ in range(depth):
             steps = self._space.transitions.steps(key)
-            if not steps and self._expected.agenda.no_deadlock:
+            if not steps and self._agenda.no_deadlock:
                 raise _Remarkable
             if (step := draw_step(key, steps, chance, self._accepts)) is None:
                 break
@@ -175,19 +174,24 @@ class Waves:
 
     def _accepts(self, key: int, after: int) -> bool:
         """Check a step and its second state.  Returns whether a walk may take it."""
-        if not all(holds([(key, after)]) for holds in self._expected.step_tests):
+        if not all(test.holds_in_all([(key, after)]) for test in self._step_tests):
             raise _Remarkable
         is_allowed = self._allows(key, after, [])
         return not self._test([after]) and is_allowed and after != key
 
-    def _submit_tests(self, keys: list[int]) -> tuple[list[int], WorkBatch[Any, Any]]:
-        return keys, self._workers.submit(self._test, _chunks(keys))
-
-    def _submit_expansion(self, keys: list[int]) -> tuple[list[int], WorkBatch[Any, Any]]:
-        self._wave += 1
+    def _submit(self, keys: list[int], are_initial: bool) -> WorkBatch[Any, Any]:
         chunks = _chunks(keys)
+        if are_initial:
+            return self._workers.submit(self._test, chunks)
+        self._wave += 1
         numbered = [(self._wave, i * len(chunks[0]), chunk) for i, chunk in enumerate(chunks)]
-        return keys, self._workers.submit(self._expand, numbered)
+        return self._workers.submit(self._expand, numbered)
+
+    def _map(self, function: Callable[[list[int]], list[int]], keys: list[int]) -> Iterable[int]:
+        """Apply the function to chunks of the keys, and join its results."""
+        results = self._workers.map(function, chunks := _chunks(keys))
+        self._observe(function, chunks, results)
+        return chain.from_iterable(results)
 
     def _add_roots(self, keys: list[int], rejected: list[list[int]]) -> None:
         graph, outside = self._graph, set(chain.from_iterable(rejected))
@@ -212,7 +216,7 @@ class Waves:
         else:
             rejected, new = set(), self._representatives(list(origins))
             fingerprints, keys = list(new), list(new.values())
-        self._workers.map(self._test, _chunks([key for *_, outside in expansions for key in outside]))
+        self._map(self._test, [key for *_, outside in expansions for key in outside])
         if len(seen) + len(keys) >= limit:
             raise _Remarkable
         steps = list(origins.values() if len(keys) == len(origins) else map(origins.__getitem__, keys))
@@ -221,7 +225,7 @@ class Waves:
         # In this order, Ctrl-C can at worst cause states to be expanded twice.
         graph.queue.extend(keys)
         seen.update(zip(fingerprints, parents, strict=True))
-        if self._expected.agenda.keep_edges:
+        if self._agenda.keep_edges:
             rows: list[Iterable[int]] = [row for *_, edges, _ in expansions for row in edges]
             if rejected:
                 rows = [filterfalse(rejected.__contains__, row) for row in rows]
@@ -233,7 +237,7 @@ class Waves:
 
     def _representatives(self, keys: list[int]) -> dict[int, int]:
         """For each new fingerprint, the first of its states that the constraints accept."""
-        fingerprints = chain.from_iterable(self._workers.map(self._fingerprints, _chunks(keys)))
+        fingerprints = self._map(self._fingerprints, keys)
         seen = self._graph.parents
         unseen = [(own, key) for own, key in zip(fingerprints, keys, strict=True) if own not in seen]
         first = _keep_first(unseen)
@@ -245,13 +249,13 @@ class Waves:
         return _keep_first((own, key) for own, key in unseen if key not in rejected)
 
     def _rejected(self, keys: list[int]) -> set[int]:
-        if not self._expected.invariants and not self._expected.constraints:
+        if not self._state_tests and not self._checks.constraints:
             return set()
-        return set(chain.from_iterable(self._workers.map(self._test, _chunks(keys))))
+        return set(self._map(self._test, keys))
 
     def _expand(self, chunk: tuple[int, int, list[int]]) -> _Expansion:
-        (wave, first, keys), expected, actions = chunk, self._expected, self._actions
-        steps_of, constrained = self._space.transitions.steps, expected.action_constraints
+        (wave, first, keys), agenda, actions = chunk, self._agenda, self._actions
+        steps_of, constrained = self._space.transitions.steps, self._checks.action_constraints
         if wave != self._position[0] or first <= self._position[1]:  # only earlier chunks may hide a state
             self._reported = {}
         self._position, origins, before = (wave, first), self._reported, len(self._reported)
@@ -261,32 +265,30 @@ class Waves:
         note = origins.setdefault
         for key in keys:
             steps = steps_of(key)
-            if (not steps and expected.agenda.no_deadlock) or len(origins) - before + len(
-                pairs
-            ) > _MAX_SUCCESSORS:
+            if (not steps and agenda.no_deadlock) or len(origins) - before + len(pairs) > _MAX_SUCCESSORS:
                 raise _Remarkable
             for action, change in steps:
                 taken[action] += 1
                 if change and not constrained:
                     note(key ^ change, origin + action)
-            if expected.step_tests:
+            if self._step_tests:
                 pairs += [(key, key ^ change) for _, change in steps]
             if constrained:
                 steps = [step for step in steps if self._allows(key, key ^ step[1], outside)]
                 for action, change in steps:
                     note(key ^ change, origin + action)
-            if expected.agenda.keep_edges:
+            if agenda.keep_edges:
                 edges.append((key, *{key ^ change: None for _, change in steps if change}))
             origin += actions
-        if not all(holds(pairs) for holds in expected.step_tests):
+        if not all(test.holds_in_all(pairs) for test in self._step_tests):
             raise _Remarkable
-        per_step = len(expected.step_tests) + (2 if expected.agenda.keep_edges else 1)
+        per_step = len(self._step_tests) + (2 if agenda.keep_edges else 1)
         charge(Operation.TRANSITION, sum(taken) * per_step + 8 * len(keys))
         new = len(origins) - before
         return last_items(origins, new), last_items(origins.values(), new), taken, edges, outside
 
     def _allows(self, key: int, after: int, outside: list[int]) -> bool:
-        for name, holds in self._expected.action_constraints:
+        for name, holds in self._checks.action_constraints:
             if not holds(key, after):
                 self._require_known(name)
                 outside.append(after)
@@ -300,10 +302,10 @@ class Waves:
     def _test(self, keys: list[int]) -> list[int]:
         """Evaluate the invariants, and return the states that a constraint rejects."""
         charge(Operation.TRANSITION, len(keys))
-        if not all(holds(keys) for holds in self._expected.invariants):
+        if not all(test.holds_in_all(keys) for test in self._state_tests):
             raise _Remarkable
         rejected: set[int] = set()
-        for name, holds in self._expected.constraints:
+        for name, holds in self._checks.constraints:
             if own := [key for key in keys if key not in rejected and not holds(key, key)]:
                 self._require_known(name)
                 rejected.update(own)
@@ -311,7 +313,7 @@ class Waves:
 
     def _require_known(self, constraint: str) -> None:
         """The checker records which constraints have an effect."""
-        if constraint not in self._expected.agenda.rejecting:
+        if constraint not in self._agenda.rejecting:
             raise _Remarkable
 
 

@@ -25,7 +25,7 @@ from msgspec import Struct, field
 
 from tlaverify.kernel.meter import METER, Operation
 from tlaverify.models.modelcheck.resources import MemoryWatch
-from tlaverify.models.modelcheck.space import StateSpace
+from tlaverify.models.modelcheck.transitions import StateSpace
 from tlaverify.models.modelcheck.value_log import NotShared, ValueLog
 
 A = TypeVar("A")

@@ -364,6 +364,13 @@ class Instance:
         shown = (c for c in self.system.constants if c in among and c in self.constants)
         return ", ".join(f"{c.name} = {show_value(self.constants[c])}" for c in shown)
 
+    def by_variable(self, state: State) -> dict[Symbol, Value]:
+        return dict(zip(self.system.variables, state, strict=True))
+
+    def show_state(self, state: State) -> str:
+        """``x = 1, y = {}``."""
+        return ", ".join(f"{v.name} = {show_value(value)}" for v, value in self.by_variable(state).items())
+
     def explore(
         self,
         limit: int,

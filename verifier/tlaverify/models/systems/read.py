@@ -37,7 +37,7 @@ from tlaverify.language.semantics.scope import Defined, Entry, InstanceEntry
 from tlaverify.language.semantics.table import Table
 from tlaverify.models.systems.actions import actions_of
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.models.systems.unfold import is_fairness, unfold_head
 from tlaverify.obligations.cite import stated
 from tlaverify.obligations.context import ContextFact
 
@@ -156,7 +156,7 @@ def read_premises(module: ModuleInfo, premises: Sequence[Term], place: Place) ->
     parts = list(premises)
     named = [part for part in parts if _is_specification(module, part, place)][:1]
     if named:
-        parts = [*named, *(part for part in parts if _is_fairness(module, part))]
+        parts = [*named, *(part for part in parts if is_fairness(part, module.definitions))]
     whole = conjunction(parts)
     if named or _is_specification(module, whole, place):
         with suppress(DiagnosticError):
@@ -173,15 +173,6 @@ def _is_specification(module: ModuleInfo, term: Term, place: Place) -> bool:
     except DiagnosticError:
         return False
     return True
-
-
-def _is_fairness(module: ModuleInfo, term: Term) -> bool:
-    inner = unfold_head(term, module.definitions)
-    if isinstance(inner, Bind):
-        return inner.binder is Binder.FORALL and _is_fairness(module, inner.body)
-    if is_builtin(inner, "/\\"):
-        return all(_is_fairness(module, part) for part in inner.args)
-    return is_builtin_of(inner, ("WF_", "SF_"))
 
 
 def implication(statement: Term | Sequent) -> tuple[Term, Term] | None:

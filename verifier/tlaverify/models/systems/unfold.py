@@ -3,10 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from typing import TypeGuard
 
+from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.rewrite import conjuncts, expand_call
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Kind, Let, Symbol, Term, is_builtin
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Let,
+    Symbol,
+    Term,
+    is_builtin,
+    is_builtin_of,
+)
 from tlaverify.language.semantics.unfold import CannotUnfold, without_let
 
 
@@ -40,6 +53,26 @@ def all_conjuncts(formula: Term, definitions: Mapping[Symbol, Definition]) -> It
             yield part
 
 
+def universal_conjuncts(
+    formula: Term, definitions: Mapping[Symbol, Definition], around: tuple[Bound, ...] = ()
+) -> Iterator[tuple[Term, tuple[Bound, ...]]]:
+    r"""The unfolded parts under ``/\`` and ``\A``, each with the variables that are bound around it."""
+    inner = unfold_head(formula, definitions)
+    if isinstance(inner, Bind) and inner.binder is Binder.FORALL:
+        bounds, body = open_bind(inner)
+        yield from universal_conjuncts(body, definitions, (*around, *bounds))
+    elif is_builtin(inner, "/\\"):
+        for part in inner.args:
+            yield from universal_conjuncts(part, definitions, around)
+    else:
+        yield inner, around
+
+
+def is_fairness(formula: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+    """Whether the formula consists of WF and SF, of any actions."""
+    return all(is_builtin_of(part, ("WF_", "SF_")) for part, _ in universal_conjuncts(formula, definitions))
+
+
 def components(
     term: Term, definitions: Mapping[Symbol, Definition], keep_names: bool = False
 ) -> Iterator[Term]:
@@ -51,7 +84,12 @@ def components(
     if is_builtin(inner, "<<>>"):
         for part in inner.args:
             yield from components(part, definitions, keep_names)
-    elif keep_names and not (isinstance(inner, Apply) and inner.op.kind is Kind.VARIABLE):
+    elif keep_names and not is_variable(inner):
         yield term
     else:
         yield inner
+
+
+def is_variable(term: Term) -> TypeGuard[Apply]:
+    """Whether the term is a VARIABLE of the module."""
+    return isinstance(term, Apply) and term.op.kind is Kind.VARIABLE

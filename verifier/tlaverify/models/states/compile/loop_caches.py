@@ -25,6 +25,7 @@ from tlaverify.models.states.compile.lets import ON_STEPS
 from tlaverify.models.states.compile.updates import bound_by, new_entry
 from tlaverify.models.states.compile.views import CodeScope, Var
 from tlaverify.models.states.problems import FAILURES
+from tlaverify.models.systems.unfold import is_variable
 
 if TYPE_CHECKING:
     from tlaverify.models.states.compile.expressions import TermCompiler
@@ -160,7 +161,7 @@ class _Inputs:
         """The ``f[p]`` in a term such as ``f[p].role = "dead"``, if f is a variable."""
         while is_builtin_of(term, ("APPLY", "=")) and self._facts.definition(term) is None:
             first, second = term.args
-            if term.op.name == "APPLY" and isinstance(first, Apply) and first.op.kind is Kind.VARIABLE:
+            if term.op.name == "APPLY" and is_variable(first):
                 return term
             if second.free or not self._facts.constant(second):
                 return None

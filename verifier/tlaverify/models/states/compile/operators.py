@@ -29,7 +29,7 @@ from tlaverify.models.states.compile.membership import kind_in, member_of
 from tlaverify.models.states.compile.updates import update
 from tlaverify.models.states.compile.views import SIMPLE, CodeScope
 from tlaverify.models.states.memo import Memo
-from tlaverify.models.systems.unfold import components
+from tlaverify.models.systems.unfold import components, is_variable
 
 if TYPE_CHECKING:
     from tlaverify.models.states.compile.expressions import TermCompiler
@@ -148,7 +148,7 @@ def _member(w: TermCompiler, args: Args, here: CodeScope) -> str:
             return f"({x} in {found} or type({x}) is not {only} and member({x}, {found}))"
     if is_builtin(s, "DOMAIN"):
         return f"is_argument({w.value(item, here)}, {tracked.for_domain(w, s.args[0], here)})"
-    code = here.now.codes.get(s.op) if isinstance(s, Apply) and s.op.kind is Kind.VARIABLE else None
+    code = here.now.codes.get(s.op) if is_variable(s) else None
     # A whole variable of the present state is read when the function starts, which tracked code must avoid.
     if code is not None and code.startswith("S[") and not w.tracked:
         kind = kind_in(w, item, here)

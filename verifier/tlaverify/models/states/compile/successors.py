@@ -19,7 +19,7 @@ from tlaverify.kernel.binders import fresh_like, instantiate, map_body, open_fir
 from tlaverify.kernel.rewrite import conjuncts, expand_call, subterms
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Str, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import Apply, Bind, Binder, Let, Str, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.evaluate.values import FALSE, TRUE
 from tlaverify.models.states.compile import binders, lets, tracked
 from tlaverify.models.states.compile.branches import has_branches, in_all_branches
@@ -30,7 +30,7 @@ from tlaverify.models.states.compile.membership import element_of
 from tlaverify.models.states.compile.pointwise import find_only_value
 from tlaverify.models.states.compile.views import CodeScope, StateView, Var
 from tlaverify.models.states.problems import INFINITE, LEVEL_DOMAIN, REORDERED, NotExplored
-from tlaverify.models.systems.unfold import components, unfold_head
+from tlaverify.models.systems.unfold import components, is_variable, unfold_head
 
 if TYPE_CHECKING:
     from tlaverify.models.states.compile.expressions import TermCompiler
@@ -335,7 +335,7 @@ class _Writer:
             if not is_builtin(term, "'"):
                 return None
             term = unfold_head(term.args[0], definitions)
-        if isinstance(term, Apply) and term.op.kind is Kind.VARIABLE and term.op not in state.known:
+        if is_variable(term) and term.op not in state.known:
             return term.op
         return None
 

@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, TypeAlias
 from tlaverify.kernel.term import Apply, Kind, Num, Str, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.states.compile.updates import new_entry
 from tlaverify.models.states.compile.views import CodeScope
+from tlaverify.models.systems.unfold import is_variable
 
 if TYPE_CHECKING:
     from tlaverify.models.states.compile.expressions import TermCompiler
@@ -30,7 +31,7 @@ def _path(term: Term) -> tuple[Symbol, bool, tuple[Term, ...]] | None:
         arguments = (term.args[1], *arguments)
         term = term.args[0]
     root = term.args[0] if is_builtin(term, "'") else term
-    if isinstance(root, Apply) and root.op.kind is Kind.VARIABLE:
+    if is_variable(root):
         return root.op, root is not term, arguments
     return None
 
