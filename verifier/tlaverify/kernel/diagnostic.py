@@ -47,3 +47,11 @@ def error_at(
 ) -> DiagnosticError:
     """An error with a single place; the caller raises it."""
     return DiagnosticError([Diagnostic(code, message, (Annotation(place, label),), hints=hints)])
+
+
+def warn_of(
+    code: str, message: str, place: Place | None = None, note: str = "", hint: str = ""
+) -> Diagnostic:
+    """A warning with at most one place, one note and one hint."""
+    marks = () if place is None else (Annotation(place),)
+    return Diagnostic(code, message, marks, "warning", (note,) if note else (), hints=(hint,) if hint else ())

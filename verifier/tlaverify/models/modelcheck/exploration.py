@@ -54,15 +54,14 @@ from tlaverify.models.modelcheck.results import (
 from tlaverify.models.modelcheck.warnings import (
     changed_overrides,
     replaced_in_instances,
+    run_warnings,
     stub_problem,
     varying_constants,
 )
 from tlaverify.models.states.overrides.files import DataFiles
-from tlaverify.models.states.overrides.run import MAX_PRINTED
 from tlaverify.models.states.overrides.table import Effect, override_of
 from tlaverify.models.states.overrides.texts import only_shows_texts
 from tlaverify.models.states.overrides.warnings import first_difference
-from tlaverify.models.states.problems import INFINITE, OUTSIDE_DOMAIN
 from tlaverify.models.systems.system import TransitionSystem
 
 MAX_STATES: Final = 1_000_000
@@ -76,8 +75,6 @@ _STATES_PER_WALK_STEP: Final = 50
 _STATES_BEFORE_EARLY_WALK: Final = 2_000
 """A model with random steps that is no larger than this gets shortest traces."""
 _EARLY_WALK_STEPS: Final = 200
-_FIELDS: Final = 5
-"""So many names of fields fit into the line of a hint."""
 _FAULTS: Final = (ASSERTIONS, EVALUATION)
 
 
@@ -142,9 +139,8 @@ class Exploration:
             configured = self.model.finite(self._system)
         except DiagnosticError as error:
             self.refusal = tuple(error.diagnostics)
-            self._problems[MODEL] = replace(
-                self._give_up(self.refusal[0].message), hints=self.refusal[0].hints
-            )
+            first = self.refusal[0]
+            self._problems[MODEL] = replace(self._give_up(first.message), hints=first.hints)
             return
         configured.instance.work.is_bounded = self._is_bounded
         if self._simulation is not None:
@@ -161,7 +157,8 @@ class Exploration:
         terms = self._evaluated_terms(finite)
         finite.instance.run.only_shows_texts = only_shows_texts(terms, finite.instance.definitions)
         self._check_copies(finite, terms)
-        self._check_operators(finite)
+        if why := stub_problem(terms, finite.instance.definitions, finite.instance.replaced):
+            self._add_problem(MODEL, why, (FREE_CHOICE, "verify check --symbolic tries all choices"))
         if not self._check_assumptions(finite):
             return
         added = evaluate_assumptions(finite.instance, assumed)
@@ -173,22 +170,19 @@ class Exploration:
         self._undecided += added.undecided
         for warning in replaced_in_instances(self.model):
             self._add_problem(MODEL, f"TLC would check a different model: {warning.message}")
-        self._start(finite)
-
-    def _check_operators(self, finite: FiniteModel) -> None:
-        """Note a problem if the model has an operator whose values the search would not cover."""
-        terms = self._evaluated_terms(finite)
-        if why := stub_problem(terms, finite.instance.definitions, finite.instance.replaced):
-            self._add_problem(MODEL, why, (FREE_CHOICE, "verify check --symbolic tries all choices"))
+        if self._system.variables or self._checks:
+            self._start(finite)
 
     def _start(self, finite: FiniteModel) -> None:
-        name = self.model.name
-        if self._system.variables or self._checks:
-            self.checker = self._new_checker(finite, self._checks, self._report, self._remote(finite))
-        if self.checker is not None and self.checker.reads_run and self._resources.cluster:
-            self._warn_of_cluster("it uses TLC's level, registers or statistics, or writes files")
-        if self.checker is not None and (ignored := " and ".join(self.checker.ignored)):
-            message = f"{ignored} of {name} is not used, because a liveness property is checked"
+        remote = None
+        if self._resources.cluster is not None:
+            compute = partial(compute_chunk, pack_model(self.model, finite, self._checks))
+            remote = RemoteModel(self._resources.cluster, compute, self._warn_of_cluster)
+        self.checker = self._new_checker(finite, self._checks, self._report, remote)
+        if remote and self.checker.reads_run:
+            remote.warn("it uses TLC's level, registers or statistics, or writes files")
+        if ignored := " and ".join(self.checker.ignored):
+            message = f"{ignored} of {self.model.name} is not used, because a liveness property is checked"
             self._warn(
                 message, "TLC uses it, and may then miss a violation or report one that does not exist"
             )
@@ -203,9 +197,7 @@ class Exploration:
     def _check_copies(self, finite: FiniteModel, terms: Sequence[Term]) -> None:
         """Whether TLC reads a changed definition in a copy of a library module depends on its class path."""
         used = symbols_under(terms, finite.instance.definitions)
-        self._changed = [
-            *changed_overrides(self.model, (s for s in used if s not in finite.instance.replaced))
-        ]
+        self._changed += changed_overrides(self.model, (s for s in used if s not in finite.instance.replaced))
         for symbol in self._changed:
             module, name = name_in_tlc(symbol)
             message = f"{module}.tla defines {name} differently from the library, but TLC may use its own"
@@ -251,12 +243,6 @@ class Exploration:
     def _warn(self, message: str, note: str, severity: Severity = "warning") -> None:
         self._warnings.append(Diagnostic("configuration", message, severity=severity, notes=(note,)))
 
-    def _remote(self, finite: FiniteModel) -> RemoteModel | None:
-        if self._resources.cluster is None:
-            return None
-        compute = partial(compute_chunk, pack_model(self.model, finite, self._checks))
-        return RemoteModel(self._resources.cluster, compute, self._warn_of_cluster)
-
     def _warn_of_cluster(self, why: str) -> None:
         self._warn(f"{self.model.name} was finished on this machine, without the cluster", why)
 
@@ -293,28 +279,9 @@ class Exploration:
 
     @property
     def warnings(self) -> tuple[Diagnostic, ...]:
-        """Where the exploration so far differs from that of TLC."""
-        departures = {} if self._finite is None else dict.fromkeys(self._finite.instance.departures)
-        if self._finite is not None and self._finite.instance.reach.cut:
-            departures[INFINITE] = None
-        note = f"TLC may stop with an error or give a different verdict for {self.model.name}"
-        missed = sorted(text for text in departures if text.startswith(OUTSIDE_DOMAIN))
-        others = (text for text in departures if text not in missed)
-        found = [Diagnostic("two-readings", text, severity="warning", notes=(note,)) for text in others]
-        if missed:
-            fields = ",".join(filter(None, (text.removeprefix(OUTSIDE_DOMAIN) for text in missed[:_FIELDS])))
-            hint = f"check the spelling of{fields}" if fields else "to add an entry, write (x :> v) @@ f"
-            message = f"in {self.model.name}, {OUTSIDE_DOMAIN}"
-            found.append(Diagnostic("weak-check", message, severity="warning", hints=(hint,)))
-        return (*self._warnings, *found, *self._output())
-
-    def _output(self) -> Iterator[Diagnostic]:
-        """A note with the lines of Print and PrintT."""
-        lines = [] if self._finite is None else [*self._finite.instance.run.printed]
-        if len(lines) > MAX_PRINTED:
-            lines[MAX_PRINTED:] = [f"(only the first {MAX_PRINTED} different lines are shown)"]
-        if lines:
-            yield Diagnostic("output", f"{self.model.name} prints", severity="note", notes=tuple(lines))
+        """Where the exploration so far differs from that of TLC, and what it has printed."""
+        of_run = () if self._finite is None else run_warnings(self._finite)
+        return (*self._warnings, *of_run)
 
     def replaced_in(self, terms: Sequence[Term]) -> tuple[str, ...]:
         """The definitions under the specification and these terms that the configuration replaces."""

@@ -17,7 +17,7 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.kernel.binders import forall
-from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.diagnostic import Diagnostic, warn_of
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import builtin, is_builtin_of
 from tlaverify.models.modelcheck.graph import NumberedEdges
@@ -80,10 +80,8 @@ class FairnessDoubt(Struct, frozen=True):
         return Finding(Status.NOT_CHECKED, coverage, reason=self.reason, hints=(FAIRNESS_HINT,))
 
     def make_warning(self) -> Diagnostic:
-        notes = ("a property may hold vacuously",)
-        return Diagnostic(
-            "undecided-context", self.reason, severity="warning", notes=notes, hints=(FAIRNESS_HINT,)
-        )
+        note = "a property may hold vacuously"
+        return warn_of("undecided-context", self.reason, note=note, hint=FAIRNESS_HINT)
 
 
 def check_fairness(

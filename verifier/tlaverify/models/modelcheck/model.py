@@ -15,24 +15,11 @@ from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.rewrite import children, conjuncts, expand_call
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Kind,
-    Let,
-    Level,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    negation,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Kind, Let, Level, Symbol, Term, builtin, is_builtin, negation, ref
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.program import ModuleInfo, Program
-from tlaverify.language.semantics.readings import name_in_tlc
-from tlaverify.language.semantics.scope import Defined, Entry, InstanceEntry, Interpreted
+from tlaverify.language.semantics.readings import name_in_tlc, original_name
+from tlaverify.language.semantics.scope import Defined, Entry, Interpreted
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.blank import blank
 from tlaverify.language.syntax.walk import nodes
@@ -45,9 +32,9 @@ from tlaverify.models.states.tlc.configuration import Configuration
 from tlaverify.models.states.tlc.configured import formula_named, instance_of, modelled, system_of_model
 from tlaverify.models.states.tlc.record import DEADLOCK_NAME, NO_OVERRIDES, ModelRecord
 from tlaverify.models.systems.actions import disjuncts
-from tlaverify.models.systems.read import in_module, read_system, system_of, with_replacements
+from tlaverify.models.systems.read import find_entry, in_module, read_system, system_of, with_replacements
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.models.systems.unfold import is_unbounded_choice, unfold_head
 
 _WORD: Final = re.compile(r'"(?:[^"\\\n]|\\.)*"|(?<![\w\\])\w+')
 _SPELLINGS: Final = {"=<": "<=", "\\leq": "<=", "\\geq": ">="}
@@ -132,23 +119,19 @@ def _avoided_set(instance: Instance, symbol: Symbol) -> Term | None:
     r"""S if the symbol is ``CHOOSE v : v \notin S`` and has a model value that is not in S; else None."""
     definition, value = instance.system.definitions.get(symbol), instance.constants.get(symbol)
     body = None if definition is None else definition.body
-    if not isinstance(value, Model) or not isinstance(body, Bind) or body.binder is not Binder.CHOOSE:
+    if not isinstance(value, Model) or not is_unbounded_choice(body):
         return None
-    chosen, inside = body.bounds[0], negation(body.body)
-    if chosen.domain is not None or not is_builtin(inside, "\\in") or inside.args[0] != ref(chosen.symbol):
+    chosen, inside = body.bounds[0].symbol, negation(body.body)
+    if not is_builtin(inside, "\\in") or inside.args[0] != ref(chosen) or chosen in inside.args[1].free:
         return None
-    if chosen.symbol in inside.args[1].free:
-        return None
-    return inside.args[1] if _holds(instance, body.body, {chosen.symbol: value}) else None
+    return inside.args[1] if _holds(instance, body.body, {chosen: value}) else None
 
 
-def _holds(instance: Instance, formula: Term, values: Mapping[Symbol, Model] | None = None) -> bool:
+def _holds(instance: Instance, formula: Term, values: Mapping[Symbol, Model] = {}) -> bool:
     """Whether a constant formula is known to be true for these values of its free variables."""
-    values = values or {}
-    try:
-        return bool(instance.call(instance.predicate(formula, list(values)), (), *values.values()))
-    except NotExplored:
-        return False
+    with suppress(NotExplored):
+        return instance.holds(formula, given=values)
+    return False
 
 
 class TlcModel(Struct, frozen=True):
@@ -219,15 +202,10 @@ class TlcModel(Struct, frozen=True):
         ``results.EVALUATION`` and the ASSUMEs belong to every model, and are not among them.
         """
         highest = Level.ACTION if self.record.symbolic else Level.STATE
-        named = [
-            *(self._invariant(n, f) for n, f in self._formulas("invariants", highest)),
-            *(self._property(n, f) for n, f in self._formulas("properties", Level.TEMPORAL)),
-            *(Check(CheckKind.POSSIBLE, n, f) for n, f in self._formulas("possible", Level.ACTION)),
-            *(
-                Check(CheckKind.POSTCONDITION, n, f)
-                for n, f in self._formulas("postconditions", Level.ACTION)
-            ),
-        ]
+        named = [self._invariant(n, f) for n, f in self._formulas("invariants", highest)]
+        named += (self._property(n, f) for n, f in self._formulas("properties", Level.TEMPORAL))
+        for kind, section in ((CheckKind.POSSIBLE, "possible"), (CheckKind.POSTCONDITION, "postconditions")):
+            named += (Check(kind, n, f) for n, f in self._formulas(section, Level.ACTION))
         if not system.variables:
             return tuple(named)
         deadlock = self.configuration.named("check_deadlock") != ("FALSE",)
@@ -261,13 +239,9 @@ class TlcModel(Struct, frozen=True):
 
     def replaces_temporal(self, formula: Term) -> bool:
         """Whether the formula uses a replaced definition that is temporal, or has a temporal replacement."""
-        given, lookup = self.configuration, self.module.scope.lookup
+        given = self.configuration
         replaced = {n.rpartition("!")[2] for n in (*given.replaced, *given.values)}
-        by_temporal = {
-            n.rpartition("!")[2]
-            for n, other in given.replaced.items()
-            if isinstance(entry := lookup(other), Defined) and entry.info.level is Level.TEMPORAL
-        }
+        by_temporal = {n.rpartition("!")[2] for n in self._replaced_by(Level.TEMPORAL)}
         definitions = self.module.definitions
         calls = set(_temporal_calls(formula, definitions))
         return any(
@@ -278,19 +252,24 @@ class TlcModel(Struct, frozen=True):
 
     def possibly_replaced_in(self, terms: Iterable[Term]) -> tuple[str, ...]:
         """Like ``FiniteModel.replaced_in``, for a model that ``finite`` refuses.  It compares names only."""
-        given, lookup = self.configuration, self.module.scope.lookup
-        names = (*given.replaced, *given.cases, *(n for n in given.values if not _is_unspecified(lookup(n))))
-        varying = {
-            n
-            for n, other in given.replaced.items()
-            if isinstance(entry := lookup(other), Defined) and entry.info.level is not Level.CONSTANT
-        }
+        varying = self._replaced_by(Level.STATE)
         used = {
             s.name.rpartition("!")[2]
             for s in symbols_under(terms, self.module.definitions)
             if s.kind is not Kind.CONSTANT or s.name in varying
         }
-        return tuple(n for n in dict.fromkeys(names) if n.rpartition("!")[2] in used)
+        return tuple(n for n in self._list_overridden() if n.rpartition("!")[2] in used)
+
+    def _replaced_by(self, lowest: Level) -> set[str]:
+        """The names whose replacements have at least this level."""
+        entries = ((n, self.module.scope.lookup(other)) for n, other in self.configuration.replaced.items())
+        return {n for n, entry in entries if isinstance(entry, Defined) and entry.info.level >= lowest}
+
+    def _list_overridden(self) -> list[str]:
+        """The names that get a meaning here, except those of a CHOOSE that TLC never evaluates."""
+        given, lookup = self.configuration, self.module.scope.lookup
+        valued = (n for n in given.values if not _is_unspecified(lookup(n)))
+        return [*dict.fromkeys((*given.replaced, *given.cases, *valued))]
 
     def finite(self, system: TransitionSystem) -> FiniteModel:
         """The model of the system under this configuration.  Raises DiagnosticError."""
@@ -304,9 +283,8 @@ class TlcModel(Struct, frozen=True):
         configuration = self.ordered_configuration()
         instance = instance_of(system, configuration, self.place)
         if valued := next((s for s in instance.constants if s.level is Level.TEMPORAL), None):
-            raise error_at(
-                "configuration", f"the temporal formula {valued.name} cannot have a value", self.place
-            )
+            message = f"the temporal formula {valued.name} cannot have a value"
+            raise error_at("configuration", message, self.place)
         self._require_no_instance_in_let([*instance.replaced, *instance.constants])
         self._require_no_qualified_use()
         self._require_no_cyclic_replacement()
@@ -364,10 +342,8 @@ class TlcModel(Struct, frozen=True):
 
     def _require_no_merged_comparison(self) -> None:
         """Refuse to replace ``<`` or ``>`` alone, which are one operator here.  Raises DiagnosticError."""
-        given = {
-            name.rpartition("!")[2] for name in (*self.configuration.replaced, *self.configuration.cases)
-        }
-        given = {_SPELLINGS.get(name, name) for name in given}
+        names = (n.rpartition("!")[2] for n in (*self.configuration.replaced, *self.configuration.cases))
+        given = {_SPELLINGS.get(name, name) for name in names}
         for lower, upper in (("<", ">"), ("<=", ">=")):
             if given.isdisjoint((lower, upper)):
                 continue
@@ -417,13 +393,10 @@ class TlcModel(Struct, frozen=True):
         TLC keeps the old meaning for ``I!Op`` itself, but uses the new one inside the definitions of I.
         """
         given, lookup = self.configuration, self.module.scope.lookup
-        names = (*given.replaced, *given.cases, *(n for n in given.values if not _is_unspecified(lookup(n))))
-        homes = {n: home for n in names if (home := _home(lookup(n)))}
+        homes = {n: home for n in self._list_overridden() if (home := _home(lookup(n)))}
         for module in (m for m in self.program.modules.values() if homes and not m.library):
             for unit, (*outer, name) in _qualified_names(module):
-                entry = module.scope.lookup(outer[0])
-                for inner in (*outer[1:], name):
-                    entry = entry.members.get(inner) if isinstance(entry, InstanceEntry) else None
+                entry = find_entry(module, "!".join((*outer, name)))
                 if name not in homes or (entry is not None and _home(entry) != homes[name]):
                     continue
                 if any(i.name == outer[0] and self._wrapped(unit, i) for i in _instances_in_let(unit)):
@@ -482,14 +455,13 @@ def _symbol(entry: Entry | None) -> Symbol | None:
 def _home(entry: Entry | None) -> str:
     """The module that has the text of a definition; empty for other entries."""
     if isinstance(entry, Defined):
-        return entry.definition.symbol.scope.rpartition("/")[2]
+        return original_name(entry.definition.symbol)[0]
     return entry.module if isinstance(entry, Interpreted) else ""
 
 
 def _is_unspecified(entry: Entry | None) -> bool:
     """Whether the entry is a CHOOSE without a domain, which TLC never evaluates."""
-    body = entry.definition.body if isinstance(entry, Defined) else None
-    return isinstance(body, Bind) and body.binder is Binder.CHOOSE and body.bounds[0].domain is None
+    return isinstance(entry, Defined) and is_unbounded_choice(entry.definition.body)
 
 
 def own_spec(module: ModuleInfo) -> TransitionSystem | None:

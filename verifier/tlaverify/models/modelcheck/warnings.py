@@ -6,7 +6,7 @@ from collections.abc import Container, Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Final
 
-from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, warn_of
 from tlaverify.kernel.mentions import symbols_in, symbols_under, variables_in
 from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.sequent import Definition
@@ -24,10 +24,12 @@ from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.pluscal.locate import algorithm_of
 from tlaverify.language.syntax.walk import nodes
 from tlaverify.models.evaluate.show import show_value
-from tlaverify.models.modelcheck.model import TlcModel
+from tlaverify.models.modelcheck.model import FiniteModel, TlcModel
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.overrides.run import MAX_PRINTED
 from tlaverify.models.states.overrides.table import AS_DEFINED, override_of
+from tlaverify.models.states.problems import INFINITE, OUTSIDE_DOMAIN
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import is_variable, unfold_head
 
@@ -56,6 +58,8 @@ _COMMUNITY_MODULES: Final = frozenset(
     ]
 )
 """The modules of the library that TLC finds only in a separate jar."""
+_FIELDS: Final = 5
+"""So many names of fields fit into the line of a hint."""
 
 
 def question_warnings(
@@ -64,12 +68,12 @@ def question_warnings(
     """The warnings that need no exploration."""
     if cause := subscript_problem(system):
         note = "a stuttering step may change such a variable, so proofs about it fail; TLC ignores such steps"
-        yield Diagnostic("weak-check", cause, (Annotation(system.place),), "warning", notes=(note,))
+        yield warn_of("weak-check", cause, system.place, note)
     for check in checks:
         if is_about_initial_states(check, system):
             message = f"{check.name} is a state predicate, so this property is about initial states only"
             hint = f"to check it in all states, make it an INVARIANT, or write []{check.name}"
-            yield Diagnostic("weak-check", message, severity="warning", hints=(hint,))
+            yield warn_of("weak-check", message, hint=hint)
     yield from _unused_overrides(model, model.module if model else system.module)
     if model is not None:
         yield from replaced_in_instances(model)
@@ -77,6 +81,25 @@ def question_warnings(
         yield from _old_copies(model)
         yield from _hidden_formulas(model)
         yield from _community_modules(model)
+
+
+def run_warnings(model: FiniteModel) -> Iterator[Diagnostic]:
+    """What the exploration so far has done differently from TLC, and the lines of Print and PrintT."""
+    instance = model.instance
+    departures = dict.fromkeys(instance.departures)
+    if instance.reach.cut:
+        departures[INFINITE] = None
+    note = f"TLC may stop with an error or give a different verdict for {model.name}"
+    missed = sorted(text for text in departures if text.startswith(OUTSIDE_DOMAIN))
+    yield from (warn_of("two-readings", text, note=note) for text in departures if text not in missed)
+    if missed:
+        fields = ",".join(filter(None, (text.removeprefix(OUTSIDE_DOMAIN) for text in missed[:_FIELDS])))
+        hint = f"check the spelling of{fields}" if fields else "to add an entry, write (x :> v) @@ f"
+        yield warn_of("weak-check", f"in {model.name}, {OUTSIDE_DOMAIN}", hint=hint)
+    if lines := [*instance.run.printed]:
+        if len(lines) > MAX_PRINTED:
+            lines[MAX_PRINTED:] = [f"(only the first {MAX_PRINTED} different lines are shown)"]
+        yield Diagnostic("output", f"{model.name} prints", severity="note", notes=tuple(lines))
 
 
 def is_about_initial_states(check: Check, system: TransitionSystem) -> bool:
@@ -141,13 +164,10 @@ def replaced_in_instances(model: TlcModel) -> Iterator[Diagnostic]:
             continue
         others = (d for s, d in module.definitions.items() if original_name(s)[0] not in own)
         if any(symbol in symbols_in(definition.body) for definition in others):
-            yield Diagnostic(
-                "two-readings",
-                f"{line} of {model.name} is also applied inside module {home}",
-                severity="warning",
-                notes=("TLC keeps the old definition in an instantiated module",),
-                hints=(f"{name} <- [{home}]{given.replaced.get(name, 'Other')} means the same for both",),
-            )
+            message = f"{line} of {model.name} is also applied inside module {home}"
+            note = "TLC keeps the old definition in an instantiated module"
+            hint = f"{name} <- [{home}]{given.replaced.get(name, 'Other')} means the same for both"
+            yield warn_of("two-readings", message, note=note, hint=hint)
 
 
 def changed_overrides(model: TlcModel, used: Iterable[Symbol]) -> Iterator[Symbol]:
@@ -172,7 +192,7 @@ def _unused_overrides(model: TlcModel | None, module: ModuleInfo) -> Iterator[Di
         if module.scope.lookup(name) and not (model and model.configuration.replaced.get(name) == override):
             message = f"Apalache would replace {name} by {override}, but this run does not"
             hint = f"--set '{name}<-{override}' replaces it in the model"
-            yield Diagnostic("other-question", message, severity="warning", hints=(hint,))
+            yield warn_of("other-question", message, hint=hint)
 
 
 def stub_problem(
@@ -201,8 +221,7 @@ def _unchecked_termination(model: TlcModel) -> Iterator[Diagnostic]:
         if located is not None and located.options.termination:
             message = f"{model.name} does not check Termination, despite the option -termination"
             hint = "add PROPERTY Termination" if "Termination" in module.exports else "a process never ends"
-            where = (Annotation(module.source.place(located.options.span)),)
-            yield Diagnostic("weak-check", message, where, "warning", hints=(hint,))
+            yield warn_of("weak-check", message, module.source.place(located.options.span), hint=hint)
 
 
 def _old_copies(model: TlcModel) -> Iterator[Diagnostic]:
@@ -212,12 +231,8 @@ def _old_copies(model: TlcModel) -> Iterator[Diagnostic]:
         used = Path(module.path)
         copy = folder / used.name
         if copy.is_file() and used.is_file() and copy.read_bytes().split() != used.read_bytes().split():
-            yield Diagnostic(
-                "configuration",
-                f"{copy} differs from {used}, and is not used",
-                severity="warning",
-                notes=("the Toolbox replaces this copy each time that it runs the model",),
-            )
+            note = "the Toolbox replaces this copy each time that it runs the model"
+            yield warn_of("configuration", f"{copy} differs from {used}, and is not used", note=note)
 
 
 def _hidden_formulas(model: TlcModel) -> Iterator[Diagnostic]:
@@ -225,13 +240,9 @@ def _hidden_formulas(model: TlcModel) -> Iterator[Diagnostic]:
     for module in (m for m in model.program.modules.values() if not m.library and "HIDE" in m.source.text):
         hides = (n for n in nodes(module.node) if isinstance(n, ast.UseHide) and n.hide)
         for fact in (f for hide in hides for f in hide.facts if _is_formula(f, module.scope)):
-            yield Diagnostic(
-                "two-readings",
-                "HIDE takes the names of theorems, assumptions and steps, not formulas",
-                (Annotation(module.source.place(fact.span)),),
-                severity="warning",
-                notes=("TLC refuses this module; the exploration ignores proofs",),
-            )
+            message = "HIDE takes the names of theorems, assumptions and steps, not formulas"
+            note = "TLC refuses this module; the exploration ignores proofs"
+            yield warn_of("two-readings", message, module.source.place(fact.span), note)
 
 
 def _is_formula(fact: ast.Expr, scope: Scope) -> bool:

@@ -14,7 +14,7 @@ from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.meter import Operation, charge, uninterrupted
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition, Place
-from tlaverify.kernel.term import Bind, Binder, Kind, Str, Symbol, Term, is_builtin, ref
+from tlaverify.kernel.term import Kind, Str, Symbol, Term, is_builtin, ref
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.places import Places
 from tlaverify.language.semantics.program import ModuleInfo
@@ -55,6 +55,7 @@ from tlaverify.models.states.problems import (
 )
 from tlaverify.models.states.tracking import KEPT, TrackedSuccessor
 from tlaverify.models.systems.system import Action, TransitionSystem
+from tlaverify.models.systems.unfold import is_unbounded_choice
 
 T = TypeVar("T")
 
@@ -173,9 +174,7 @@ class Instance:
     def _is_null(self, symbol: Symbol) -> bool:
         r"""Whether ``None = None`` only gives a name to the value of ``None == CHOOSE v : v \notin S``."""
         value, definition = self.constants[symbol], self.system.definitions.get(symbol)
-        if not (definition and isinstance(value, Model) and isinstance(choice := definition.body, Bind)):
-            return False
-        if choice.binder is not Binder.CHOOSE or choice.bounds[0].domain is not None:
+        if not (definition and isinstance(value, Model) and is_unbounded_choice(choice := definition.body)):
             return False
         others = {name: other for name, other in self.constants.items() if name != symbol}
         if any(name.kind is not Kind.CONSTANT for name in others):

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import random
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
+from functools import cache
 from itertools import islice
 from typing import Final
 
@@ -13,14 +14,6 @@ from tlaverify.models.states.instance import Instance
 _WALK_STEPS: Final = 12
 _MAX_SUCCESSORS: Final = 5_000
 """A walk ends in a state with so many.  If an action picks a subset of the messages, they keep doubling."""
-
-
-def random_walk(state: State, length: int, step: Callable[[State], State | None]) -> Iterator[State]:
-    """Yield up to ``length`` states after ``state``. ``step`` picks a successor, or returns None."""
-    for _ in range(length):
-        if (after := step(state)) is None:
-            return
-        yield (state := after)
 
 
 def spread(
@@ -35,20 +28,22 @@ def spread(
     choose = random.Random(1)
     order = list(dict.fromkeys(start or instance.initial()))
     seen = set(order)
-    known: dict[State, list[list[State]]] = {}
 
-    def step(state: State) -> State | None:
-        if state not in known:
-            found: dict[int, dict[State, None]] = {}
-            steps = list(islice(instance.steps(state), _MAX_SUCCESSORS))
-            for action, after in steps if len(steps) < _MAX_SUCCESSORS else ():
-                if after != state and keep(after):
-                    found.setdefault(action, {})[after] = None
-            known[state] = [list(states) for states in found.values()]
-        return choose.choice(choose.choice(known[state])) if known[state] else None
+    @cache
+    def list_successors(state: State) -> list[list[State]]:
+        found: dict[int, dict[State, None]] = {}
+        steps = list(islice(instance.steps(state), _MAX_SUCCESSORS))
+        for action, after in steps if len(steps) < _MAX_SUCCESSORS else ():
+            if after != state and keep(after):
+                found.setdefault(action, {})[after] = None
+        return [list(states) for states in found.values()]
 
     for _ in range(limit):
-        for state in random_walk(choose.choice(order), _WALK_STEPS, step):
+        state = choose.choice(order)
+        for _ in range(_WALK_STEPS):
+            if not (by_action := list_successors(state)):
+                break
+            state = choose.choice(choose.choice(by_action))
             if state not in seen:
                 seen.add(state)
                 order.append(state)

@@ -93,3 +93,8 @@ def components(
 def is_variable(term: Term) -> TypeGuard[Apply]:
     """Whether the term is a VARIABLE of the module."""
     return isinstance(term, Apply) and term.op.kind is Kind.VARIABLE
+
+
+def is_unbounded_choice(term: Term | None) -> TypeGuard[Bind]:
+    r"""Whether the term is a CHOOSE without a set, as in ``None == CHOOSE v : v \notin S``."""
+    return isinstance(term, Bind) and term.binder is Binder.CHOOSE and term.bounds[0].domain is None

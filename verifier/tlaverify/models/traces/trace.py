@@ -14,7 +14,7 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, ref
+from tlaverify.kernel.term import Apply, Symbol, Term, builtin, ref
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.models.evaluate.action_taken import ActionTaken
 from tlaverify.models.evaluate.values import Model, Value
@@ -22,6 +22,7 @@ from tlaverify.models.states.assuming import conditions
 from tlaverify.models.states.explore import Reached, State
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.unfold import is_unbounded_choice
 
 LIMIT: Final = 5_000
 """Maximum number of states explored per instance."""
@@ -108,7 +109,7 @@ def read_trace(goal: Term, instance: Instance, reached: Reached, last: int) -> T
         action_between(instance, reached.actions[n], states[m], states[n]) for m, n in pairwise(way)
     )
     given = (*conditions(instance), *_tlc_conditions(instance, [states[n] for n in way], goal))
-    trace = Trace(instance, goal, tuple(_values(instance, states[n]) for n in way), actions, given)
+    trace = Trace(instance, goal, tuple(instance.by_variable(states[n]) for n in way), actions, given)
     if given:
         return TraceSearch(instance, None, reached, doubtful=trace)
     return TraceSearch(instance, trace, reached)
@@ -119,14 +120,10 @@ def _tlc_conditions(instance: Instance, way: Sequence[State], goal: Term) -> tup
     strict = instance.strict()
     if strict is instance:
         return ()
-    try:
-        sure = any(s == way[0] for s in strict.initial()) and all(
-            any(s == after for s in strict.successors(before)) for before, after in pairwise(way)
-        )
-        if sure and not strict.call(strict.predicate(goal), way[-1]):
+    with suppress(NotExplored):
+        is_behaviour = way[0] in strict.initial() and all(t in strict.successors(s) for s, t in pairwise(way))
+        if is_behaviour and not strict.holds(goal, way[-1]):
             return ()
-    except NotExplored:
-        pass
     return instance.relied
 
 
@@ -135,19 +132,13 @@ def breaking_step(goal: Term, instance: Instance, state: State) -> Trace | None:
 
     None if there is no such step or if it cannot be listed.
     """
-    try:
+    with suppress(NotExplored, RecursionError):
         holds = instance.predicate(goal)
         for number, after in instance.steps(state):
             if not instance.call(holds, after):
-                states = _values(instance, state), _values(instance, after)
+                states = instance.by_variable(state), instance.by_variable(after)
                 return Trace(instance, goal, states, (action_between(instance, number, state, after),))
-    except (NotExplored, RecursionError):
-        pass
     return None
-
-
-def _values(instance: Instance, state: State) -> dict[Symbol, Value]:
-    return dict(zip(instance.system.variables, state, strict=True))
 
 
 def action_between(instance: Instance, number: int, before: State, after: State) -> ActionTaken:
@@ -167,16 +158,13 @@ def chosen_values(instance: Instance) -> dict[str, str]:
     out: dict[str, str] = {}
     module, library = instance.system.module, library_modules()
     for symbol, definition in module.definitions.items():
-        body = definition.body
         if symbol.scope in library or symbol.arity or symbol.name not in module.scope.names:
             continue
-        if isinstance(body, Bind) and body.binder is Binder.CHOOSE and body.bounds[0].domain is None:
-            try:
-                value = instance.value(ref(symbol))
-            except NotExplored:  # another kind of CHOOSE, or a recursive function with an infinite domain
-                continue
-            if isinstance(value, Model):
-                out.setdefault(value.name, symbol.name)
+        if is_unbounded_choice(definition.body):
+            # It fails for another kind of CHOOSE, or for a recursive function with an infinite domain.
+            with suppress(NotExplored):
+                if isinstance(value := instance.value(ref(symbol)), Model):
+                    out.setdefault(value.name, symbol.name)
     return out
 
 

@@ -17,7 +17,6 @@ from tlaverify.models.evaluate.values import ORDER, Boolean, LazySet, Value
 from tlaverify.models.states.explore import State, is_huge
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import UNDEFINED, OutOfSteps
-from tlaverify.models.states.walks import random_walk
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.trace import Violated, search_instance
 
@@ -101,24 +100,28 @@ class Walks:
             walks.walk(int(share * MANY_STATES), share * WALK_SECONDS)
         return walks
 
-    def _walk_from(self, start: State, end: float, depth: int) -> None:
+    def _walk_from(self, state: State, end: float, depth: int) -> None:
         # Each walk has its own favourite actions, so that some get deep into each part of the specification
         # (Groce et al., "Swarm testing", 2012).
         bias = self._chance.choice(_BIASES)
         weights = [self._chance.choice((1, 1, bias, bias * bias)) for _ in self._actions]
 
-        def step(state: State) -> State | None:
+        for _ in range(self._chance.choice(_WALK_STEPS) + depth):
             if state not in self._known:
                 self._known.add(state)
                 self.states.append(state)
-            order = sorted(range(len(weights)), key=lambda n: self._chance.expovariate(weights[n]))
-            for action in order:
-                if following := [s for s in self.list_successors(state, action) or () if s != state]:
-                    self.taken.add(action)
-                    return None if is_huge(state) or METER.spent >= end else self._chance.choice(following)
-            return None
+            following = self._take_an_action(state, weights)
+            if not following or is_huge(state) or METER.spent >= end:
+                return
+            state = self._chance.choice(following)
 
-        list(random_walk(start, self._chance.choice(_WALK_STEPS) + depth, step))
+    def _take_an_action(self, state: State, weights: Sequence[int]) -> list[State]:
+        """The successors under a random one of the actions that change the state."""
+        for action in sorted(range(len(weights)), key=lambda n: self._chance.expovariate(weights[n])):
+            if following := [s for s in self.list_successors(state, action) or () if s != state]:
+                self.taken.add(action)
+                return following
+        return []
 
     def list_successors(self, state: State, action: int) -> list[State] | None:
         """The successors under one action; None if it cannot be evaluated in this state."""
@@ -126,9 +129,8 @@ class Walks:
             with self.instance.allowing(_ITERATIONS, _ANSWERS):
                 found = self._actions[action](state)
         except OutOfSteps:
-            charge(
-                Operation.EVALUATION, _EVALUATIONS_PER_VALUE * _ITERATIONS
-            )  # such loops build a function in each round
+            # Such loops build a function in each round.
+            charge(Operation.EVALUATION, _EVALUATIONS_PER_VALUE * _ITERATIONS)
             return None
         except FAILURES:
             return None

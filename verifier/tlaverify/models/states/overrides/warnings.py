@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from typing import Final
 
-from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.diagnostic import Diagnostic, warn_of
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Lambda, Num, Str, Term, is_builtin_of, ref
 from tlaverify.language.semantics.load import library_modules
@@ -21,30 +21,16 @@ _ANY_ORDER: Final = (
 )
 
 
-def tlc_differences(program: Program) -> tuple[Diagnostic, ...]:
+def tlc_differences(program: Program) -> Iterator[Diagnostic]:
     """Warn where the main module uses an operator that TLC evaluates differently from its definition."""
-    module = program.main
-    definitions = [d for d in module.definitions.values() if d.symbol.scope == module.name]
-    uses = [
-        (term, d, how)
-        for d in definitions
-        if d.place is not None
-        for term in dict.fromkeys(t for t in subterms(d.body) if isinstance(t, Apply) and _difference(t))
-        if (how := _difference(term))
-    ]
-    places = Places(module.scope) if uses else None
-    return tuple(
-        Diagnostic(
-            "two-readings",
-            f"{term.op.name} {how[0]}",
-            (Annotation(place),),
-            severity="warning",
-            notes=("the states of a TLC model follow TLC; proofs follow the text",),
-            hints=(how[1],),
-        )
-        for term, d, how in uses
-        if places and (place := places.of(term, d.symbol) or d.place)
-    )
+    module, note = program.main, "the states of a TLC model follow TLC; proofs follow the text"
+    places = Places(module.scope)
+    for d in module.definitions.values():
+        if d.symbol.scope == module.name and d.place is not None:
+            uses = {t: found for t in subterms(d.body) if isinstance(t, Apply) and (found := _difference(t))}
+            for call, (how, hint) in uses.items():
+                place = places.of(call, d.symbol) or d.place
+                yield warn_of("two-readings", f"{call.op.name} {how}", place, note, hint)
 
 
 def first_difference(terms: Iterable[Term]) -> str:

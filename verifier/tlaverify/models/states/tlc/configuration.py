@@ -115,13 +115,13 @@ class _Token(NamedTuple):
 class _Reader:
     def __init__(self, text: str, path: str) -> None:
         self._text, self._path = text, path
-        self._tokens = list(self._scanned())
+        self._tokens = [*self._scanned(), _Token("", len(text))]
         self._at = 0
         self._values: dict[str, Value] = {}
         self._replaced: dict[str, str] = {}
         self._cases: dict[str, list[tuple[tuple[Value, ...], Value]]] = {}
         self._others: dict[str, list[str]] = {}
-        self._starts: dict[str, int] = {}
+        self._starts: dict[str, _Token] = {}
         self._places: dict[str, Place] = {}
         self._names: dict[str, None] = {}
 
@@ -131,15 +131,15 @@ class _Reader:
         while at < len(self._text):
             found = _TOKEN.match(self._text, at)
             if found is None:
-                raise self._refused(f"unexpected {self._text[at]}", at)
+                raise self._refuse(f"unexpected {self._text[at]}", _Token("", at))
             if found["token"]:
                 yield _Token(found["token"], at)
             at = comment_end(self._text, at) if found["comment"] else found.end()
             if not at:
-                raise self._refused("unterminated comment", found.start())
+                raise self._refuse("unterminated comment", _Token("", found.start()))
 
     def _peek(self) -> str:
-        return self._tokens[self._at].text if self._at < len(self._tokens) else ""
+        return self._tokens[self._at].text
 
     def _next(self, *wanted: str) -> str:
         token = self._peek()
@@ -155,26 +155,21 @@ class _Reader:
 
     def _listed_name(self) -> str:
         name = self._name()
-        self._places.setdefault(name, self._place(self._tokens[self._at - 1].start))
+        self._places.setdefault(name, self._place(self._tokens[self._at - 1]))
         return name
 
     def _refuse_keyword(self, token: _Token) -> DiagnosticError:
         message = f"expected a keyword such as CONSTANTS, found {token.text}"
-        hints = did_you_mean(token.text, KEYWORDS)
-        return error_at("configuration", message, self._place(token.start), hints=hints)
+        return self._refuse(message, token, *did_you_mean(token.text, KEYWORDS))
 
-    def _refuse(self, message: str) -> DiagnosticError:
-        at_end = self._at >= len(self._tokens)
-        return self._refused(message, len(self._text) if at_end else self._tokens[self._at].start)
+    def _refuse(self, message: str, token: _Token | None = None, *hints: str) -> DiagnosticError:
+        """An error at the token; by default at the next one."""
+        return error_at("configuration", message, self._place(token or self._tokens[self._at]), hints=hints)
 
-    def _refused(self, message: str, start: int) -> DiagnosticError:
-        return error_at("configuration", message, self._place(start))
-
-    def _place(self, start: int) -> Place:
-        line = self._text.count("\n", 0, start) + 1
-        column = start - (self._text.rfind("\n", 0, start) + 1) + 1
-        width = next((len(t.text) for t in getattr(self, "_tokens", ()) if t.start == start), 1)
-        return Place(self._path, line, column, line, column + width)
+    def _place(self, token: _Token) -> Place:
+        line = self._text.count("\n", 0, token.start) + 1
+        column = token.start - self._text.rfind("\n", 0, token.start)
+        return Place(self._path, line, column, line, column + max(len(token.text), 1))
 
     def read(self) -> Configuration:
         while keyword := self._peek():
@@ -187,7 +182,7 @@ class _Reader:
         for name, other in self._replaced.items():
             inside = name[: name.rfind("!") + 1]
             if inside + other in self._replaced:  # TLC refuses this, too
-                raise self._refused(f"{other} is a replacement, and is replaced itself", self._starts[name])
+                raise self._refuse(f"{other} is a replacement, and is replaced itself", self._starts[name])
             self._values.pop(name, None)  # TLC applies replacements last
             self._cases.pop(name, None)
         return Configuration(
@@ -197,13 +192,12 @@ class _Reader:
             names=tuple(self._names),
             places=self._places,
             others={s: tuple(names) for s, names in self._others.items()},
-            lines={name: self._text.count("\n", 0, start) + 1 for name, start in self._starts.items()},
+            lines={name: self._place(start).line for name, start in self._starts.items()},
         )
 
     def _single(self, section: str, keyword: str) -> None:
         if section in self._others:
-            self._at -= 1
-            raise self._refuse(f"{keyword} occurs twice")
+            raise self._refuse(f"{keyword} occurs twice", self._tokens[self._at - 1])
         name = self._next("TRUE", "FALSE") if section == "check_deadlock" else self._listed_name()
         self._others[section] = [name]
 
@@ -216,10 +210,10 @@ class _Reader:
                 found.append(self._listed_name())
 
     def _constant(self) -> None:
-        start = self._tokens[self._at].start
+        start = self._tokens[self._at]
         name = self._next() if _OPERATOR.fullmatch(self._peek()) else self._name()
         if self._peek() not in ("=", "<-", "(") and did_you_mean(name, KEYWORDS):
-            raise self._refuse_keyword(self._tokens[self._at - 1])
+            raise self._refuse_keyword(start)
         if self._peek() == "!":
             raise self._refuse("a definition of one INSTANCE cannot be replaced; write Op <- [Module]Other")
         arguments = self._bracketed(")") if self._peek() == "(" else ()

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Mapping
 from pathlib import Path
 
 from tlaverify.kernel.binders import fresh
@@ -17,7 +16,7 @@ from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, ref
 from tlaverify.language.semantics.files import project_folder
 from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.language.semantics.program import ModuleInfo
-from tlaverify.language.semantics.readings import is_guess
+from tlaverify.language.semantics.readings import is_guess, original_name
 from tlaverify.language.semantics.scope import Declared, Defined, Interpreted
 from tlaverify.models.evaluate.reach import Reach
 from tlaverify.models.evaluate.values import Model, Value, boolean, is_lazy
@@ -34,7 +33,7 @@ from tlaverify.models.systems.system import TransitionSystem
 
 def formula_named(module: ModuleInfo, name: str, place: Place) -> Term:
     """The formula that a configuration at ``place`` means by ``name``.  Raises DiagnosticError."""
-    definition = _Names(module, place, {}).definition(name)
+    definition = _Names(module, place, Configuration()).definition(name)
     if definition.params:
         raise error_at("configuration", f"{name} has parameters", place)
     return ref(definition.symbol) if definition.symbol in module.definitions else definition.body
@@ -45,8 +44,8 @@ def instance_of(
 ) -> Instance:
     """The system's instance with the constants of the configuration.  Raises DiagnosticError."""
     module = system.module
-    reader = _Names(module, place, configuration.lines)
-    reader.require_one_meaning(configuration)
+    reader = _Names(module, place, configuration)
+    reader.require_one_meaning()
     constants: dict[Symbol, Value] = {}
     replaced: dict[Symbol, Definition] = {}
     for name, value in configuration.values.items():
@@ -57,11 +56,9 @@ def instance_of(
     atoms: dict[Value, Symbol] = {
         v: s for s, v in constants.items() if isinstance(v, Model) and s.kind is Kind.CONSTANT
     }
-    for name, cases in configuration.cases.items():
+    for name in configuration.cases:
         for symbol in reader.symbols(name):
-            if any(len(arguments) != symbol.arity for arguments, _ in cases):
-                raise reader.refuse(f"{name} has a different arity", name)
-            replaced[symbol] = operator_by_cases(symbol, cases, atoms)
+            replaced[symbol] = reader.by_cases(symbol, name, atoms)
     constants.update((s, v) for v, s in atoms.items())
     missing = [s.name for s in module.constants if s not in constants and s not in replaced]
     if missing:
@@ -90,11 +87,16 @@ def modelled(
     Replacements of definitions are ignored, because they would make another specification.  A constant has no
     example if its value depends on one of them, or is infinite.  Raises DiagnosticError.
     """
-    reader = _Names(module, place, configuration.lines)
+    reader = _Names(module, place, configuration)
     declared = {c.name: c for c in system.constants}
     examples = {declared[n]: v for n, v in configuration.values.items() if n in declared}
     atoms: dict[Value, Symbol] = {v: c for c, v in examples.items() if isinstance(v, Model)}
-    operators, computed = _operators(configuration, reader, declared, atoms), dict[Symbol, Term]()
+    operators, computed = dict[Symbol, Definition](), dict[Symbol, Term]()
+    for name, constant in declared.items():
+        if constant.arity and name in configuration.replaced:
+            operators[constant] = reader.same(constant, configuration.replaced[name])
+        elif constant.arity and name in configuration.cases:
+            operators[constant] = reader.by_cases(constant, name, atoms)
     operators |= {s: d for s, d in module.definitions.items() if s not in system.module.definitions}
     overriding = (
         *configuration.replaced,
@@ -128,28 +130,12 @@ def modelled(
     return known
 
 
-def _operators(
-    configuration: Configuration, reader: _Names, declared: Mapping[str, Symbol], atoms: dict[Value, Symbol]
-) -> dict[Symbol, Definition]:
-    """The definitions that the configuration gives for declared constant operators."""
-    out = {}
-    for name, symbol in declared.items():
-        if symbol.arity and name in configuration.replaced:
-            out[symbol] = reader.same(symbol, configuration.replaced[name])
-        elif symbol.arity and name in configuration.cases:
-            cases = configuration.cases[name]
-            if any(len(arguments) != symbol.arity for arguments, _ in cases):
-                raise reader.refuse(f"{name} has a different arity", name)
-            out[symbol] = operator_by_cases(symbol, cases, atoms)
-    return out
-
-
 def system_of_model(module: ModuleInfo, configuration: Configuration, place: Place) -> TransitionSystem:
     """The system that the configuration names by SPECIFICATION, or by INIT and NEXT.
 
     If it names none, this is the module's own specification.  Raises DiagnosticError.
     """
-    reader = _Names(module, place, configuration.lines)
+    reader = _Names(module, place, configuration)
     named, init, relation = map(configuration.named, ("specification", "init", "next"))
     if bool(init) != bool(relation) or (named and init):
         raise reader.refuse("a configuration has either a SPECIFICATION, or both INIT and NEXT")
@@ -161,13 +147,11 @@ def system_of_model(module: ModuleInfo, configuration: Configuration, place: Pla
 
 
 class _Names:
-    """Looks up the names of a configuration in a module.
+    """Looks up the names of a configuration in a module."""
 
-    lines  the line of each constant in the configuration, for messages.
-    """
-
-    def __init__(self, module: ModuleInfo, place: Place, lines: Mapping[str, int]) -> None:
-        self._module, self._place, self._lines = module, place, lines
+    def __init__(self, module: ModuleInfo, place: Place, configuration: Configuration) -> None:
+        self._module, self._place = module, place
+        self._given, self._lines = configuration, configuration.lines
 
     def refuse(self, message: str, name: str = "", hints: tuple[str, ...] = ()) -> DiagnosticError:
         """The error to raise; ``name`` is the constant that it is about."""
@@ -175,14 +159,20 @@ class _Names:
         place = self._place if line is None else replace(self._place, line=line, end_line=line)
         return error_at("configuration", message, place, hints=hints)
 
-    def require_one_meaning(self, configuration: Configuration) -> None:
+    def require_one_meaning(self) -> None:
         """Refuse two lines that give a symbol different meanings, such as ``Op <- A`` and ``Op <- [M]B``."""
         meanings: dict[Symbol, object] = {}
-        for given in (configuration.values, configuration.replaced, configuration.cases):
+        for given in (self._given.values, self._given.replaced, self._given.cases):
             for name, meaning in given.items():
-                for symbol in self.symbols(name, configuration.values.get(name)):
+                for symbol in self.symbols(name, self._given.values.get(name)):
                     if meanings.setdefault(symbol, meaning) != meaning:
                         raise self.refuse(f"{symbol.name} gets two different meanings", name)
+
+    def by_cases(self, symbol: Symbol, name: str, atoms: dict[Value, Symbol]) -> Definition:
+        """The definition from lines such as ``Cost("a") = 3``.  For ``atoms`` see ``operator_by_cases``."""
+        if any(len(arguments) != symbol.arity for arguments, _ in self._given.cases[name]):
+            raise self.refuse(f"{name} has a different arity", name)
+        return operator_by_cases(symbol, self._given.cases[name], atoms)
 
     def same(self, symbol: Symbol, other: str) -> Definition:
         """A definition of ``symbol`` with the meaning that the configuration gives to ``other``."""
@@ -193,9 +183,8 @@ class _Names:
             new = replace(new, body=Apply(new.symbol, tuple(map(ref, new.params))), recursive=False)
         elif any(n.endswith(f"!{other}") and new.symbol in self.symbols(n) for n in self._lines):
             raise self.refuse(f"{other} replaces {symbol.name}, and is replaced itself", symbol.name)
-        if (
-            "!" in symbol.name and (extra := symbol.arity - len(new.params)) > 0
-        ):  # the INSTANCE has parameters
+        extra = symbol.arity - len(new.params)
+        if "!" in symbol.name and extra > 0:  # the INSTANCE has parameters
             params = (*self._module.definitions[symbol].params[:extra], *new.params)
             new = replace(new, params=params, leibniz=(True,) * extra + new.leibniz)
         if symbol.arity != len(new.params):
@@ -210,7 +199,7 @@ class _Names:
 
         They have no effect unless the replacement mentions a parameter of the instantiated module.
         """
-        definitions, home = self._module.definitions, symbol.scope.rpartition("/")[2]
+        definitions, home = self._module.definitions, original_name(symbol)[0]
         if symbol.kind is not Kind.DEFINED or not any(s.scope.endswith(f"/{home}") for s in definitions):
             return
         own = not _is_copy(symbol) and home in (self._module.name, *self._module.all_extends)
@@ -247,20 +236,13 @@ class _Names:
 
     def _with_copies(self, module: str, name: str) -> list[Symbol]:
         """The definition ``name`` of the module, and the copies that INSTANCEs have made of it."""
-        return [
-            s
-            for s in self._module.definitions
-            if s.scope.rpartition("/")[2] == module
-            and s.name.rpartition("!")[2] == name
-            and (_is_copy(s) or s.name == name)
-        ]
+        namesakes = (s for s in self._module.definitions if original_name(s) == (module, name))
+        return [s for s in namesakes if _is_copy(s) or s.name == name]
 
     def _inherited(self, name: str, value: Value | None) -> list[Symbol]:
         """The symbols for ``Module!Op`` if the module has Op from a module that it extends."""
         module, _, own = name.rpartition("!")
-        homes = {
-            s.scope.rpartition("/")[2] for s in self._module.definitions if s.name.rpartition("!")[2] == own
-        }
+        homes = {home for home, other in map(original_name, self._module.definitions) if other == own}
         homes = homes - {self._module.name} or homes
         if len(homes) == 1:
             return self._with_copies(homes.pop(), own)
@@ -301,5 +283,4 @@ def _with_original(term: Term, replaced: Definition) -> Term:
     In ``Send <- MCSend`` with ``MCSend(m) == Fits(m) /\\ M!Send(m)``, TLC takes ``M!Send`` for the original.
     """
     new = map_children(term, lambda part: _with_original(part, replaced))
-    calls = isinstance(new, Apply) and new.op == replaced.symbol
-    return expand_call(replaced, new.args) if calls and isinstance(new, Apply) else new
+    return expand_call(replaced, new.args) if isinstance(new, Apply) and new.op == replaced.symbol else new
