@@ -60,10 +60,9 @@ def read_system(module: ModuleInfo, name: str = "") -> TransitionSystem:
     Raises DiagnosticError if there is none, or if the formula does not specify a transition system.
     """
     if name:
-        term, place = _named(module, name)
-        return _read(module, _shown(module, term), term, place)
+        return _read(module, *_named(module, name))
     if claim := next(claims(module), None):
-        return _read(module, _shown(module, claim.specification), claim.specification, claim.theorem.place)
+        return _read(module, claim.specification, claim.theorem.place)
     systems = [read_system(module, n) for n in specifications(module)]
     if systems:  # ``max`` takes the first of equals, and the last one is wanted
         return max(reversed(systems), key=lambda system: (system.name == "Spec", system.covers_all))
@@ -98,7 +97,7 @@ def with_replacements(system: TransitionSystem, replaced: Mapping[Symbol, Defini
     Raises DiagnosticError if the result specifies no transition system.
     """
     scope = replace(system.module.scope, definitions=Table(({**system.definitions, **replaced},)))
-    split = _read(replace(system.module, scope=scope), system.name, system.specification, system.place)
+    split = _read(replace(system.module, scope=scope), system.specification, system.place)
     return replace(
         system,
         init=split.init,
@@ -160,7 +159,7 @@ def read_premises(module: ModuleInfo, premises: Sequence[Term], place: Place) ->
     whole = conjunction(parts)
     if named or _is_specification(module, whole, place):
         with suppress(DiagnosticError):
-            system = _read(module, _shown(module, whole), whole, place)
+            system = _read(module, whole, place)
             others = [] if named else [read_system(module, name) for name in specifications(module)]
             if not others or any((s.init, s.next) == (system.init, system.next) for s in others):
                 return system
@@ -255,7 +254,7 @@ def _sort(module: ModuleInfo, term: Term, parts: _Parts, place: Place) -> None:
     if _is_liveness(module, term):
         parts.fairness.append(term)
         return
-    inner = _unfolded(module, term)
+    inner = unfold_head(term, module.definitions)
     if is_builtin(inner, "/\\"):
         for part in inner.args:
             _sort(module, part, parts, place)
@@ -265,8 +264,7 @@ def _sort(module: ModuleInfo, term: Term, parts: _Parts, place: Place) -> None:
         if is_builtin(step, "[]_"):
             parts.steps.append((step.args[0], step.args[1]))
             return
-    hidden = unfold_head(term, module.definitions)
-    if isinstance(hidden, Bind) and hidden.binder is Binder.TEMPORAL_EXISTS:
+    if isinstance(inner, Bind) and inner.binder is Binder.TEMPORAL_EXISTS:
         message = f"`{_shown(module, term)}` is neither an initial predicate nor [][Next]_vars nor fairness"
         raise error_at("specification", message, place)
     parts.fairness.append(term)  # such as []P; ``restrictions`` tells these from liveness
@@ -301,8 +299,8 @@ def _is_liveness(module: ModuleInfo, term: Term) -> bool:
     return name in ("WF_", "SF_", "<>", "~>") or (name == "=>" and _is_liveness(module, args[1]))
 
 
-def _read(module: ModuleInfo, name: str, term: Term, place: Place) -> TransitionSystem:
-    return _system(module, name, term, _parts(module, term, place), place)
+def _read(module: ModuleInfo, term: Term, place: Place) -> TransitionSystem:
+    return _system(module, _shown(module, term), term, _parts(module, term, place), place)
 
 
 def _system(module: ModuleInfo, name: str, whole: Term, parts: _Parts, place: Place) -> TransitionSystem:

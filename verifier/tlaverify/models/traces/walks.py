@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
+from functools import cache
 from itertools import islice, takewhile
 from math import inf
 from random import Random
@@ -13,7 +14,7 @@ from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.meter import METER, SECOND, Operation, charge
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Let, Symbol, Term, is_builtin
-from tlaverify.models.evaluate.values import ORDER, Boolean, LazySet, Value
+from tlaverify.models.evaluate.values import ORDER, TRUE, LazySet, Value
 from tlaverify.models.states.explore import State, is_huge
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import UNDEFINED, OutOfSteps
@@ -69,8 +70,8 @@ class Walks:
         self._known: Final = set(known)
         with instance.allowing(_CONSTANT_ITERATIONS):
             self._actions: Final = [instance.action(n) for n in range(len(instance.system.actions))]
-        self._tests: Final[dict[Term, Callable[[State], bool]]] = {}
-        self._members: Final[dict[tuple[Term, tuple[Symbol, ...]], Callable[..., Sequence[Value]]]] = {}
+        self.test: Final = cache(self._compile_test)
+        self.compile_members: Final = cache(self._compile_members)
         self._chance: Final = Random(seed)
         self._work = inf
         """What the meter has charged for walking; no limit for states that were only given."""
@@ -164,37 +165,26 @@ class Walks:
 
         return evaluate
 
-    def compile_members(self, domain: Term, parameters: tuple[Symbol, ...]) -> Callable[..., Sequence[Value]]:
+    def _compile_members(
+        self, domain: Term, parameters: tuple[Symbol, ...]
+    ) -> Callable[..., Sequence[Value]]:
         """Like ``compile_term``, for the elements of a set in order.  A set without a value has none."""
-        if (domain, parameters) not in self._members:
-            evaluate = self.compile_term(domain, parameters)
+        evaluate = self.compile_term(domain, parameters)
 
-            def list_elements(*arguments: Any) -> Sequence[Value]:
-                value = evaluate(*arguments)
-                return ORDER.sorted(value) if isinstance(value, frozenset) else ()
+        def list_elements(*arguments: Any) -> Sequence[Value]:
+            value = evaluate(*arguments)
+            return ORDER.sorted(value) if isinstance(value, frozenset) else ()
 
-            self._members[domain, parameters] = list_elements
-        return self._members[domain, parameters]
-
-    def test(self, formula: Term) -> Callable[[State], bool]:
-        """A function that tells whether the formula is true; without a value it is not."""
-        if formula not in self._tests:
-            whole = unfold_head(formula, self.instance.system.own)
-            if is_builtin(whole, "/\\"):  # a conjunct reads fewer variables, so their values recur more often
-                tests = [self.test(part) for part in whole.args]
-                self._tests[formula] = lambda state: all(test(state) for test in tests)
-            else:
-                self._tests[formula] = self._compile_test(formula)
-        return self._tests[formula]
+        return list_elements
 
     def _compile_test(self, formula: Term) -> Callable[[State], bool]:
+        """A function that tells whether the formula is true; without a value it is not."""
+        whole = unfold_head(formula, self.instance.system.own)
+        if is_builtin(whole, "/\\"):  # a conjunct reads fewer variables, so their values recur more often
+            tests = [self.test(part) for part in whole.args]
+            return lambda state: all(test(state) for test in tests)
         evaluate = self.compile_term(formula, ())
-
-        def holds(state: State) -> bool:
-            value = evaluate(state)
-            return isinstance(value, Boolean) and value.value
-
-        return self.instance.remembering(formula, holds)
+        return self.instance.remembering(formula, lambda state: evaluate(state) is TRUE)
 
     def find_counterexample(self, formula: Term) -> State | None:
         """The first reachable state in which the formula is not true."""

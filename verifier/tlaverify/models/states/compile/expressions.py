@@ -43,7 +43,7 @@ from tlaverify.models.states.compile.facts import TermProperties
 from tlaverify.models.states.compile.library import call_override
 from tlaverify.models.states.compile.loop_caches import remembering, with_cache
 from tlaverify.models.states.compile.membership import Sets, kind_in
-from tlaverify.models.states.compile.operators import FORMULAS, value_of
+from tlaverify.models.states.compile.operators import truth_of, value_of
 from tlaverify.models.states.compile.sieves import decide_by_sieve
 from tlaverify.models.states.compile.source import GeneratedCode
 from tlaverify.models.states.compile.successors import write_generator
@@ -55,7 +55,6 @@ from tlaverify.obligations.recursion import for_given_operators
 _MAX_DEPTH: Final = 30
 """A term nested this deep moves into its own function. Python allows at most 200 nested parentheses."""
 
-_RELATIONS: Final = frozenset({"=", "\\in", "\\subseteq", "<", "<=", "ENABLED"})
 
 Write: TypeAlias = Callable[[Term, CodeScope], str]
 
@@ -152,7 +151,7 @@ class TermCompiler:
             if type(self.constant(term)) in (int, str):
                 return f"fail({f'{text} is neither TRUE nor FALSE'!r})"
             return f"TRUTH[{text}]"
-        return self._outlined(term, here) or self._truth(term, here)
+        return self._outlined(term, here) or self._translate(term, here)
 
     def with_fallback(self, term: Term, here: CodeScope, text: str, truth: bool = True) -> str:
         """Wrap the source ``text`` so that it falls back to the evaluator when it meets an infinite set."""
@@ -174,27 +173,6 @@ class TermCompiler:
         """Source that leaves the whole term to the evaluator."""
         return self.with_fallback(term, here, "infinite()", truth)
 
-    def _truth(self, term: Term, here: CodeScope) -> str:
-        if isinstance(term, Bind):
-            if decided := decide_by_sieve(self, term, here):
-                return decided
-            text = with_cache(self, term, here, binders.quantifier(self, term, here))
-            return self.with_fallback(term, here, text) if self.needs_infinite_search(term, here) else text
-        if isinstance(term, Let):
-            return lets.let(self, term, here, self.truth)
-        assert isinstance(term, Apply)
-        if (row := self.facts.override(term)) is not None:
-            return call_override(self, row, term, here)
-        if self.facts.definition(term) is not None:
-            return self.call(term, here, self.truth)
-        rule = FORMULAS.get(term.op.name)
-        if rule is None:
-            raise self.refuse(term)
-        text = rule(self, term.args, here)
-        if term.op.name in _RELATIONS and self.needs_infinite_search(term, here):
-            return self.with_fallback(term, here, text)
-        return text
-
     def value(self, term: Term, here: CodeScope) -> str:
         """Translate a term to an expression whose sets and functions are explicit, not lazy."""
         if self._is_boolean(term, here):
@@ -211,34 +189,38 @@ class TermCompiler:
             return self.value(term, here)
         if self.facts.constant(term) and (known := self._constant(term)):
             return known
-        return self._outlined(term, here) or self._raw(term, here)
+        return self._outlined(term, here) or self._translate(term, here)
 
-    def _raw(self, term: Term, here: CodeScope) -> str:
+    def _translate(self, term: Term, here: CodeScope) -> str:
+        """Translate the outermost operator: as ``truth`` does for a formula, and else as ``raw`` does."""
+        is_formula = self.facts.formula(term)
+        write = self.truth if is_formula else self.raw
         if isinstance(term, Num | Str):
             return self.keep(term.value)
         if isinstance(term, Bind):
             if decided := decide_by_sieve(self, term, here):
                 return decided
-            text = with_cache(self, term, here, binders.bind(self, term, here))
-            asks = term.binder is Binder.CHOOSE and self.needs_infinite_search(term, here)
-            return self.with_fallback(term, here, text, truth=False) if asks else text
+            text = binders.quantifier(self, term, here) if is_formula else binders.bind(self, term, here)
+            text = with_cache(self, term, here, text)
+            asks = (is_formula or term.binder is Binder.CHOOSE) and self.needs_infinite_search(term, here)
+            return self.with_fallback(term, here, text, truth=is_formula) if asks else text
         if isinstance(term, Let):
-            return lets.let(self, term, here, self.raw)
+            return lets.let(self, term, here, write)
         if not isinstance(term, Apply):
             raise self.refuse(term)
         if (row := self.facts.override(term)) is not None:
             return call_override(self, row, term, here)
         if self.facts.definition(term) is not None:
-            return self.call(term, here, self.raw)
+            return self.call(term, here, write)
         if term.op.kind is Kind.BOUND:
             return self._reference(term, here)
         if term.op.kind is Kind.VARIABLE:
             return here.now.codes[term.op] or "fail('a variable that has no value yet')"
-        if term.op in self.constants:
+        if term.op in self.constants and not is_formula:
             found = self.keep(self.constants[term.op])
             return f"{found}({', '.join(self.value(a, here) for a in term.args)})" if term.args else found
         if term.op.kind is Kind.BUILTIN:
-            return value_of(self, term, here)
+            return truth_of(self, term, here) if is_formula else value_of(self, term, here)
         raise self.refuse(term)
 
     def _is_truth(self, term: Term, here: CodeScope) -> bool:
@@ -326,7 +308,7 @@ class TermCompiler:
             self._once[key] = None  # the failure is reported where the value is needed
             here = CodeScope(StateView({}, "None"))
             try:
-                text = self.value(term, here) if self.facts.formula(term) else self._raw(term, here)
+                text = self.value(term, here) if self.facts.formula(term) else self._translate(term, here)
                 if is_explicit and self.may_be_raw(term, here):
                     text = f"whole({text})"
                 self._once[key] = self._compute_once(text)
@@ -485,7 +467,7 @@ class TermCompiler:
         names, given = self._pass_variables(term, here)
         inner = self.whole_step(names)
         params = ["S", "T", *(v.text for v in names.values())]
-        text = self._truth(term, inner) if self.facts.formula(term) else self._raw(term, inner)
+        text = self._translate(term, inner)
         self.define(name, f"def {name}({', '.join(params)}):\n return {text}\n")
         return f"{name}({', '.join([now, after, *given])})"
 

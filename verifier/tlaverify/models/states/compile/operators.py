@@ -40,6 +40,7 @@ _MAX_DUPLICATED_CHARS: Final = 40
 _CALL: Final = re.compile(r"\b(?:[dkv]|cache)\d+\([^)]")
 """A call of a definition or an override."""
 
+_RELATIONS: Final = frozenset({"=", "\\in", "\\subseteq", "<", "<=", "ENABLED"})
 _MAX_RECORD_TYPES: Final = 64
 _MAX_RECORDS: Final = 2048
 """So many records of one type take about a megabyte."""
@@ -329,6 +330,15 @@ VALUES: Final[dict[str, Rule]] = {
     "SubSeq": _values("subseq({0}, {1}, {2})"),
 }
 """Rules for the non-Boolean operators that Python computes faster than the evaluator; results may be lazy."""
+
+
+def truth_of(w: TermCompiler, term: Apply, here: CodeScope) -> str:
+    """Apply a built-in operator whose value is Boolean."""
+    if term.op.name not in FORMULAS:
+        raise w.refuse(term)
+    text = FORMULAS[term.op.name](w, term.args, here)
+    asks = term.op.name in _RELATIONS and w.needs_infinite_search(term, here)
+    return w.with_fallback(term, here, text) if asks else text
 
 
 def value_of(w: TermCompiler, term: Apply, here: CodeScope) -> str:

@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import itertools
 from collections.abc import Hashable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from math import inf
 from typing import Final
 from weakref import WeakKeyDictionary
@@ -109,13 +110,10 @@ def _with(system: TransitionSystem, constants: Constants, size: int) -> Instance
 
 def _instances(chooser: _Chooser) -> tuple[Instance, ...]:
     first = _instance(chooser, ())
-    if not chooser.families:
-        return (first,)
-    try:
-        second = _instance(chooser, chooser.families)
-    except NotExplored:
-        return (first,)
-    return (first,) if second.constants == first.constants else (first, second)
+    with suppress(NotExplored):
+        if chooser.families and (second := _instance(chooser, chooser.families)).constants != first.constants:
+            return first, second
+    return (first,)
 
 
 def are_satisfiable(system: TransitionSystem) -> bool:
