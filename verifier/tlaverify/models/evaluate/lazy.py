@@ -196,11 +196,9 @@ class FunctionSet(LazySet):
         if isinstance(arguments, Undefined):
             return (LazyFunction(self.domain, lambda _, v=v: v) for v in few)  # type: ignore[misc]
         once = compare.distinct(arguments, work)
-        return (
-            iter(())
-            if isinstance(once, Undefined)
-            else islice(_functions(once, [few] * len(once)), MAX_SAMPLES)
-        )
+        if isinstance(once, Undefined):
+            return iter(())
+        return islice(_functions(once, [few] * len(once)), MAX_SAMPLES)
 
     def map(self, change: Callable[[Value], Value]) -> LazySet:
         return FunctionSet(change(self.domain), change(self.codomain))
