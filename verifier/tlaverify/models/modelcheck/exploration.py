@@ -157,8 +157,7 @@ class Exploration:
         terms = self._evaluated_terms(finite)
         finite.instance.run.only_shows_texts = only_shows_texts(terms, finite.instance.definitions)
         self._check_copies(finite, terms)
-        if why := stub_problem(terms, finite.instance.definitions, finite.instance.replaced):
-            self._add_problem(MODEL, why, (FREE_CHOICE, "verify check --symbolic tries all choices"))
+        self._check_operators(finite)
         if not self._check_assumptions(finite):
             return
         added = evaluate_assumptions(finite.instance, assumed)
@@ -170,10 +169,17 @@ class Exploration:
         self._undecided += added.undecided
         for warning in replaced_in_instances(self.model):
             self._add_problem(MODEL, f"TLC would check a different model: {warning.message}")
-        if self._system.variables or self._checks:
-            self._start(finite)
+        self._start(finite)
+
+    def _check_operators(self, finite: FiniteModel) -> None:
+        """Note a problem if the model has an operator whose values the search would not cover."""
+        terms = self._evaluated_terms(finite)
+        if why := stub_problem(terms, finite.instance.definitions, finite.instance.replaced):
+            self._add_problem(MODEL, why, (FREE_CHOICE, "verify check --symbolic tries all choices"))
 
     def _start(self, finite: FiniteModel) -> None:
+        if not self._system.variables and not self._checks:
+            return
         remote = None
         if self._resources.cluster is not None:
             compute = partial(compute_chunk, pack_model(self.model, finite, self._checks))
