@@ -52,7 +52,8 @@ def may_need_fairness(formulas: Iterable[Term | None], system: TransitionSystem)
 
 def looks_machine_closed(instance: Instance) -> bool:
     """Whether all temporal conjuncts are WF and SF of actions that Next lists with the same arguments."""
-    return not any(list_doubtful(instance, instance.system.fairness))
+    fairness = instance.system.fairness
+    return not fairness or not any(list_doubtful(instance, fairness))
 
 
 def list_doubtful(instance: Instance, formulas: Iterable[Term]) -> Iterator[tuple[Term, tuple[Bound, ...]]]:

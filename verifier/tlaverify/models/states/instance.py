@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
-from functools import cached_property
+from functools import cached_property, lru_cache
 from math import isqrt
 from operator import itemgetter
 from pathlib import Path
@@ -630,12 +630,11 @@ class Instance:
         return self._source.refused(term, words, place, hints, fault)
 
 
-def _names_in(module: ModuleInfo) -> Iterator[str]:
+@lru_cache(4)  # a search makes many instances of one module
+def _names_in(module: ModuleInfo) -> tuple[str, ...]:
     """The strings in the module's definitions, in the order of the text."""
-    for definition in module.definitions.values():
-        for term in subterms(definition.body):
-            if isinstance(term, Str):
-                yield term.value
+    terms = (term for definition in module.definitions.values() for term in subterms(definition.body))
+    return tuple(term.value for term in terms if isinstance(term, Str))
 
 
 def _words(error: BaseException) -> str:
