@@ -35,9 +35,8 @@ def rejected_line(instance: Instance, state: State) -> tuple[Place, str] | None:
     None if they read no particular line, as when the file is a table and not a log.
     """
     reader, branches = _LogReader(instance), list[FalseConjunct]()
-    before = dict(zip(instance.system.variables, state, strict=True))
     with suppress(OutOfFuel, RecursionError):
-        branches += false_conjuncts(reader, instance.system.next, before)
+        branches += false_conjuncts(reader, instance.system.next, instance.by_variable(state))
     for place, count in reader.lines.most_common(1):
         if 2 * count > reader.lines.total():
             sentence = f"no step matches line {place.line} of {Path(place.path).name}"
@@ -64,7 +63,7 @@ class _LogReader(Machine):
     """An evaluator that counts how often it reads a field of each line."""
 
     def __init__(self, instance: Instance) -> None:
-        super().__init__(instance.interpretation(), Work(order=instance.order))
+        super().__init__(instance.interpretation, Work(order=instance.order))
         self._instance = instance
         self.lines: Final = Counter[Place]()
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
+from functools import cache
 from itertools import islice, takewhile
 from math import inf
 from random import Random
@@ -13,11 +14,10 @@ from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.meter import METER, SECOND, Operation, charge
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Let, Symbol, Term, is_builtin
-from tlaverify.models.evaluate.values import ORDER, Boolean, LazySet, Value
+from tlaverify.models.evaluate.values import ORDER, TRUE, LazySet, Value
 from tlaverify.models.states.explore import State, is_huge
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import UNDEFINED, OutOfSteps
-from tlaverify.models.states.walks import random_walk
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.trace import Violated, search_instance
 
@@ -70,8 +70,8 @@ class Walks:
         self._known: Final = set(known)
         with instance.allowing(_CONSTANT_ITERATIONS):
             self._actions: Final = [instance.action(n) for n in range(len(instance.system.actions))]
-        self._tests: Final[dict[Term, Callable[[State], bool]]] = {}
-        self._members: Final[dict[tuple[Term, tuple[Symbol, ...]], Callable[..., Sequence[Value]]]] = {}
+        self.test: Final = cache(self._compile_test)
+        self.compile_members: Final = cache(self._compile_members)
         self._chance: Final = Random(seed)
         self._work = inf
         """What the meter has charged for walking; no limit for states that were only given."""
@@ -101,24 +101,28 @@ class Walks:
             walks.walk(int(share * MANY_STATES), share * WALK_SECONDS)
         return walks
 
-    def _walk_from(self, start: State, end: float, depth: int) -> None:
+    def _walk_from(self, state: State, end: float, depth: int) -> None:
         # Each walk has its own favourite actions, so that some get deep into each part of the specification
         # (Groce et al., "Swarm testing", 2012).
         bias = self._chance.choice(_BIASES)
         weights = [self._chance.choice((1, 1, bias, bias * bias)) for _ in self._actions]
 
-        def step(state: State) -> State | None:
+        for _ in range(self._chance.choice(_WALK_STEPS) + depth):
             if state not in self._known:
                 self._known.add(state)
                 self.states.append(state)
-            order = sorted(range(len(weights)), key=lambda n: self._chance.expovariate(weights[n]))
-            for action in order:
-                if following := [s for s in self.list_successors(state, action) or () if s != state]:
-                    self.taken.add(action)
-                    return None if is_huge(state) or METER.spent >= end else self._chance.choice(following)
-            return None
+            following = self._take_an_action(state, weights)
+            if not following or is_huge(state) or METER.spent >= end:
+                return
+            state = self._chance.choice(following)
 
-        list(random_walk(start, self._chance.choice(_WALK_STEPS) + depth, step))
+    def _take_an_action(self, state: State, weights: Sequence[int]) -> list[State]:
+        """The successors under a random one of the actions that change the state."""
+        for action in sorted(range(len(weights)), key=lambda n: self._chance.expovariate(weights[n])):
+            if following := [s for s in self.list_successors(state, action) or () if s != state]:
+                self.taken.add(action)
+                return following
+        return []
 
     def list_successors(self, state: State, action: int) -> list[State] | None:
         """The successors under one action; None if it cannot be evaluated in this state."""
@@ -126,9 +130,8 @@ class Walks:
             with self.instance.allowing(_ITERATIONS, _ANSWERS):
                 found = self._actions[action](state)
         except OutOfSteps:
-            charge(
-                Operation.EVALUATION, _EVALUATIONS_PER_VALUE * _ITERATIONS
-            )  # such loops build a function in each round
+            # Such loops build a function in each round.
+            charge(Operation.EVALUATION, _EVALUATIONS_PER_VALUE * _ITERATIONS)
             return None
         except FAILURES:
             return None
@@ -162,37 +165,26 @@ class Walks:
 
         return evaluate
 
-    def compile_members(self, domain: Term, parameters: tuple[Symbol, ...]) -> Callable[..., Sequence[Value]]:
+    def _compile_members(
+        self, domain: Term, parameters: tuple[Symbol, ...]
+    ) -> Callable[..., Sequence[Value]]:
         """Like ``compile_term``, for the elements of a set in order.  A set without a value has none."""
-        if (domain, parameters) not in self._members:
-            evaluate = self.compile_term(domain, parameters)
+        evaluate = self.compile_term(domain, parameters)
 
-            def list_elements(*arguments: Any) -> Sequence[Value]:
-                value = evaluate(*arguments)
-                return ORDER.sorted(value) if isinstance(value, frozenset) else ()
+        def list_elements(*arguments: Any) -> Sequence[Value]:
+            value = evaluate(*arguments)
+            return ORDER.sorted(value) if isinstance(value, frozenset) else ()
 
-            self._members[domain, parameters] = list_elements
-        return self._members[domain, parameters]
-
-    def test(self, formula: Term) -> Callable[[State], bool]:
-        """A function that tells whether the formula is true; without a value it is not."""
-        if formula not in self._tests:
-            whole = unfold_head(formula, self.instance.system.own)
-            if is_builtin(whole, "/\\"):  # a conjunct reads fewer variables, so their values recur more often
-                tests = [self.test(part) for part in whole.args]
-                self._tests[formula] = lambda state: all(test(state) for test in tests)
-            else:
-                self._tests[formula] = self._compile_test(formula)
-        return self._tests[formula]
+        return list_elements
 
     def _compile_test(self, formula: Term) -> Callable[[State], bool]:
+        """A function that tells whether the formula is true; without a value it is not."""
+        whole = unfold_head(formula, self.instance.system.own)
+        if is_builtin(whole, "/\\"):  # a conjunct reads fewer variables, so their values recur more often
+            tests = [self.test(part) for part in whole.args]
+            return lambda state: all(test(state) for test in tests)
         evaluate = self.compile_term(formula, ())
-
-        def holds(state: State) -> bool:
-            value = evaluate(state)
-            return isinstance(value, Boolean) and value.value
-
-        return self.instance.remembering(formula, holds)
+        return self.instance.remembering(formula, lambda state: evaluate(state) is TRUE)
 
     def find_counterexample(self, formula: Term) -> State | None:
         """The first reachable state in which the formula is not true."""

@@ -29,7 +29,7 @@ from tlaverify.models.states.compile.membership import kind_in, member_of
 from tlaverify.models.states.compile.updates import update
 from tlaverify.models.states.compile.views import SIMPLE, CodeScope
 from tlaverify.models.states.memo import Memo
-from tlaverify.models.systems.unfold import components
+from tlaverify.models.systems.unfold import components, is_variable
 
 if TYPE_CHECKING:
     from tlaverify.models.states.compile.expressions import TermCompiler
@@ -40,6 +40,7 @@ _MAX_DUPLICATED_CHARS: Final = 40
 _CALL: Final = re.compile(r"\b(?:[dkv]|cache)\d+\([^)]")
 """A call of a definition or an override."""
 
+_RELATIONS: Final = frozenset({"=", "\\in", "\\subseteq", "<", "<=", "ENABLED"})
 _MAX_RECORD_TYPES: Final = 64
 _MAX_RECORDS: Final = 2048
 """So many records of one type take about a megabyte."""
@@ -148,7 +149,7 @@ def _member(w: TermCompiler, args: Args, here: CodeScope) -> str:
             return f"({x} in {found} or type({x}) is not {only} and member({x}, {found}))"
     if is_builtin(s, "DOMAIN"):
         return f"is_argument({w.value(item, here)}, {tracked.for_domain(w, s.args[0], here)})"
-    code = here.now.codes.get(s.op) if isinstance(s, Apply) and s.op.kind is Kind.VARIABLE else None
+    code = here.now.codes.get(s.op) if is_variable(s) else None
     # A whole variable of the present state is read when the function starts, which tracked code must avoid.
     if code is not None and code.startswith("S[") and not w.tracked:
         kind = kind_in(w, item, here)
@@ -234,12 +235,8 @@ def _application(w: TermCompiler, args: Args, here: CodeScope) -> str:
     if is_applied_lazily(w, f, here):
         return f"whole(apply({w.lazily(f, here)}, {w.value(x, here)}))"
     function, argument = w.raw(f, here), w.value(x, here)
-    if (
-        isinstance(x, Apply)
-        and x.op in here.bound
-        and (entry := here.bound[x.op].entry)
-        and entry[0] == function
-    ):
+    entry = here.bound[x.op].entry if isinstance(x, Apply) and x.op in here.bound else None
+    if entry and entry[0] == function:
         return entry[1]
     plain = w.kind(x, here) not in ("", "int") and w.kind(f, here) not in SIMPLE
     return f"{function}[{argument}]" if plain else f"apply({function}, {argument})"
@@ -333,6 +330,15 @@ VALUES: Final[dict[str, Rule]] = {
     "SubSeq": _values("subseq({0}, {1}, {2})"),
 }
 """Rules for the non-Boolean operators that Python computes faster than the evaluator; results may be lazy."""
+
+
+def truth_of(w: TermCompiler, term: Apply, here: CodeScope) -> str:
+    """Apply a built-in operator whose value is Boolean."""
+    if term.op.name not in FORMULAS:
+        raise w.refuse(term)
+    text = FORMULAS[term.op.name](w, term.args, here)
+    asks = term.op.name in _RELATIONS and w.needs_infinite_search(term, here)
+    return w.with_fallback(term, here, text) if asks else text
 
 
 def value_of(w: TermCompiler, term: Apply, here: CodeScope) -> str:
