@@ -78,6 +78,8 @@ def test_a_round_says_what_it_has_fixed(ask: Ask) -> None:
     assert ask("Desk.tla")["round"].endswith("still failing: TypeOK/File")
     found = ask(r"Desk.tla --lemma '\A c \in Clerk : busy[c] => hand[c] \in Form'")
     assert found["exit"] == 0 and found["round"].endswith("fixed: TypeOK/File")
+    suggested = found["next"][0]["command"]
+    assert "--lemma" in suggested and ask(suggested.removeprefix("verify inductive "))["written"]
 
 
 TARIFF = "Tariff.tla -p TypeOK -p Fair -p Billed"

@@ -68,7 +68,8 @@ def _verify() -> None:
 def dispatch(arguments: Sequence[str]) -> int:
     """Parse the arguments with typer and run the command; returns its exit code.  Raises UsageProblem."""
     usage_error: Any = typer.BadParameter.__bases__[0]  # typer exports its UsageError only as this base class
-    parser = typer.main.get_command(build_app(arguments[0] if arguments else ""))
+    first = next((word for word in arguments if word != "--"), "")
+    parser = typer.main.get_command(build_app(first))
     try:
         code = parser.main([*arguments], prog_name="verify", standalone_mode=False)
     except usage_error as error:

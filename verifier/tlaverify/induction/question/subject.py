@@ -90,14 +90,15 @@ class Question(Struct, frozen=True):
 
     def spell_command(self, command: Literal["infer", "inductive"], *more: str) -> str:
         """The command line that asks this question, with ``more`` words at its end."""
+        infers = command == "infer"  # each command gets only the flags that it has
         given = (
-            *(("property" if command == "infer" else "invariant", name) for name in self.properties),
-            *(("lemma", formula) for formula in self.lemmas),
+            *(("property" if infers else "invariant", name) for name in self.properties),
+            *(("lemma", formula) for formula in self.lemmas if not infers),
             ("spec", self.specification),
-            ("types", self.typing),
+            ("types", self.typing if infers else ""),
             ("config", self.configuration),
             *(("assume", formula) for formula in self.assumed),
-            *(("hint", formula) for formula in self.hints),
+            *(("hint", formula) for formula in self.hints if infers),
         )
         words = (word for flag, value in given if value for word in (f"--{flag}", str(value)))
         return shlex.join(["verify", command, str(self.file), *words, *self.overrides.flags(), *more])

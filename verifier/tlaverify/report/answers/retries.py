@@ -192,5 +192,5 @@ def suggest_handover(report: InferReport, infer_command: str) -> str:
     # The names that the user has asked for stay, apart from the false and the temporal ones.
     others = {a.check.name for a in report.answers} - {a.check.name for a in answers}
     named = tuple(name for name in question.properties if name not in others)
-    by_hand = replace(question, properties=named, typing="", hints=(), lemmas=tuple(lemmas))
+    by_hand = replace(question, properties=named, lemmas=tuple(lemmas))
     return by_hand.spell_command("inductive")

@@ -300,7 +300,7 @@ def command(table: InductionTable, *more: str, infer: bool = False) -> str:
     hints = tuple(textwrap.dedent(split_lemma(text)[1]) for text in question.lemmas)
     assumed = (*question.assumed, *subject.initialiser)  # infer has no --cinit, so it assumes what that says
     overrides = replace(question.overrides, cinit="")
-    question = replace(question, lemmas=(), hints=hints, assumed=assumed, overrides=overrides)
+    question = replace(question, hints=hints, assumed=assumed, overrides=overrides)
     return question.spell_command("infer", *more)
 
 
