@@ -51,21 +51,10 @@ class _Parser:
     def __init__(self, found: list[Token]) -> None:
         self._tokens = found
         self._at = 0
-        self._braces = False
-        self._forget_labels()
-        self._jumps = self._has_defaults = False
-        self._longer = {
-            "if": self._if,
-            "either": self._either,
-            "while": self._while,
-            "with": self._with,
-            "call": self._call,
-        }
-
-    def _forget_labels(self) -> None:
-        self._called: list[str] = []
-        self._minus: list[str] = []
-        self._plus: list[str] = []
+        self._algorithm = Algorithm(self._take(), expression([]))
+        self._braces = self._skip("{")
+        # It gets the calls and the labels with + or -.  The main body counts as part of the last procedure.
+        self._unit = Unit("")
 
     def _next(self, ahead: int = 0) -> str:
         at = self._at + ahead
@@ -132,45 +121,31 @@ class _Parser:
         return expression(self._tokens[begin : self._at])
 
     def algorithm(self) -> Algorithm:
-        name = self._take()
-        self._braces = self._skip("{")
-        variables = self._variables() if self._next().startswith("variable") else []
-        definitions = expression([])
+        found = self._algorithm
+        if self._next().startswith("variable"):
+            found.variables = self._variables()
         if self._skip("define"):
             self._delimit(braces="{")
-            definitions = self._expression(empty=True)
+            found.definitions = self._expression(empty=True)
             self._end("define")
             self._expect(";")
-        macros: dict[str, Macro] = {}
         while self._skip("macro"):
-            if (macro := self._name()) in macros:
+            if (macro := self._name()) in found.macros:
                 raise self._error(f"there are two macros called {macro}")
-            macros[macro] = self._macro()
-        procedures, processes, body = [], [], []
+            found.macros[macro] = self._macro()
         while self._skip("procedure"):
-            procedures.append(self._unit_procedure())
+            found.procedures.append(self._procedure())
         while self._next() in ("fair", "process") and "process" in map(self._next, range(3)):
-            processes.append(self._process())
-        fair = not processes and self._skip("fair")
-        if fair:
-            self._skip("+")
-        if not processes:
+            found.processes.append(self._process())
+        if not found.processes:
+            found.fair = self._skip("fair")
+            if found.fair:
+                self._skip("+")
             self._begin()
-            body = self._statements()
+            found.body = self._statements()
             self._delimit(braces="}")
         self._end("algorithm")
-        return Algorithm(
-            name,
-            variables,
-            definitions,
-            macros,
-            procedures,
-            processes=processes,
-            body=body,
-            jumps=self._jumps,
-            fair=fair,
-            has_defaults=self._has_defaults,
-        )
+        return found
 
     def _variables(self) -> list[Declaration]:
         """``variables x = 1, y \\in S;``; empty if the body begins."""
@@ -189,7 +164,7 @@ class _Parser:
         origin, name = self._origin(), self._name()
         if self._next() in ("=", "\\in", "∈"):
             return Declaration(name, self._sign(), self._expression(), origin)
-        self._has_defaults = True
+        self._algorithm.has_defaults = True
         return Declaration(name, "=", expression_of("defaultInitValue"), origin)
 
     def _sign(self) -> str:
@@ -206,13 +181,11 @@ class _Parser:
         self._skip(";")
         return macro
 
-    def _unit_procedure(self) -> Unit:
-        self._forget_labels()
+    def _procedure(self) -> Unit:
         origin, name = self._origin(), self._name()
-        return self._unit(name, origin, self._parenthesised(self._declaration), "procedure")
+        return self._complete(Unit(name, self._parenthesised(self._declaration), origin=origin), "procedure")
 
     def _process(self) -> Unit:
-        self._forget_labels()
         fair = ""
         if self._skip("fair"):
             fair = "sf" if self._skip("+") else "wf"
@@ -220,23 +193,14 @@ class _Parser:
         origin, name = self._origin(), self._name()
         identity = (self._sign(), self._expression())
         self._delimit(braces=")")
-        unit = self._unit(name, origin, [], "process")
-        unit.identity, unit.fair = identity, fair
-        return unit
+        return self._complete(Unit(name, identity=identity, fair=fair, origin=origin), "process")
 
-    def _unit(self, name: str, origin: Span, parameters: list[Declaration], what: str) -> Unit:
-        variables = self._variables()
+    def _complete(self, unit: Unit, what: str) -> Unit:
+        """Read the variables and the body of the unit."""
+        self._unit = unit
+        unit.variables = self._variables()
         self._begin()
-        unit = Unit(
-            name,
-            parameters,
-            variables,
-            body=self._statements(),
-            called=self._called,
-            minus=self._minus,
-            plus=self._plus,
-            origin=origin,
-        )
+        unit.body = self._statements()
         self._end(what)
         self._skip(";")
         return unit
@@ -278,23 +242,30 @@ class _Parser:
             raise self._error(f"the label {label} is reserved")
         self._expect(":")
         if self._skip("+"):
-            self._plus.append(label)
-            self._jumps = True
+            self._unit.plus.append(label)
+            self._algorithm.jumps = True
         elif self._skip("-"):
-            self._minus.append(label)
-            self._jumps = True
+            self._unit.minus.append(label)
+            self._algorithm.jumps = True
         return label
 
     def _statement(self) -> Statement:
         match self._take():
-            case "if" | "either" | "with" | "while" | "call" as kind:
-                return self._longer[kind]()
+            case "if" | "either" | "while" as kind:
+                found = self._compound(kind)
+                self._delimit(words=f"end {kind} ;")
+                return found
+            case "with":
+                self._delimit(braces="(")
+                return self._with()
+            case "call":
+                return self._call()
             case "when" | "await" | "print" | "assert" as kind:
                 found = Statement("when" if kind == "await" else kind, values=[self._expression()])
             case "skip" | "return" as kind:
                 found = Statement(kind)
             case "goto":
-                self._jumps = True
+                self._algorithm.jumps = True
                 found = Statement("goto", [self._take().strip('"')])
             case name if self._next() == "(":
                 found = Statement("macro", [name], self._parenthesised(self._expression))
@@ -329,14 +300,14 @@ class _Parser:
         name = self._take()
         found = Statement("call", [name], self._parenthesised(self._expression))
         self._expect(";")
-        if name not in self._called:
-            self._called.append(name)
+        if name not in self._unit.called:
+            self._unit.called.append(name)
         if self._skip("return"):
             found.kind = "callReturn"
             self._expect(";")
         elif self._skip("goto"):
             found.kind, found.names = "callGoto", [name, self._take().strip('"')]
-            self._jumps = True
+            self._algorithm.jumps = True
             self._expect(";")
         return found
 
@@ -347,37 +318,24 @@ class _Parser:
         self._delimit(")", word)
         return found
 
-    def _if(self) -> Statement:
-        found = self._if_then()
-        self._delimit(words="end if ;")
-        return found
-
-    def _if_then(self) -> Statement:
+    def _compound(self, kind: str) -> Statement:
+        """An ``if``, ``either`` or ``while``, after its first word and without its ``end``."""
+        if kind == "while":
+            return Statement(kind, values=[self._test("do")], blocks=[self._block()])
+        if kind == "either":
+            found = Statement(kind, blocks=[self._block()])
+            while self._skip("or"):
+                found.blocks.append(self._block())
+            return found
         test = self._test("then")
         then, otherwise = self._block(), list[Statement]()
         if self._skip("else"):
             otherwise = self._block()
         elif not self._braces and self._skip("elsif"):
-            otherwise = [self._if_then()]
-        return Statement("if", values=[test], blocks=[then, otherwise])
-
-    def _either(self) -> Statement:
-        found = Statement("either", blocks=[self._block()])
-        while self._skip("or"):
-            found.blocks.append(self._block())
-        self._delimit(words="end either ;")
-        return found
-
-    def _while(self) -> Statement:
-        found = Statement("while", values=[self._test("do")], blocks=[self._block()])
-        self._delimit(words="end while ;")
-        return found
+            otherwise = [self._compound(kind)]
+        return Statement(kind, values=[test], blocks=[then, otherwise])
 
     def _with(self) -> Statement:
-        self._delimit(braces="(")
-        return self._with_one()
-
-    def _with_one(self) -> Statement:
         """``with x \\in S, y = 1 do ...`` becomes a ``with`` for x that contains one for y."""
         found = Statement("with", [self._take(), self._sign()], [self._expression()])
         if not (self._braces and self._next() == ")") and not self._skip(","):
@@ -386,5 +344,5 @@ class _Parser:
             found.blocks.append(self._block())
             self._delimit(words="end with ;")
         else:
-            found.blocks.append([self._with_one()])
+            found.blocks.append([self._with()])
         return found

@@ -61,12 +61,12 @@ class Unit(Struct, eq=False):
     """
 
     name: str
-    parameters: list[Declaration]
-    variables: list[Declaration]
-    body: Block
-    called: list[str]
-    minus: list[str]
-    plus: list[str]
+    parameters: list[Declaration] = field(default_factory=list)
+    variables: list[Declaration] = field(default_factory=list)
+    body: Block = field(default_factory=list)
+    called: list[str] = field(default_factory=list)
+    minus: list[str] = field(default_factory=list)
+    plus: list[str] = field(default_factory=list)
     identity: tuple[str, Expression] | None = None
     fair: str = ""
     origin: Span = NOWHERE
@@ -109,12 +109,12 @@ class Algorithm(Struct, eq=False):
     """
 
     name: str
-    variables: list[Declaration]
     definitions: Expression
-    macros: dict[str, Macro]
-    procedures: list[Unit]
-    processes: list[Unit]
-    body: Block
+    variables: list[Declaration] = field(default_factory=list)
+    macros: dict[str, Macro] = field(default_factory=dict)
+    procedures: list[Unit] = field(default_factory=list)
+    processes: list[Unit] = field(default_factory=list)
+    body: Block = field(default_factory=list)
     jumps: bool = False
     fair: bool = False
     has_defaults: bool = False
