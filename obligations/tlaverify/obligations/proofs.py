@@ -156,7 +156,7 @@ class _Walk:
         entry = elaborate.step_entry(
             step.name, step.node.body, before, data=cited, stated=statement, inner=inner
         )
-        return replace(context, scope=context.scope.bind_step(entry))
+        return replace(context, scope=context.scope.bind(entry.name, entry))
 
     def _with_at(self, own: str) -> Scope:
         """The scope for the statement of step ``own``, with ``@`` as the right side of the previous step."""

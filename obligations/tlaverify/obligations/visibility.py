@@ -13,7 +13,7 @@ from tlaverify.language.semantics.elaborate import definitions_in
 from tlaverify.language.semantics.expressions import Elaborator
 from tlaverify.language.semantics.names import BUILTIN_ARITY
 from tlaverify.language.semantics.naming import NamesAt
-from tlaverify.language.semantics.problems import already_reported, refuse
+from tlaverify.language.semantics.problems import already_reported
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.readings import original_name
 from tlaverify.language.semantics.scope import (
@@ -99,19 +99,18 @@ def resolve_definition(node: ast.OpApp, scope: Scope) -> tuple[Symbol, ...]:
             if isinstance(e, Defined) and e.definition.symbol.scope.split("/")[0] == name
         )
     if len(node.path) == 1 and first.name in BUILTIN_ARITY:
-        raise refuse(
+        raise scope.refuse(
             "not-a-definition",
             f"`{first.name}` is built in and has no definition",
-            scope,
             node.span,
-            hints=("leave it out: its meaning is always known",),
+            "leave it out: its meaning is always known",
         )
     entry = scope.lookup(first.name)
     if isinstance(entry, InstanceEntry) and len(node.path) == 1:
         return tuple(d.symbol for d in definitions_in(entry.members.values()))
     entry, used, _ = Elaborator(scope).resolve(node, scope)
     if used < len(node.path):
-        raise refuse("not-a-definition", "a DEF list names definitions, not subexpressions", scope, node.span)
+        raise scope.refuse("not-a-definition", "a DEF list names definitions, not subexpressions", node.span)
     if isinstance(entry, Defined):
         return (entry.definition.symbol,)
     if isinstance(entry, (Interpreted, Meaning)):
@@ -126,6 +125,6 @@ def resolve_definition(node: ast.OpApp, scope: Scope) -> tuple[Symbol, ...]:
         and all(isinstance(s, Symbol) for s in entry.data)
     ):
         return entry.data
-    raise refuse(
-        "not-a-definition", f"`{first.name}` is not a definition, so DEF cannot expand it", scope, node.span
+    raise scope.refuse(
+        "not-a-definition", f"`{first.name}` is not a definition, so DEF cannot expand it", node.span
     )

@@ -157,7 +157,7 @@ def test_steps_and_their_parts(proof: Make) -> None:
     before = made.scope
     sequent, inner = elaborate.assume(body.statement, before.at("M!Goal!<1>1"))
     entry = elaborate.step_entry("<1>1", body, before, inner=inner, stated=sequent)
-    inside = Proof(inner.bind_step(entry), made.steps)
+    inside = Proof(inner.bind(entry.name, entry), made.steps)
     whole, second, first = inside.facts(1)
     assert isinstance(whole, StepEntry) and whole.statement == sequent
     assert isinstance(second, FormulaFact) and isinstance(second.formula, Term)
@@ -167,7 +167,7 @@ def test_steps_and_their_parts(proof: Make) -> None:
     new = sequent.context[0]
     assert isinstance(new, New) and new.symbol.scope.startswith("M!Goal!<1>1!")
     # Outside the step's proof z has no meaning, so what mentions it cannot be named.
-    outside = Proof(before.bind_step(entry), made.steps)
+    outside = Proof(before.bind(entry.name, entry), made.steps)
     with pytest.raises(DiagnosticError) as caught:
         outside.facts(1)
     assert caught.value.diagnostics[0].code == "subexpression"
@@ -175,7 +175,7 @@ def test_steps_and_their_parts(proof: Make) -> None:
 
 def test_formula_steps(proof: Make) -> None:
     made = proof("<1>1. \\A k : c = k OBVIOUS\n<1>2. <1>1!(4) /\\ <1>1 OBVIOUS")
-    scope = made.scope.bind_step(elaborate.step_entry("<1>1", made.steps[0].body, made.scope))
+    scope = made.scope.bind("<1>1", elaborate.step_entry("<1>1", made.steps[0].body, made.scope))
     body = made.steps[1].body
     assert isinstance(body, ast.Assertion)
     shown = elaborate.statement(body.statement, scope)

@@ -11,10 +11,11 @@ from collections.abc import Mapping
 from typing import Final, NamedTuple
 
 from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.language.syntax.blank import comment_end
 from tlaverify.language.syntax.operators import RESERVED
 
 _COMMENT_MARKS: Final = re.compile(r"\\\*|\(\*+|\*+\)|//.*|^\s*\*", re.MULTILINE)
-_COMMENT_BORDER: Final = re.compile(r"(\(\*|\*\)|\\\*(?!\))|\n)")
+_COMMENT: Final = re.compile(r"\(\*|\\\*(?!\)).*")
 _BODY: Final = r'((?://.*|[^;"])*)'  # a semicolon or a quote in a // comment does not end the type
 _ALIAS: Final = re.compile(rf'@typeAlias\s*(?::|\(\s*")(?:[\s\\*]|//.*\n)*(\w+)\s*={_BODY}')
 _ANNOTATION: Final = re.compile(rf'@type\s*(?::|\(\s*"){_BODY}')
@@ -94,18 +95,14 @@ class Annotations:
 
 def _blank_comments(text: str) -> str:
     """The text with spaces in place of its comments, which may be nested."""
-    pieces, depth, in_line_comment = list[str](), 0, False
-    for piece in _COMMENT_BORDER.split(text):
-        if piece == "\n":
-            in_line_comment = False
-        elif piece == "(*" and not in_line_comment:
-            depth += 1
-        elif piece == "\\*" and not depth:
-            in_line_comment = True
-        pieces.append(" " * len(piece) if depth or in_line_comment else piece)
-        if piece == "*)" and depth:
-            depth -= 1
-    return "".join(pieces)
+    pieces, at = list[str](), 0
+    while found := _COMMENT.search(text, at):
+        start, end = found.span()
+        if found[0] == "(*":
+            end = comment_end(text, start) or len(text)
+        pieces += (text[at:start], " " * (end - start))
+        at = end
+    return "".join(pieces) + text[at:]
 
 
 def _find_aliases(texts: list[str]) -> dict[str, str]:

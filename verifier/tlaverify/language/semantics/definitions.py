@@ -12,7 +12,6 @@ from tlaverify.kernel.term import Binder, Bound, Kind, LetDef, Level, Symbol, Te
 from tlaverify.language.semantics.instance import instantiate_in_let
 from tlaverify.language.semantics.levels import info_of
 from tlaverify.language.semantics.pragmas import builtin_name, prover_names
-from tlaverify.language.semantics.problems import refuse
 from tlaverify.language.semantics.scope import (
     Backend,
     Declared,
@@ -74,7 +73,7 @@ def _require_unprimed(
         if limits.get(param) is Level.STATE and param not in passed_on:
             message = f"the recursive operator `{unit.name}` primes its parameter `{param.name}`"
             hint = "pass the primed value as another argument"
-            raise refuse("level", message, scope, unit.span, hints=(hint,))
+            raise scope.refuse("level", message, unit.span, hint)
 
 
 def _forward(elab: Elaborator, unit: DefinitionUnit, scope: Scope) -> Forward | None:
@@ -85,11 +84,10 @@ def _forward(elab: Elaborator, unit: DefinitionUnit, scope: Scope) -> Forward | 
         return None
     arities = tuple(p.arity for p in unit.params) if isinstance(unit, ast.OpDef) else ()
     if len(arities) != entry.symbol.arity:
-        raise refuse(
+        raise scope.refuse(
             "arity",
             f"`{unit.name}` is declared RECURSIVE with {entry.symbol.arity} arguments and defined "
             f"with {len(arities)}",
-            scope,
             unit.span,
         )
     return entry
@@ -145,7 +143,7 @@ def run_units(
             inner = scope
             for op in ops:
                 if inner.lookup(op.name) is not None:
-                    raise refuse("redefinition", f"`{op.name}` is already defined here", scope, op.span)
+                    raise scope.refuse("redefinition", f"`{op.name}` is already defined here", op.span)
                 info = assumed[op.name]
                 defined = Symbol(op.name, Kind.DEFINED, op.arity, info.level, inner.origin)
                 symbol = defined if local is None else local(op, info)
@@ -177,20 +175,18 @@ def _section(units: Sequence[ast.Unit], start: int, scope: Scope) -> tuple[int, 
         elif isinstance(unit, (ast.OpDef, ast.FnDef)):
             missing.pop(unit.name, None)
         elif not isinstance(unit, ast.Separator):
-            raise refuse(
+            raise scope.refuse(
                 "recursive",
                 "only definitions are allowed between RECURSIVE and the definitions of the "
                 "operators that it declares",
-                scope,
                 unit.span,
             )
         if not missing:
             return i, ops
     op = next(iter(missing.values()))
-    raise refuse(
+    raise scope.refuse(
         "recursive",
         f"`{op.name}` is declared RECURSIVE but not defined",
-        scope,
         op.span if op.span.line else units[start].span,
     )
 
@@ -223,8 +219,8 @@ def let_definitions(
         if isinstance(unit, ast.InstanceDef):
             return instantiate_in_let(elab, unit, inner), None
         if not isinstance(unit, (ast.OpDef, ast.FnDef)):
-            raise refuse(
-                "not-a-definition", "only definitions and INSTANCE are allowed in LET", inner, unit.span
+            raise inner.refuse(
+                "not-a-definition", "only definitions and INSTANCE are allowed in LET", unit.span
             )
         declared = _forward(elab, unit, inner)
         arity = len(unit.params) if isinstance(unit, ast.OpDef) else 0
@@ -233,11 +229,10 @@ def let_definitions(
         own = [s for s in body.free if s.name != unit.name and scope.lookup(s.name) is None]
         waiting = [s for s in own if isinstance(inner.lookup(s.name), Forward)]
         if waiting:
-            raise refuse(
+            raise inner.refuse(
                 "unsupported",
                 f"`{unit.name}` and `{waiting[0].name}` are mutually recursive inside a LET; "
                 "define them in the module",
-                inner,
                 unit.span,
             )
         info = info_of(elab.levels.of(body), params)

@@ -10,6 +10,7 @@ with the same name.
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Iterable, Sequence
 
 from msgspec import Struct
@@ -18,17 +19,19 @@ from tlaverify.kernel.declarations import local_constant
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.sequent import Definition, New, Sequent
 from tlaverify.kernel.term import Lambda, Symbol, Term, builtin, ref
+from tlaverify.kernel.work import at_most
 from tlaverify.language.semantics import statements
 from tlaverify.language.semantics.definitions import define_operator, run_units
 from tlaverify.language.semantics.expressions import Elaborator
 from tlaverify.language.semantics.instance import instantiate, put
 from tlaverify.language.semantics.names import BUILTIN_ARITY
-from tlaverify.language.semantics.problems import did_you_mean, refuse
+from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.language.semantics.scope import (
     Backend,
     Defined,
     Entry,
     FactEntry,
+    FactStatement,
     InstanceEntry,
     ModuleEntry,
     Scope,
@@ -93,6 +96,17 @@ def statement(node: ast.Expr | ast.AssumeProve, scope: Scope) -> Term | Sequent:
     return statements.as_fact(statements.statement(Elaborator(scope), node, scope)[0])
 
 
+def elaborate_theorem(node: ast.Expr, scope: Scope, ident: str) -> FactStatement:
+    """Elaborate the statement of the theorem ``ident``."""
+    elab = Elaborator(scope)
+    elab.theorem_goal = node.prove if isinstance(node, ast.AssumeProve) else node
+    with at_most(sys.maxsize, "read a theorem"):  # a caller's budget must not depend on who asks first
+        opened, inner = statements.statement(elab, node, scope.at(f"{scope.origin}!{ident}"))
+        if isinstance(opened, Sequent):
+            return FactStatement(statements.as_fact(opened), Text(node, scope, inner=inner), opened)
+        return FactStatement(opened, Text(node, scope))
+
+
 def assume(node: ast.Expr | ast.AssumeProve, scope: Scope) -> tuple[Sequent, Scope]:
     """Elaborate a statement to an open Sequent (for a formula, without context), with its inner scope."""
     stated, inner = statements.statement(Elaborator(scope), node, scope)
@@ -139,7 +153,7 @@ def define(
             new, added, _ = instantiate(elab, u, inner)
             return new, tuple(definitions_in(added.values()))
         if not isinstance(u, (ast.OpDef, ast.FnDef)):
-            raise refuse("not-a-definition", "only definitions are allowed in DEFINE", inner, u.span)
+            raise inner.refuse("not-a-definition", "only definitions are allowed in DEFINE", u.span)
         new, entry = define_operator(elab, u, inner)
         return new, ((entry.definition,) if isinstance(entry, Defined) else ())
 
@@ -166,7 +180,7 @@ def step_entry(
     stated: Term | Sequent | None = None,
     inner: Scope | None = None,
 ) -> StepEntry:
-    """The entry that cites a step: ``scope.bind_step(step_entry("<1>2", body, scope_before))``.
+    """The entry that cites a step: bind it to ``name`` (``<1>2``) in the scope after the step.
 
     stated  the formula that the step asserts, for the use of the step's name in formulas; if it is missing,
             it is elaborated here.  The names of steps that assert nothing represent no formula.
@@ -221,18 +235,15 @@ def resolve_fact(node: ast.Expr, scope: Scope) -> ResolvedFact:
     entry = scope.lookup(first.name)
     if isinstance(entry, InstanceEntry) and len(bare.path) == 1:
         if entry.params:
-            raise refuse(
-                "not-a-formula",
-                f"the instance `{entry.name}` has parameters and is not a fact",
-                scope,
-                bare.span,
+            raise scope.refuse(
+                "not-a-formula", f"the instance `{entry.name}` has parameters and is not a fact", bare.span
             )
         return ModuleFact(tuple(m for m in entry.members.values() if isinstance(m, FactEntry) and m.theorem))
     entry, used, args = elab.resolve(bare, scope)
     if used < len(bare.path):
         found = elab.select(bare, entry, used, args, scope)
         if isinstance(found, Lambda):
-            raise refuse("not-a-formula", "this names an operator; give it its arguments", scope, bare.span)
+            raise scope.refuse("not-a-formula", "this names an operator; give it its arguments", bare.span)
         return FormulaFact(found)
     if isinstance(entry, StepEntry):
         return entry
@@ -240,11 +251,8 @@ def resolve_fact(node: ast.Expr, scope: Scope) -> ResolvedFact:
         stated = entry.statement
         if entry.params or args:
             if len(args) != len(entry.params):
-                raise refuse(
-                    "arity",
-                    f"`{entry.name}` takes {len(entry.params)} arguments, not {len(args)}",
-                    scope,
-                    bare.span,
+                raise scope.refuse(
+                    "arity", f"`{entry.name}` takes {len(entry.params)} arguments, not {len(args)}", bare.span
                 )
             values = {p: elab.argument(a, p.arity, scope) for p, a in zip(entry.params, args, strict=True)}
             elab.check_fact_arguments(entry, tuple(values.values()), [a.span for a in args], scope)
@@ -264,11 +272,10 @@ def _module_fact(name: str, node: ast.OpApp, scope: Scope) -> ModuleFact:
     )
     if not entries and not isinstance(scope.lookup(f"MODULE {name}"), ModuleEntry) and name != scope.module:
         known = [n.removeprefix("MODULE ") for n in scope.names if n.startswith("MODULE ")]
-        raise refuse(
+        raise scope.refuse(
             "missing-module",
             f"module {name} is neither extended nor instantiated here",
-            scope,
             node.span,
-            hints=did_you_mean(name, known),
+            *did_you_mean(name, known),
         )
     return ModuleFact(entries)

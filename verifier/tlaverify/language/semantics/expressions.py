@@ -7,14 +7,12 @@ from typing import Any, Final
 
 from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.lint import checked_pass
-from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Binder, Decimal, Kind, Level, Num, Str, Term, builtin
 from tlaverify.language.semantics import binders, paths
 from tlaverify.language.semantics.binders import Group
 from tlaverify.language.semantics.definitions import let_definitions
 from tlaverify.language.semantics.names import Names
-from tlaverify.language.semantics.problems import refuse
-from tlaverify.language.semantics.scope import Declared, Entry, Meaning, Scope
+from tlaverify.language.semantics.scope import Declared, Meaning, Scope
 from tlaverify.language.syntax import ast
 
 
@@ -43,10 +41,7 @@ class Elaborator(Names):
         finally:
             self._label_base = saved
 
-    def select(
-        self, node: ast.OpApp, entry: Entry, used: int, args: Sequence[ast.Expr], scope: Scope
-    ) -> Term | Sequent:
-        return paths.select(self, node=node, entry=entry, used=used, arg_nodes=args, scope=scope)
+    select = paths.select
 
     def groups(
         self, binds: Sequence[ast.BindGroup], scope: Scope, *, flexible: bool = False
@@ -74,7 +69,7 @@ class Elaborator(Names):
         terms = [_RULES[type(n)](self, n, scope) for n in nodes]
         for term, node in zip(terms, nodes, strict=True):
             if self.levels.level(term) is Level.TEMPORAL:
-                raise refuse("level", "a temporal formula is used as a value", scope, node.span)
+                raise scope.refuse("level", "a temporal formula is used as a value", node.span)
         return terms
 
     def _junction(self, node: ast.Junction, scope: Scope) -> Term:
@@ -130,7 +125,7 @@ class Elaborator(Names):
         seen: set[str] = set()
         for name, value in node.fields:
             if name in seen:
-                raise refuse("redefinition", f"the record has two fields `{name}`", scope, node.span)
+                raise scope.refuse("redefinition", f"the record has two fields `{name}`", node.span)
             seen.add(name)
             args += [Str(name), *self._values((value,), scope)]
         return builtin(op, *args)
@@ -156,10 +151,9 @@ class Elaborator(Names):
         entry = scope.lookup("@")
         if isinstance(entry, Meaning):
             return entry.term
-        raise refuse(
+        raise scope.refuse(
             "unknown-identifier",
             "`@` has a meaning only in EXCEPT, or in a step after an equation",
-            scope,
             node.span,
         )
 
@@ -211,15 +205,15 @@ class Elaborator(Names):
         for name in (*bound, *node.params):
             if (name in bound) != (name in node.params):
                 what = "must have the parameter" if name in bound else "cannot have the parameter"
-                raise refuse("label", f"the label `{node.name}` {what} `{name}`", scope, node.span)
+                raise scope.refuse("label", f"the label `{node.name}` {what} `{name}`", node.span)
         if len(set(node.params)) != len(node.params):
-            raise refuse("label", f"the label `{node.name}` repeats a parameter", scope, node.span)
+            raise scope.refuse("label", f"the label `{node.name}` repeats a parameter", node.span)
 
     def _stray_lambda(self, node: ast.LambdaExpr, scope: Scope) -> Term:
-        raise refuse("not-a-formula", "LAMBDA is used as an expression", scope, node.span)
+        raise scope.refuse("not-a-formula", "LAMBDA is used as an expression", node.span)
 
     def _stray_sequent(self, node: ast.AssumeProve, scope: Scope) -> Term:
-        raise refuse("not-a-formula", "ASSUME/PROVE is used as an expression", scope, node.span)
+        raise scope.refuse("not-a-formula", "ASSUME/PROVE is used as an expression", node.span)
 
 
 # Cached per class, because there are many elaborators: one for each step of a proof.

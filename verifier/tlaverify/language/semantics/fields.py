@@ -38,11 +38,8 @@ def odd_fields(program: Program) -> tuple[Diagnostic, ...]:
         if any(all_uses[n] > all_uses[name] for n in twins):
             message = f"the field `{name}` differs from another only in case"
             hints = did_you_mean(name, twins)
-        elif not making and name not in made:
+        elif not making and name not in made and (hints := did_you_mean(name, made)):
             message = f"no record here has a field `{name}`"
-            hints = did_you_mean(name, made)
-            if not hints:
-                continue
         else:
             continue
         place = Annotation(source.place(span))

@@ -21,16 +21,15 @@ from tlaverify.kernel.term import Apply, Symbol, Term, builtin, conjunction
 from tlaverify.language.semantics.clashes import imported_names
 from tlaverify.language.semantics.instantiation import ModuleInstance
 from tlaverify.language.semantics.names import anonymous
-from tlaverify.language.semantics.problems import refuse
 from tlaverify.language.semantics.scope import (
     Ambiguous,
     Broken,
     Defined,
     Entry,
     FactEntry,
+    FactStatement,
     InstanceEntry,
     Interpreted,
-    KnownStatement,
     Meaning,
     Scope,
     Statement,
@@ -55,12 +54,11 @@ def instantiate(
     try:
         new = scope.with_definitions(work.definitions, work.infos)
     except ValueError:  # two different operators would have the same symbol
-        raise refuse(
+        raise scope.refuse(
             "redefinition",
             f"an INSTANCE of {node.module} with other values has defined its names here",
-            scope,
             node.span,
-            hints=("name one of the two: `I == INSTANCE ...`",),
+            "name one of the two: `I == INSTANCE ...`",
         ) from None
     added = work.names(members, new)
     new = new.bind_all(added)
@@ -149,7 +147,7 @@ class _Instance(ModuleInstance):
                 return self.inline(self.term(term)) if self.in_let else self.term(term)
             except NotInstantiable as error:
                 message = f"a subexpression cannot be used: {self.reason(error)}"
-                raise refuse("unsupported", message, self.scope, self.node.span) from None
+                raise self.scope.refuse("unsupported", message, self.node.span) from None
 
         return replace(text, transform=work, prefix=(*self.params, *text.prefix))
 
@@ -158,10 +156,11 @@ class _Instance(ModuleInstance):
         if entry.theorem:
             statement = _under(tuple(a.statement for a in self.module.assumes if not a.params), statement)
         symbol = entry.symbol and (self.copy(entry.symbol) or entry.symbol)
+        stated = FactStatement(map_terms(statement, self.term), self._text(entry.text))
         return replace(
             entry,
             name=self.prefix + entry.name,
-            stated=KnownStatement(map_terms(statement, self.term), self._text(entry.text)),
+            stated=lambda: stated,
             symbol=symbol,
             params=(*self.params, *entry.params),
             limits=self.limits + entry.limits,

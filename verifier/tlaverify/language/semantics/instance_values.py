@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from tlaverify.kernel.binders import open_lambda
 from tlaverify.kernel.leibniz import is_leibniz_operator
 from tlaverify.kernel.term import Apply, Kind, Lambda, Level, Symbol, Term, ref
-from tlaverify.language.semantics.problems import did_you_mean, refuse
+from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.language.semantics.scope import Scope
 from tlaverify.language.syntax import ast
 
@@ -25,15 +25,14 @@ def substituted_values(
     given: dict[str, ast.Substitution] = {}
     for s in node.substitutions:
         if s.name not in parameters:
-            raise refuse(
+            raise scope.refuse(
                 "bad-substitution",
                 f"module {module.name} has no CONSTANT or VARIABLE `{s.name}`",
-                scope,
                 s.span,
-                hints=did_you_mean(s.name, parameters),
+                *did_you_mean(s.name, parameters),
             )
         if s.name in given:
-            raise refuse("bad-substitution", f"`{s.name}` is substituted for twice", scope, s.span)
+            raise scope.refuse("bad-substitution", f"`{s.name}` is substituted for twice", s.span)
         given[s.name] = s
     values: dict[Symbol, Term] = {}
     for symbol in (*module.constants, *module.variables):  # two extended modules may declare one name
@@ -43,12 +42,11 @@ def substituted_values(
             value: ast.Expr = given[name].value
         else:
             if scope.lookup(name) is None:
-                raise refuse(
+                raise scope.refuse(
                     "bad-substitution",
                     f"INSTANCE {module.name} gives no value to its {symbol.kind.value} `{name}`",
-                    scope,
                     span,
-                    hints=(f"add `{name} <- ...` to WITH, or declare `{name}` here",),
+                    f"add `{name} <- ...` to WITH, or declare `{name}` here",
                 )
             value = ast.OpApp((ast.Name(name, span=node.span),), span=node.span)
         term = elab.argument(value, symbol.arity, scope, f"the value of `{name}`")
@@ -56,18 +54,17 @@ def substituted_values(
             continue
         if symbol in module.enclosing and not _is_itself(term, symbol):
             # The module's theorems may rest on the enclosing module's facts about this parameter.
-            raise refuse(
+            raise scope.refuse(
                 "bad-substitution",
                 f"`{name}` cannot be replaced, because the module around {module.name} declares it, too",
-                scope,
                 span,
-                hints=(f"move module {module.name} to a file of its own",),
+                f"move module {module.name} to a file of its own",
             )
         _check_level(elab, module, symbol, value=term, span=span, scope=scope)
         term = elab.require_strict_limits(term, span, scope)
         if any(not v.rigid for _, arg, _ in elab.limited_arguments(term) for v in arg.free):
             message = f"the value of `{name}` passes a parameter under the ENABLED of an instance"
-            raise refuse("bad-substitution", message, scope, span)
+            raise scope.refuse("bad-substitution", message, span)
         values[symbol] = term
     return values
 
@@ -104,10 +101,9 @@ def _check_level(
     """Refuse a value as TLA+ does, for the whole module.  The kernel's rule checks each term again."""
     if isinstance(value, Lambda) and not is_leibniz_operator(value, scope.definitions):
         # The module's theorems assume that operators are functions of values: a = b implies F(a) = F(b).
-        raise refuse(
+        raise scope.refuse(
             "bad-substitution",
             f"the operator for `{symbol.name}` primes its argument or looks at it at other times",
-            scope,
             span,
         )
     if symbol.kind is Kind.VARIABLE:

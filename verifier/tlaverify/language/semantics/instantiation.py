@@ -28,7 +28,6 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Lambda, Level, Symbol, Term, is_builtin_of
 from tlaverify.language.semantics.instance_values import parameter_limits, substituted_values
 from tlaverify.language.semantics.levels import Analysis, info_of
-from tlaverify.language.semantics.problems import refuse
 from tlaverify.language.semantics.scope import ModuleEntry, OperatorInfo, Scope
 from tlaverify.language.semantics.unfold import CannotUnfold, expand_all, unfold_enabled
 from tlaverify.language.syntax import ast
@@ -75,7 +74,7 @@ class ModuleInstance:
                 copy=self.copy,
             )
         except NotInstantiable as error:
-            raise refuse("bad-substitution", str(error), scope, node.span) from None
+            raise scope.refuse("bad-substitution", str(error), node.span) from None
         self.binding = frozenset() if self._rule.renames_variables else self._rule.binding_operators
         for symbol in own:
             with suppress(NotInstantiable):  # the error comes again if the definition is used
@@ -221,4 +220,4 @@ def _module(node: ast.InstanceDef, scope: Scope) -> ModuleInfo:
     entry = scope.lookup(f"MODULE {node.module}")
     if isinstance(entry, ModuleEntry):
         return entry.module
-    raise refuse("missing-module", f"there is no module {node.module}", scope, node.span)
+    raise scope.refuse("missing-module", f"there is no module {node.module}", node.span)

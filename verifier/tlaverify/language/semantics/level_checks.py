@@ -10,7 +10,6 @@ from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.rewrite import expand_call, map_children, subterms
 from tlaverify.kernel.term import Apply, Bind, Kind, Lambda, Let, Level, Symbol, Term, is_builtin
 from tlaverify.language.semantics.levels import Analysis
-from tlaverify.language.semantics.problems import refuse
 from tlaverify.language.semantics.scope import Defined, Scope
 from tlaverify.language.syntax import ast
 
@@ -45,11 +44,8 @@ class LevelChecks:
             return
         level = self.levels.level(term)
         if level > limit:
-            raise refuse(
-                "level",
-                f"{what} may be at most {LEVEL_WORDS[limit]}, this is {LEVEL_WORDS[level]}",
-                scope,
-                span,
+            raise scope.refuse(
+                "level", f"{what} may be at most {LEVEL_WORDS[limit]}, this is {LEVEL_WORDS[level]}", span
             )
 
     def require_definitions(self, symbols: Iterable[Symbol], span: ast.Span, scope: Scope) -> None:
@@ -57,7 +53,7 @@ class LevelChecks:
         for symbol in symbols:
             if symbol.kind is Kind.DEFINED and symbol not in scope.operators:
                 message = f"this uses `{symbol.name}`, whose definition is not known here"
-                raise refuse("unsupported", message, scope, span)
+                raise scope.refuse("unsupported", message, span)
 
     def limited_arguments(self, term: Term) -> Iterator[tuple[Symbol, Term, Level]]:
         """Each argument of an operator with strict limits in ``term``, with the operator and the limit."""
@@ -86,7 +82,7 @@ class LevelChecks:
             known = all(v.rigid or v.is_fresh or v.level is Level.STATE for v in arg.free)
             if not known or Levels().of(arg) > limit:
                 message = f"`{op.name}` has a parameter under the ENABLED of an instance"
-                raise refuse("level", message, scope, span, hints=(f"apply it to {LEVEL_WORDS[limit]}",))
+                raise scope.refuse("level", message, span, f"apply it to {LEVEL_WORDS[limit]}")
         return reduced
 
     def require_known_levels(
@@ -96,7 +92,7 @@ class LevelChecks:
         own = self._definitions.operators.get(entry.definition.symbol)
         if not (own and own.strict) and not all(v.rigid for arg in args for v in arg.free):
             message = f"`{entry.definition.symbol.name}` has a parameter under the ENABLED of an instance"
-            raise refuse("level", message, scope, span, hints=("apply it directly, not to a parameter",))
+            raise scope.refuse("level", message, span, "apply it directly, not to a parameter")
 
     def _reduce(self, term: Term) -> Term:
         """Expand LETs and the calls that take operators, so that the real arguments show."""
@@ -114,16 +110,16 @@ class LevelChecks:
             return
         if op == "'" and level is Level.ACTION:
             message = "only a state function can be primed, but this has a prime already"
-            raise refuse("level", message, scope, span)
+            raise scope.refuse("level", message, span)
         if op == "'":
-            raise refuse("level", "a temporal formula cannot be primed", scope, span)
+            raise scope.refuse("level", "a temporal formula cannot be primed", span)
         self.require(arg, limit, span, scope, f"an argument of `{op}`")
 
     def check_temporal(self, op: str, args: Sequence[Term], node: ast.Expr, scope: Scope) -> None:
         if op in ("/\\", "\\/", "=>", "<=>"):
             levels = {self.levels.level(a) for a in args}
             if Level.TEMPORAL in levels and Level.ACTION in levels and node is not self.theorem_goal:
-                raise refuse("level", f"`{op}` joins a temporal formula and an action", scope, node.span)
+                raise scope.refuse("level", f"`{op}` joins a temporal formula and an action", node.span)
         elif op in ("[]", "<>"):
             form = "[]_" if op == "[]" else "<<>>_"
             arg = args[0]
@@ -133,16 +129,12 @@ class LevelChecks:
                 and not is_builtin(arg, form)
             ):
                 written = "[A]_v" if op == "[]" else "<<A>>_v"
-                raise refuse(
-                    "level",
-                    f"`{op}` is followed by an action that is not of the form {written}",
-                    scope,
-                    node.span,
+                raise scope.refuse(
+                    "level", f"`{op}` is followed by an action that is not of the form {written}", node.span
                 )
         elif op in ("~>", "-+->") and any(self.levels.level(a) is Level.ACTION for a in args):
-            raise refuse(
+            raise scope.refuse(
                 "level",
                 f"an action is used where `{op}` needs a temporal formula or state predicate",
-                scope,
                 node.span,
             )

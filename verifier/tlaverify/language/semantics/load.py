@@ -9,7 +9,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from functools import cache, lru_cache
+from functools import cache, lru_cache, partial
 from importlib import resources
 from pathlib import Path
 from typing import Final
@@ -25,7 +25,7 @@ from tlaverify.language.semantics.copies import differences, replace_stubs, with
 from tlaverify.language.semantics.files import DISK, Files, file_state, stays_inside
 from tlaverify.language.semantics.modules import elaborate_module
 from tlaverify.language.semantics.pluscal import with_translation
-from tlaverify.language.semantics.problems import did_you_mean, refuse
+from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.language.semantics.program import InstanceUnit, ModuleInfo, Program
 from tlaverify.language.semantics.scope import Scope, place_of
 from tlaverify.language.syntax import ast
@@ -76,7 +76,6 @@ class KnownModules:
     """
 
     def __init__(self) -> None:
-        self.paths = library_modules()
         self.library: dict[str, ModuleInfo] = {}
         self.files: dict[tuple[Path, tuple[Path, ...]], tuple[str, _Reading, ModuleInfo]] = {}
         self.with_copies = lru_cache(32)(with_copies)
@@ -120,7 +119,7 @@ def _refuse_namesakes(modules: Iterable[ModuleInfo]) -> None:
         own = module.identity
         if seen.setdefault((own.file, own.name), own) != own:
             message = f"another module in this file is called {module.name}"
-            raise error_at("redefinition", message, module.source.place(module.node.span), hints=_RENAME)
+            raise error_at("redefinition", message, module.place, hints=_RENAME)
 
 
 def own_folders(file: Path) -> tuple[Path, ...]:
@@ -153,7 +152,7 @@ class _Loader:
         self._roots = tuple(map(Path, roots))
         self._folders = self._roots
         self._files = files
-        self._library = known.paths
+        self._library = library_modules()
         self._known = known
         self._loaded: dict[str, ModuleInfo] = {}
         self._used: dict[str, ModuleInfo] = {}
@@ -213,16 +212,7 @@ class _Loader:
             message = f"the theorems of module {name} are not checked: it cannot be read"
             notes = tuple(d.message for d in error.diagnostics[:1])
             severity: Severity = "warning" if name == known[0].name else "error"  # an old copy of the module
-            self.unread.append(
-                Diagnostic(
-                    code="unread-module",
-                    message=message,
-                    annotations=(place,),
-                    severity=severity,
-                    notes=notes,
-                    hints=_UNREAD,
-                )
-            )
+            self.unread.append(Diagnostic("unread-module", message, (place,), severity, notes, hints=_UNREAD))
 
     def by_name(self) -> dict[str, ModuleInfo]:
         """All modules by name; a library module hidden by a file of the same name is ``library:M``."""
@@ -243,7 +233,7 @@ class _Loader:
             above = Path(scope.source.path).parent / ".."
             if self._files.is_file(above / f"{name}.tla"):
                 hints = (f"it is in the folder above: add -I {above}",)
-            raise refuse("missing-module", f"there is no module {name}", scope, span, hints=hints)
+            raise scope.refuse("missing-module", f"there is no module {name}", span, *hints)
         self._stack[-1].found[name] = span, info
         return info
 
@@ -252,14 +242,14 @@ class _Loader:
         stack = [reading.name for reading in self._stack]
         if name in stack:
             chain = " -> ".join([*stack[stack.index(name) :], name])
-            raise refuse("cyclic-module", f"module {name} depends on itself: {chain}", scope, span)
+            raise scope.refuse("cyclic-module", f"module {name} depends on itself: {chain}", span)
         path = self._search(name)
         if path is None:
             return None if name in _IN_TLC else self._appended(name)
         if not stays_inside(path, self._folders):
             message = f"{path.name} is a link that points outside the project"
             hint = "add the folder that it leads to as a root, with -I"
-            raise refuse("outside-roots", message, scope, span, hints=(hint,))
+            raise scope.refuse("outside-roots", message, span, hint)
         return self._loaded.get(name) or self._file(path)
 
     def _search(self, name: str) -> Path | None:
@@ -339,18 +329,14 @@ class _Loader:
 
     def _elaborate(self, node: ast.Module, reading: _Reading) -> ModuleInfo:
         origin = node.name + COPY if node.name in self._library else node.name
+        scope = Scope(node.name, reading.source, origin)
         built_in = self._library_module(node.name) if node.name in _BUILT_IN else None
         if node.name == "Apalache":
             node = replace_stubs(node, self._library_module(node.name).node)
         self._stack.append(reading)
         try:
-            return with_translation(
-                node,
-                reading.source,
-                lambda own: elaborate_module(
-                    own, reading.source, self._find, origin, False, built_in=built_in
-                ),
-            )
+            elaborate = partial(elaborate_module, scope=scope, find=self._find, built_in=built_in)
+            return with_translation(node, reading.source, elaborate)
         finally:
             self._stack.pop()
 
@@ -367,7 +353,9 @@ class _Loader:
         if name not in self._known.library:
             file = resources.files("tlaverify.language.library").joinpath(f"{name}.tla")
             source = Source(self._library[name], file.read_text(encoding="utf-8"))
-            self._known.library[name] = elaborate_module(parse_module(source), source, self._find, name, True)
+            node = parse_module(source)
+            scope = Scope(node.name, source, name, library=True)
+            self._known.library[name] = elaborate_module(node, scope, self._find)
         if name not in self._used:
             self._used |= self._dependencies(self._known.library[name])
         return self._used[name]

@@ -3,19 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable, Iterator
-from typing import TYPE_CHECKING, Final
+from functools import cache
+from typing import Final
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Definition, Sequent
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Level, Symbol, Term, declared_symbol
-from tlaverify.language.semantics import statements
 from tlaverify.language.semantics.clashes import imported_names
 from tlaverify.language.semantics.definitions import define_operator, run_units
+from tlaverify.language.semantics.elaborate import elaborate_theorem
 from tlaverify.language.semantics.expressions import Elaborator
 from tlaverify.language.semantics.instance import instantiate
 from tlaverify.language.semantics.name_errors import ambiguous_name
-from tlaverify.language.semantics.problems import already_reported, refuse
+from tlaverify.language.semantics.problems import already_reported
 from tlaverify.language.semantics.program import (
     AssumedUnit,
     DeclaredUnit,
@@ -35,20 +36,15 @@ from tlaverify.language.semantics.scope import (
     Defined,
     Entry,
     FactEntry,
-    KnownStatement,
-    LazyStatement,
+    FactStatement,
     ModuleEntry,
     OperatorInfo,
     Scope,
     StepEntry,
+    Text,
 )
-from tlaverify.language.semantics.table import Table
-from tlaverify.language.semantics.theorem_statement import TheoremStatement
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import nodes
-
-if TYPE_CHECKING:
-    from tlaverify.language.syntax.source import Source
 
 _DEPENDS: Final = "it depends on what could not be read"
 
@@ -58,42 +54,18 @@ _OLD_THEOREMS = ("SubSeqFull", "SubSeqRecursiveFirst", "SubSeqRecursiveSecond")
 
 
 def elaborate_module(
-    node: ast.Module,
-    source: Source,
-    find: Finder,
-    origin: str,
-    library: bool,
-    outer: Scope | None = None,
-    around: set[str] | None = None,
-    built_in: ModuleInfo | None = None,
+    node: ast.Module, scope: Scope, find: Finder, built_in: ModuleInfo | None = None
 ) -> ModuleInfo:
-    """Elaborate a module.
+    """Elaborate a module that is not nested.
 
-    find    returns the modules that it extends or instantiates, or raises DiagnosticError.
-    origin  the ``scope`` of its symbols; it must be different for different modules.
-    outer   for a nested module, the scope at its place.
-    around  the names of the modules in the file so far; this function adds to it.
+    scope     an empty scope for its text.  Its ``origin`` must be different for different modules.
+    find      returns the modules that it extends or instantiates, or raises DiagnosticError.
     built_in  a library module whose operators replace the definitions of their names in this one.
 
     A theorem whose statement has errors is left out, and added to the module's ``refused``.  For other
     errors, it raises DiagnosticError with all of them.
     """
-    if outer is None:
-        scope = Scope(
-            module=node.name,
-            source=source,
-            origin=origin,
-            names=Table(),
-            definitions=Table(),
-            operators=Table(),
-            declared=(),
-            library=library,
-        )
-    else:
-        scope = replace(outer, module=node.name, source=source, origin=origin, library=library)
-    work = _Module(node, scope, find, outer, {node.name} if around is None else around)
-    work.built_in = built_in
-    return work.run()
+    return _Module(node, scope, find, {node.name}, built_in=built_in).run()
 
 
 def _line(problem: Diagnostic) -> int:
@@ -125,7 +97,11 @@ def _names_of(unit: ast.Unit) -> tuple[str, ...]:
 
 
 def _make_fact(
-    unit: ast.Theorem | ast.Assumption, name: str, stated: LazyStatement, symbol: Symbol | None, scope: Scope
+    unit: ast.Theorem | ast.Assumption,
+    name: str,
+    stated: Callable[[], FactStatement],
+    symbol: Symbol | None,
+    scope: Scope,
 ) -> FactEntry:
     return FactEntry(
         name=name,
@@ -142,8 +118,20 @@ def _make_fact(
 
 
 class _Module:
+    """The state of the elaboration of one module.
+
+    around  the names of the modules in the file so far; nested modules are added to it.
+    outer   for a nested module, the scope at its place.
+    """
+
     def __init__(
-        self, node: ast.Module, scope: Scope, find: Finder, outer: Scope | None, around: set[str]
+        self,
+        node: ast.Module,
+        scope: Scope,
+        find: Finder,
+        around: set[str],
+        outer: Scope | None = None,
+        built_in: ModuleInfo | None = None,
     ) -> None:
         self.node = node
         self.around = around
@@ -159,10 +147,10 @@ class _Module:
         self.all_extends: dict[str, None] = {}
         self.constants: dict[Symbol, None] = {}
         self.variables: dict[Symbol, None] = {}
-        self.assumes: list[FactEntry] = []
+        self.assumes: dict[FactEntry, None] = {}
         self.instantiated_assumes: dict[Hashable, FactEntry] = {}
         self.at_line: dict[tuple[int, bool], int] = {}
-        self.built_in: ModuleInfo | None = None
+        self.built_in = built_in
         self.in_let: set[str] = set()
         self.through_let: set[Symbol] = set()
         self.imported: dict[object, ModuleInfo] = {}
@@ -255,8 +243,7 @@ class _Module:
         added = imported_names(exports, scope, span)
         self.constants |= dict.fromkeys(info.constants)
         self.variables |= dict.fromkeys(info.variables)
-        known = {id(a) for a in self.assumes}  # two extended modules may extend the same one
-        self.assumes.extend(a for a in info.assumes if id(a) not in known)
+        self.assumes |= dict.fromkeys(info.assumes)  # two extended modules may extend the same one
         self._add_instantiated(info.instantiated_assumes)
         self.all_extends |= dict.fromkeys((*info.all_extends, name))
         scope = scope.bind_all(added)
@@ -287,7 +274,7 @@ class _Module:
             return self._dispatch(unit, scope)
         except (DiagnosticError, RecursionError) as error:
             if isinstance(error, RecursionError):
-                error = refuse("nesting", "this is nested too deeply to be read", scope, unit.span)
+                error = scope.refuse("nesting", "this is nested too deeply to be read", unit.span)
             self.problems.extend(error.diagnostics)
             # Its names are bound as broken, so that their uses cause no further errors.
             lost = (name for name in _names_of(unit) if scope.lookup(name) is None)
@@ -362,18 +349,17 @@ class _Module:
     def _theorem(self, unit: ast.Theorem, scope: Scope, ident: str) -> tuple[Scope, Unit]:
         if unit.name is not None:
             self.elab.check_new(unit.name, scope, unit.span)
-        stated = TheoremStatement(unit, scope, ident)
+        stated = cache(lambda: elaborate_theorem(unit.statement, scope, ident))
         after, symbol = scope, None
         # A proof cites few of the library's hundreds of theorems, and an ASSUME/PROVE defines no symbol.
         # So those are elaborated when they are needed, which saves a tenth of the run after an edit.
         if not (scope.library and isinstance(unit.statement, ast.AssumeProve)):
-            after, symbol = self._formula_symbol(unit.name, stated.statement, scope)
+            after, symbol = self._formula_symbol(unit.name, stated().statement, scope)
         entry = _make_fact(unit, ident, stated, symbol, scope)
         made = TheoremUnit(
             id=ident,
             name=unit.name,
             keyword=unit.keyword,
-            stated=stated,
             entry=entry,
             node=unit,
             before=scope,
@@ -396,9 +382,10 @@ class _Module:
         term = self.elab.body(unit.body, scope)
         self.elab.require(term, Level.CONSTANT, unit.body.span, scope, "an assumption")
         after, symbol = self._formula_symbol(unit.name, term, scope)
-        stated = KnownStatement(term, statements.text_of(unit.body, scope, scope))
-        entry = _make_fact(unit, unit.name or self._line_id(unit.span, assumed=True), stated, symbol, scope)
-        self.assumes.append(entry)
+        stated = FactStatement(term, Text(unit.body, scope))
+        ident = unit.name or self._line_id(unit.span, assumed=True)
+        entry = _make_fact(unit, ident, lambda: stated, symbol, scope)
+        self.assumes[entry] = None
         if unit.name is not None:
             after = after.bind(unit.name, entry)
         return after, AssumedUnit(unit.name, unit.keyword, term, entry, entry.place)
@@ -419,23 +406,16 @@ class _Module:
     def _nested(self, unit: ast.Module, scope: Scope) -> tuple[Scope, Unit]:
         key = f"MODULE {unit.name}"
         if scope.lookup(key) is not None:
-            raise refuse("redefinition", f"there is already a module {unit.name} here", scope, unit.span)
+            raise scope.refuse("redefinition", f"there is already a module {unit.name} here", unit.span)
         if unit.name in self.around:
             # The ids of its theorems would equal those of the other module.
-            raise refuse(
-                "redefinition", f"another module in this file is called {unit.name}", scope, unit.span
+            raise scope.refuse(
+                "redefinition", f"another module in this file is called {unit.name}", unit.span
             )
         self.around.add(unit.name)
         origin = f"{scope.origin}!{key}"  # differs from that of a theorem with the module's name
-        info = elaborate_module(
-            unit,
-            source=scope.source,
-            find=self.find,
-            origin=origin,
-            library=scope.library,
-            outer=scope,
-            around=self.around,
-        )
+        inner = replace(scope, module=unit.name, origin=origin)
+        info = _Module(unit, inner, self.find, self.around, outer=scope).run()
         self.refused.extend(info.refused)
         self.through_let |= info.through_let
         return self._with_module(info, scope), NestedUnit(info, scope.place(unit.span))

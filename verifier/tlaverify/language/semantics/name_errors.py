@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.sequent import Place
-from tlaverify.language.semantics.problems import did_you_mean, refuse
+from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.language.semantics.scope import Ambiguous, Entry, Scope, Unsupported, place_of
 from tlaverify.language.syntax import ast
 
@@ -13,28 +13,21 @@ def unknown_name(name: str, scope: Scope, span: ast.Span) -> DiagnosticError:
     """The error for a name or a step that means nothing here."""
     if name.startswith("<"):
         steps = [n for n in scope.names if n.startswith("<")]
-        return refuse(
+        return scope.refuse(
             "unknown-step",
             f"there is no step {name} that can be cited here",
-            scope,
             span,
-            hints=did_you_mean(name, steps),
+            *did_you_mean(name, steps),
         )
     visible = [n for n in scope.names if not n.startswith(("<", "MODULE "))]
-    return refuse(
-        "unknown-identifier",
-        message=f"`{name}` is not declared or defined",
-        scope=scope,
-        span=span,
-        label="unknown here",
-        hints=did_you_mean(name, visible),
-    )
+    message, hints = f"`{name}` is not declared or defined", did_you_mean(name, visible)
+    return error_at("unknown-identifier", message, scope.place(span), "unknown here", hints)
 
 
 def unsupported_member(entry: Unsupported, scope: Scope, span: ast.Span) -> DiagnosticError:
     """The error for a use of a member of an instance that the instantiation rule refuses."""
     hint = "replace the variables by different variables, or use the parts without ENABLED and fairness"
-    return refuse("unsupported", f"`{entry.name}` cannot be used: {entry.reason}", scope, span, hints=(hint,))
+    return scope.refuse("unsupported", f"`{entry.name}` cannot be used: {entry.reason}", span, hint)
 
 
 def ambiguous_name(entry: Ambiguous, place: Place) -> DiagnosticError:

@@ -20,7 +20,7 @@ from tlaverify.language.semantics.name_errors import (
     unsupported_member,
     written_name,
 )
-from tlaverify.language.semantics.problems import already_reported, did_you_mean, refuse
+from tlaverify.language.semantics.problems import already_reported, did_you_mean
 from tlaverify.language.semantics.scope import (
     ANY_NAME,
     Ambiguous,
@@ -77,7 +77,7 @@ class Names(LevelChecks):
 
     @abstractmethod
     def select(
-        self, node: ast.OpApp, entry: Entry, used: int, args: Sequence[ast.Expr], scope: Scope
+        self, node: ast.OpApp, entry: Entry, used: int, arg_nodes: Sequence[ast.Expr], scope: Scope
     ) -> Term | Sequent:
         """Resolve a subexpression reference; see ``paths``."""
 
@@ -94,10 +94,9 @@ class Names(LevelChecks):
             node = node.body
         if isinstance(node, ast.LambdaExpr):
             if len(node.params) != arity:
-                raise refuse(
+                raise scope.refuse(
                     "arity",
                     f"{what} must be an operator of {arity} arguments, this LAMBDA has {len(node.params)}",
-                    scope,
                     node.span,
                 )
             return self.lambda_(node, scope)
@@ -106,7 +105,7 @@ class Names(LevelChecks):
             if result is not None:
                 return result
         wanted = "1 argument" if arity == 1 else f"{arity} arguments"
-        raise refuse("arity", f"{what} must be an operator of {wanted}, not an expression", scope, node.span)
+        raise scope.refuse("arity", f"{what} must be an operator of {wanted}, not an expression", node.span)
 
     def lambda_(self, node: ast.LambdaExpr, scope: Scope) -> Lambda:
         inner, params = self.parameters(node.params, scope)
@@ -145,12 +144,12 @@ class Names(LevelChecks):
         if used < len(path):
             term = self.select(node, entry, used, args, scope)
             if isinstance(term, Lambda):
-                raise refuse(
-                    "subexpression", "this names an operator; give it its arguments", scope, node.span
+                raise scope.refuse(
+                    "subexpression", "this names an operator; give it its arguments", node.span
                 )
             if not isinstance(term, Term):
-                raise refuse(
-                    "subexpression", "this names an ASSUME/PROVE, not an expression", scope, node.span
+                raise scope.refuse(
+                    "subexpression", "this names an ASSUME/PROVE, not an expression", node.span
                 )
             return term
         return self.apply(entry, args, node, scope)
@@ -165,7 +164,7 @@ class Names(LevelChecks):
         entry = scope.lookup(first.name)
         if entry is None:
             if first.name in BUILTIN_ARITY:
-                raise refuse("subexpression", f"`{first.name}` has no subexpressions", scope, node.span)
+                raise scope.refuse("subexpression", f"`{first.name}` has no subexpressions", node.span)
             if scope.lookup(ANY_NAME) is not None:
                 raise already_reported()
             raise unknown_name(first.name, scope, first.span if first.span.line else node.span)
@@ -176,41 +175,38 @@ class Names(LevelChecks):
             if len(args) != len(entry.params):
                 misplaced = misplaced or entry
             if used == len(node.path):
-                raise refuse(
+                raise scope.refuse(
                     "unknown-identifier",
                     f"`{entry.name}` is an instance of module {entry.module}, not an operator",
-                    scope,
                     node.span,
-                    hints=(f"write `{entry.name}!Op` for one of its operators",),
+                    f"write `{entry.name}!Op` for one of its operators",
                 )
             component = node.path[used]
             if not isinstance(component, ast.Name):
-                raise refuse(
+                raise scope.refuse(
                     "subexpression",
                     f"`{entry.name}!` must be followed by a name of module {entry.module}",
-                    scope,
                     component.span,
                 )
             member = entry.members.get(component.name)
             if member is None:
-                raise refuse(
+                raise scope.refuse(
                     "unknown-identifier",
                     f"module {entry.module} has no `{component.name}`",
-                    scope,
                     component.span if component.span.line else node.span,
-                    hints=did_you_mean(component.name, entry.members),
+                    *did_you_mean(component.name, entry.members),
                 )
             args.extend(component.args)
             used += 1
             entry = member
         if misplaced is not None and args:
-            raise refuse(
+            hints = ["write I(x)!Op(y): the arguments of Op come after Op"] if misplaced.params else []
+            raise scope.refuse(
                 "arity",
                 f"the arguments of the instance `{misplaced.name}` come after its name, "
                 f"and it needs {len(misplaced.params)}",
-                scope,
                 node.span,
-                hints=("write I(x)!Op(y): the arguments of Op come after Op",) if misplaced.params else (),
+                *hints,
             )
         if isinstance(entry, Unsupported):
             raise unsupported_member(entry, scope, node.span)
@@ -221,7 +217,7 @@ class Names(LevelChecks):
     def _builtin(self, name: ast.Name, arity: int, node: ast.OpApp, scope: Scope) -> Term:
         op = name.name
         if len(name.args) != arity:
-            raise refuse("arity", f"`{op}` takes {arity} arguments, not {len(name.args)}", scope, node.span)
+            raise scope.refuse("arity", f"`{op}` takes {arity} arguments, not {len(name.args)}", node.span)
         if op in ("/\\", "\\/"):  # a chain of infix operators becomes one list, as if it had bullets
             items: list[ast.Expr] = []
             left: ast.Expr = node
@@ -252,7 +248,7 @@ class Names(LevelChecks):
         name = written_name(node)
         if len(nodes) != len(arities):
             wanted = {0: "no arguments", 1: "1 argument"}.get(len(arities), f"{len(arities)} arguments")
-            raise refuse("arity", f"`{name}` takes {wanted}, not {len(nodes)}", scope, node.span)
+            raise scope.refuse("arity", f"`{name}` takes {wanted}, not {len(nodes)}", node.span)
         args = tuple(
             self.expression(a, scope)
             if arity == 0
@@ -277,11 +273,10 @@ class Names(LevelChecks):
                 and any(isinstance(a, Lambda) and self.levels.limited(a) for a in args)
                 and self.levels.exceeds(expand_call(entry.definition, args), self._definitions.definitions)
             ):
-                raise refuse(
+                raise scope.refuse(
                     "level",
                     f"`{written_name(node)}` applies its operator argument to an expression whose level is "
                     "too high",
-                    scope,
                     node.span,
                 )
             return Apply(entry.definition.symbol if isinstance(entry, Defined) else entry.symbol, args)
@@ -296,27 +291,25 @@ class Names(LevelChecks):
         if isinstance(entry, FactEntry):
             self.check_fact_arguments(entry, args, spans, scope)
             if entry.symbol is None:
-                raise refuse(
+                raise scope.refuse(
                     "not-a-formula",
                     f"`{entry.name}` is an ASSUME/PROVE and can be cited as a fact only",
-                    scope,
                     node.span,
                 )
             return Apply(entry.symbol, args)
         assert isinstance(entry, StepEntry)
         if entry.statement is None:
-            raise refuse(
+            hints = ["a part of it may be named: <1>2!1, <1>2!(x)"] if entry.text is not None else []
+            raise scope.refuse(
                 "not-a-formula",
                 f"step {entry.name} asserts no formula, so its name cannot be used in one",
-                scope,
                 node.span,
-                hints=("a part of it may be named: <1>2!1, <1>2!(x)",) if entry.text is not None else (),
+                *hints,
             )
         if not isinstance(entry.statement, Term):
-            raise refuse(
+            raise scope.refuse(
                 "not-a-formula",
                 f"step {entry.name} is an ASSUME/PROVE and can be cited as a fact only",
-                scope,
                 node.span,
             )
         return entry.statement
@@ -335,7 +328,7 @@ class Names(LevelChecks):
         assert not isinstance(entry, (Unsupported, Ambiguous))  # ``resolve`` has refused it
         if isinstance(entry, (InstanceEntry, ModuleEntry)):
             what = entry.name if isinstance(entry, InstanceEntry) else "a module"
-            raise refuse("unknown-identifier", f"{what} is a module, not an operator", scope, node.span)
+            raise scope.refuse("unknown-identifier", f"{what} is a module, not an operator", node.span)
         return entry.arities
 
     def _operator_reference(self, node: ast.OpApp, arity: int, scope: Scope, what: str) -> Lambda | None:
@@ -353,11 +346,10 @@ class Names(LevelChecks):
         arities = self._arities(entry, node, scope)
         if args or len(arities) != arity:
             if not args and arities:
-                raise refuse(
+                raise scope.refuse(
                     "arity",
                     f"{what} must be an operator of {arity} arguments, `{written_name(node)}` takes "
                     f"{len(arities)}",
-                    scope,
                     node.span,
                 )
             return None

@@ -3,8 +3,12 @@
 from __future__ import annotations
 
 from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.walk import children
 
 Binding = ast.Quant | ast.Choose | ast.SetFilter | ast.SetMap | ast.FnCons
+# The operands of these nodes are their parts, in the order of their fields.
+_Listing = ast.Junction | ast.SetEnum | ast.Tuple | ast.Times | ast.RecCons | ast.RecSet
+_Fixed = ast.FnSet | ast.If | ast.Box | ast.Angle | ast.Fairness
 
 
 def bare(node: ast.Expr | ast.NewDecl) -> ast.Expr | ast.NewDecl:
@@ -23,33 +27,21 @@ def operands(node: ast.Expr | ast.NewDecl) -> tuple[ast.Expr, ...] | None:
         if any(not isinstance(c, ast.Name) for c in node.path):
             return None
         return tuple(a for c in node.path if isinstance(c, ast.Name) for a in c.args) or None
-    if isinstance(node, ast.Junction | ast.SetEnum | ast.Tuple):
-        return node.items
-    if isinstance(node, ast.Times):
-        return node.factors
     if isinstance(node, ast.FnApp):
         argument = node.args[0] if len(node.args) == 1 else ast.Tuple(node.args, span=node.span)
         return (node.fn, argument)
-    if isinstance(node, ast.FnSet):
-        return (node.domain, node.codomain)
-    if isinstance(node, ast.RecCons | ast.RecSet):
-        return tuple(e for _, e in node.fields)
     if isinstance(node, ast.Field):
         return (node.record, ast.StringLiteral(node.name, span=node.span))
     if isinstance(node, ast.Except):
         return (node.fn,)
-    if isinstance(node, ast.If):
-        return (node.test, node.then, node.other)
-    if isinstance(node, ast.Box | ast.Angle):
-        return (node.action, node.sub)
-    if isinstance(node, ast.Fairness):
-        return (node.sub, node.action)
-    return None
+    return _parts(node) if isinstance(node, _Listing | _Fixed) else None
 
 
 def subexpressions(node: ast.Expr) -> tuple[ast.Expr, ...]:
     if isinstance(node, ast.OpApp):
         return tuple(a for c in node.path if not isinstance(c, ast.Select) for a in c.args)
-    if isinstance(node, ast.Case):
-        return tuple(e for arm in node.arms for e in arm) + ((node.other,) if node.other is not None else ())
-    return operands(node) or ()
+    return _parts(node) if isinstance(node, ast.Case) else operands(node) or ()
+
+
+def _parts(node: ast.Node) -> tuple[ast.Expr, ...]:
+    return tuple(part for part in children(node) if isinstance(part, ast.Expr))

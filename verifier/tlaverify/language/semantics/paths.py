@@ -10,7 +10,7 @@ Source: L. Lamport, "TLA+2: A Preliminary Guide", section 6 (naming subexpressio
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from msgspec import Struct, field
@@ -25,7 +25,7 @@ from tlaverify.kernel.term import Lambda, LetDef, Symbol, Term, builtin, ref
 from tlaverify.language.semantics.definitions import let_definitions
 from tlaverify.language.semantics.names import anonymous
 from tlaverify.language.semantics.operands import Binding, bare, binds, operands, subexpressions
-from tlaverify.language.semantics.problems import already_reported, did_you_mean, refuse
+from tlaverify.language.semantics.problems import already_reported, did_you_mean
 from tlaverify.language.semantics.scope import (
     Broken,
     Declared,
@@ -69,12 +69,12 @@ def select(
     arities = [p.arity for p in (*text.prefix, *text.params)]
     args = [elab.argument(a, arity, scope) for a, arity in zip(arg_nodes, arities, strict=False)]
     if len(arg_nodes) != len(arities) and arg_nodes:
-        raise refuse("arity", f"this takes {len(arities)} arguments, not {len(arg_nodes)}", scope, node.span)
+        raise scope.refuse("arity", f"this takes {len(arities)} arguments, not {len(arg_nodes)}", node.span)
     position = _Position(text.body, text.body_scope, list(text.params), operands=text.operands)
     found = _Walker(elab, scope, text, args).run(position, deque(node.path[used:]), node)
     if escaped := free_locals(found).difference(scope.declared):
         message = f"this is in the scope of NEW {min(s.name for s in escaped)}, but the reference is not"
-        raise refuse("subexpression", message, scope, node.span)
+        raise scope.refuse("subexpression", message, node.span)
     if isinstance(found, Term):
         elab.require_definitions(symbols_in(found), node.span, scope)
     return found
@@ -85,7 +85,7 @@ def _text(entry: Entry, node: ast.OpApp, scope: Scope) -> Text:
         raise already_reported()
     if isinstance(entry, (Defined, LetDefined, FactEntry, StepEntry, Meaning)) and entry.text is not None:
         return entry.text
-    raise refuse("subexpression", "this has no text whose subexpressions could be named", scope, node.span)
+    raise scope.refuse("subexpression", "this has no text whose subexpressions could be named", node.span)
 
 
 class _Walker:
@@ -95,8 +95,8 @@ class _Walker:
         self.text = text
         self.args = args
 
-    def _refuse(self, message: str, span: ast.Span, hints: Iterable[str] = ()) -> DiagnosticError:
-        return refuse("subexpression", message, self.scope, span, hints=hints)
+    def _refuse(self, message: str, span: ast.Span, *hints: str) -> DiagnosticError:
+        return self.scope.refuse("subexpression", message, span, *hints)
 
     def run(self, at: _Position, rest: deque[Component], node: ast.OpApp) -> Term | Sequent:
         after_name = True
@@ -115,44 +115,43 @@ class _Walker:
                         "`!:` is allowed only between a name and an operator of a LET", part.span
                     )
             elif at.operands:
-                at = self._operand(at, part)
+                # For the step ``SUFFICES A``, ``<1>1!1`` is A, and ``<1>1!1!1`` is the first operand of A.
+                at.node, at.operands = self._pick(part, at.operands), ()
             else:
                 at.node = bare(at.node)
                 if isinstance(at.node, ast.Case) and isinstance(part, ast.Select):
-                    at = self._case(at, at.node, part, rest.popleft() if rest else None)
+                    at.node = self._case(at.node, part, rest.popleft() if rest else None)
                 else:
-                    at = self._step(at, part)
+                    self._step(at, part)
             after_name = isinstance(part, ast.Name)
         return self._finish(at, node)
 
-    def _step(self, at: _Position, part: ast.Select | ast.Args) -> _Position:
+    def _step(self, at: _Position, part: ast.Select | ast.Args) -> None:
         node = at.node
         if isinstance(node, Binding | ast.LambdaExpr):
-            return self._binder(at, node, part)
-        if isinstance(part, ast.Args) or part.what == "@":
+            at.node = self._binder(at, node, part)
+        elif isinstance(part, ast.Args) or part.what == "@":
             raise self._refuse("there are no bound variables here that arguments could replace", part.span)
-        if isinstance(node, ast.AssumeProve):
-            return self._assume(at, node, part)
-        if isinstance(node, ast.LetIn):
-            self._number(part, 1)
+        elif isinstance(node, ast.AssumeProve):
+            at.node = self._assume(at, node, part)
+        elif isinstance(node, ast.LetIn):
+            at.node = self._pick(part, (node.body,))
             self._enter_let(at, node)
-            at.node = node.body
-            return at
-        parts = operands(node)
-        if parts is None:
+        elif (parts := operands(node)) is not None:
+            at.node = self._pick(part, parts)
+        else:
             raise self._refuse(
                 "the expression reached here has no subexpressions that can be named", part.span
             )
-        at.node = parts[self._number(part, len(parts)) - 1]
-        return at
 
-    def _operand(self, at: _Position, part: ast.Select | ast.Args) -> _Position:
-        """For the step ``SUFFICES A``, ``<1>1!1`` is A, and ``<1>1!1!1`` is the first operand of A."""
+    def _pick(self, part: ast.Select | ast.Args, parts: Sequence[ast.Expr | None]) -> ast.Expr:
+        """The one of the parts that a selector names."""
         if isinstance(part, ast.Args):
-            raise self._nothing(part, len(at.operands))
-        at.node = at.operands[self._number(part, len(at.operands)) - 1]
-        at.operands = ()
-        return at
+            raise self._nothing(part, len(parts))
+        chosen = parts[self._number(part, len(parts)) - 1]
+        if chosen is None:
+            raise self._nothing(part)
+        return chosen
 
     def _number(self, part: ast.Select, count: int) -> int:
         if part.what == "<<" and count > 0:
@@ -169,18 +168,11 @@ class _Walker:
         has = "" if count is None else f": it has {operands}"
         return self._refuse(f"`{shown}` names nothing in the expression reached{has}", part.span)
 
-    def _binder(
-        self, at: _Position, node: Binding | ast.LambdaExpr, part: ast.Select | ast.Args
-    ) -> _Position:
+    def _binder(self, at: _Position, node: Binding | ast.LambdaExpr, part: ast.Select | ast.Args) -> ast.Expr:
         if isinstance(part, ast.Select) and part.what != "@":
             if isinstance(node, ast.LambdaExpr):
                 raise self._nothing(part)
-            domains = [b.domain for b in binds(node)]
-            named = domains[self._number(part, len(domains)) - 1]
-            if named is None:
-                raise self._nothing(part)
-            at.node = named
-            return at
+            return self._pick(part, [b.domain for b in binds(node)])
         symbols = self._enter_binder(at, node)
         if isinstance(part, ast.Args):
             if len(part.args) != len(symbols):
@@ -191,8 +183,7 @@ class _Walker:
             self.args.extend(
                 self.elab.argument(a, s.arity, self.scope) for a, s in zip(part.args, symbols, strict=True)
             )
-        at.node = node.body
-        return at
+        return node.body
 
     def _fill(self, at: _Position, symbols: Sequence[Symbol]) -> None:
         if len(self.args) != len(self.text.prefix) + len(at.params) - len(symbols):
@@ -219,12 +210,12 @@ class _Walker:
         for new in node.assumes:
             if isinstance(new, ast.NewDecl) and at.scope.lookup(new.op.name) is not None:
                 message = f"the parts of this ASSUME cannot be named, because NEW {new.op.name} hides a name"
-                raise refuse("subexpression", message, at.scope, new.span, hints=("rename it",))
+                raise at.scope.refuse("subexpression", message, new.span, "rename it")
 
-    def _assume(self, at: _Position, node: ast.AssumeProve, part: ast.Select) -> _Position:
+    def _assume(self, at: _Position, node: ast.AssumeProve, part: ast.Select) -> ast.Expr | ast.NewDecl:
         self._require_new_names(at, node)
         n = self._number(part, len(node.assumes) + 1)
-        inner = self.text.inner if self.text.inner is not None and node is bare(self.text.body) else None
+        inner = self.text.inner if node is bare(self.text.body) else None
         for before in node.assumes[:n]:
             if isinstance(before, ast.NewDecl):
                 known = None if inner is None else inner.lookup(before.op.name)
@@ -237,10 +228,9 @@ class _Walker:
                     )
         if inner is not None:
             at.scope = inner
-        at.node = node.assumes[n - 1] if n <= len(node.assumes) else node.prove
-        return at
+        return node.assumes[n - 1] if n <= len(node.assumes) else node.prove
 
-    def _case(self, at: _Position, node: ast.Case, part: ast.Select, nxt: Component | None) -> _Position:
+    def _case(self, node: ast.Case, part: ast.Select, nxt: Component | None) -> ast.Expr:
         arms: list[tuple[ast.Expr | None, ast.Expr]] = list(node.arms)
         if node.other is not None:
             arms.append((None, node.other))
@@ -248,11 +238,7 @@ class _Walker:
             raise self._refuse(
                 "a part of CASE is named by two numbers: `!i!1` the test, `!i!2` the value", part.span
             )
-        chosen = arms[self._number(part, len(arms)) - 1][self._number(nxt, 2) - 1]
-        if chosen is None:
-            raise self._nothing(nxt)
-        at.node = chosen
-        return at
+        return self._pick(nxt, arms[self._number(part, len(arms)) - 1])
 
     def _label(self, at: _Position, part: ast.Name) -> _Position:
         found: list[str] = []
@@ -268,10 +254,9 @@ class _Walker:
                     part.span,
                 )
             if len(part.args) != len(label.params) and part.args:
-                raise refuse(
+                raise self.scope.refuse(
                     "arity",
                     f"the label `{label.name}` takes {len(label.params)} arguments, not {len(part.args)}",
-                    self.scope,
                     part.span,
                 )
             ordered = [by_name[p] for p in label.params]
@@ -280,7 +265,9 @@ class _Walker:
             position.node = label.body
             position.operands = ()
             return position
-        raise self._refuse(f"there is no label `{part.name}` here", part.span, did_you_mean(part.name, found))
+        raise self._refuse(
+            f"there is no label `{part.name}` here", part.span, *did_you_mean(part.name, found)
+        )
 
     def _labels(self, at: _Position) -> Iterator[tuple[ast.Label, _Position]]:
         """The labels in an expression that are not inside another label or a definition of a LET."""
@@ -317,13 +304,10 @@ class _Walker:
                 yield inside
         elif isinstance(node, ast.AssumeProve):
             self._require_new_names(at, node)
-            inside = same(node.prove)
-            if self.text.inner is not None and node is bare(self.text.body):
-                inside.scope = self.text.inner
-            for a in node.assumes:
-                if not isinstance(a, ast.NewDecl):
-                    yield _Position(a, inside.scope, list(at.params), list(at.lets))
-            yield inside
+            inner = self.text.inner if node is bare(self.text.body) else None
+            for part in (*node.assumes, node.prove):
+                if not isinstance(part, ast.NewDecl):
+                    yield _Position(part, inner or at.scope, list(at.params), list(at.lets))
         elif not isinstance(node, ast.NewDecl):
             for child in subexpressions(node):
                 yield same(child)
@@ -342,7 +326,7 @@ class _Walker:
         if not isinstance(entry, LetDefined) or entry.symbol not in {d.symbol for d in at.lets[-1]}:
             known = [d.symbol.name for d in at.lets[-1]]
             raise self._refuse(
-                f"this LET does not define `{part.name}`", part.span, did_you_mean(part.name, known)
+                f"this LET does not define `{part.name}`", part.span, *did_you_mean(part.name, known)
             )
         text = entry.text
         if text is not None and rest:
@@ -363,7 +347,7 @@ class _Walker:
     def _finish(self, at: _Position, node: ast.OpApp) -> Term | Sequent:
         if at.operands:
             raise self._refuse(
-                "this step states no formula itself", node.span, ("`!1` names its first operand",)
+                "this step states no formula itself", node.span, "`!1` names its first operand"
             )
         body = bare(at.node)
         if isinstance(body, ast.AssumeProve):

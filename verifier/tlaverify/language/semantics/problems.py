@@ -3,20 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import TYPE_CHECKING
 
-from tlaverify.kernel.diagnostic import DiagnosticError, error_at
-
-if TYPE_CHECKING:
-    from tlaverify.language.semantics.scope import Scope
-    from tlaverify.language.syntax import ast
-
-
-def refuse(
-    code: str, message: str, scope: Scope, span: ast.Span, label: str = "", hints: Iterable[str] = ()
-) -> DiagnosticError:
-    """Create a DiagnosticError for a span of the text of ``scope``; the caller raises it."""
-    return error_at(code, message, scope.place(span), label, tuple(hints))
+from tlaverify.kernel.diagnostic import DiagnosticError
 
 
 def already_reported() -> DiagnosticError:

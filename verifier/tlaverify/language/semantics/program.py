@@ -19,7 +19,6 @@ from tlaverify.language.semantics.scope import Defined, Entry, FactEntry, Instan
 from tlaverify.language.syntax import ast
 
 if TYPE_CHECKING:
-    from tlaverify.language.semantics.theorem_statement import TheoremStatement
     from tlaverify.language.syntax.source import Source
 
 
@@ -64,7 +63,6 @@ class TheoremUnit(Struct, frozen=True, eq=False, dict=True):
     id: str
     name: str | None
     keyword: str
-    stated: TheoremStatement
     entry: FactEntry
     node: ast.Theorem
     before: Scope
@@ -74,17 +72,19 @@ class TheoremUnit(Struct, frozen=True, eq=False, dict=True):
     @property
     def statement(self) -> Term | Sequent:
         """The statement as it is cited: an ASSUME/PROVE is closed."""
-        return self.stated.statement
+        return self.entry.statement
 
     @property
     def opened(self) -> Term | Sequent:
         """The statement with the symbols of ``inner``."""
-        return self.stated.opened
+        stated = self.entry.stated()
+        return stated.statement if stated.opened is None else stated.opened
 
     @cached_property
     def inner(self) -> Scope:
         """``before`` with the NEW symbols of the statement's ASSUME: the scope of the proof."""
-        inner = self.stated.inner if isinstance(self.opened, Sequent) else self.defined
+        text = self.entry.text
+        inner = self.defined if text is None or text.inner is None else text.inner
         # In its own proof, the theorem's name may be used as a formula, but not as a fact.
         return inner if self.name is None else inner.bind(self.name, replace(self.entry, theorem=False))
 

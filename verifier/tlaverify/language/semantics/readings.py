@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.diagnostic import Diagnostic, warn_of
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Symbol
 from tlaverify.language.semantics.program import Program
@@ -19,17 +19,8 @@ def two_readings(program: Program) -> tuple[Diagnostic, ...]:
     found = []
     for node in nodes(program.main.node):
         if (outer := _operator(node)) and outer.args and (reading := _reading(outer)):
-            marks, (message, note) = (Annotation(source.place(node.span)),), reading
-            found.append(
-                Diagnostic(
-                    "two-readings",
-                    f"{message}, as TLAPS does",
-                    marks,
-                    "warning",
-                    notes=(note,),
-                    hints=("add parentheses",),
-                )
-            )
+            place, (message, note) = source.place(node.span), reading
+            found.append(warn_of("two-readings", f"{message}, as TLAPS does", place, note, "add parentheses"))
     return tuple(sorted(found, key=lambda d: (d.annotations[0].place.line, d.annotations[0].place.column)))
 
 
@@ -57,15 +48,9 @@ def guessed_values(program: Program) -> tuple[Diagnostic, ...]:
     module = program.main
     if not any(map(is_guess, module.definitions)):  # the search below is slow in a large module
         return ()
+    note = "what is proved holds for one choice"
     return tuple(
-        Diagnostic(
-            "two-readings",
-            f"{s.name} {ONE_FIXED_VALUE}",
-            (Annotation(d.place),),
-            severity="warning",
-            notes=("what is proved holds for one choice",),
-            hints=(FREE_CHOICE,),
-        )
+        warn_of("two-readings", f"{s.name} {ONE_FIXED_VALUE}", d.place, note, FREE_CHOICE)
         for d in module.definitions.values()
         if d.symbol.scope == module.name and d.place is not None
         for s in symbols_in(d.body)

@@ -8,10 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import lru_cache
-from typing import TYPE_CHECKING, Final, NamedTuple, Protocol
+from typing import TYPE_CHECKING, Final, NamedTuple
 
-from msgspec import Struct
+from msgspec import Struct, field
 
+from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.sequent import Definition, Place, Sequent
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Lambda, Level, Symbol, Term
@@ -155,26 +156,18 @@ class Meaning(Struct, frozen=True, eq=False):
         return tuple(p.arity for p in self.term.params) if isinstance(self.term, Lambda) else ()
 
 
-class LazyStatement(Protocol):
-    """What a theorem or an assumption states.  It may be elaborated only when it is first needed."""
+class FactStatement(NamedTuple):
+    """What a theorem or an assumption states.
 
-    @property
-    def statement(self) -> Statement:
-        """The formula that a citation provides.
-
-        For a theorem of an instance, this is ``the module's ASSUMEs => the theorem``.
-        """
-
-    @property
-    def text(self) -> Text | None:
-        """The text in which references to its subexpressions are resolved."""
-
-
-class KnownStatement(NamedTuple):
-    """A ``LazyStatement`` that is elaborated already."""
+    statement  the formula that a citation provides: an ASSUME/PROVE is closed.  For a theorem of an instance,
+               this is ``the module's ASSUMEs => the theorem``.
+    text       the text in which references to its subexpressions are resolved.
+    opened     for an ASSUME/PROVE in its own module, the statement with the NEW symbols of ``text.inner``.
+    """
 
     statement: Statement
     text: Text | None
+    opened: Sequent | None = None
 
 
 class FactEntry(Struct, frozen=True, eq=False):
@@ -184,6 +177,7 @@ class FactEntry(Struct, frozen=True, eq=False):
     keyword     ASSUME, ASSUMPTION, AXIOM, THEOREM, LEMMA, PROPOSITION, COROLLARY.
     module      the module that contains its text.
     path        that module's file.
+    stated      returns the statement, which may be elaborated only then.  It may raise DiagnosticError.
     params      the parameters of the instance(s) that it comes from (BOUND symbols, free in the statement);
                 ``limits`` are the maximal levels of their values.
     symbol      represents the formula if the name is used as an operator (None for ASSUME/PROVE).
@@ -198,7 +192,7 @@ class FactEntry(Struct, frozen=True, eq=False):
     keyword: str
     module: str
     path: str
-    stated: LazyStatement
+    stated: Callable[[], FactStatement]
     symbol: Symbol | None
     place: Place
     params: tuple[Symbol, ...] = ()
@@ -210,11 +204,11 @@ class FactEntry(Struct, frozen=True, eq=False):
 
     @property
     def statement(self) -> Statement:
-        return self.stated.statement
+        return self.stated().statement
 
     @property
     def text(self) -> Text | None:
-        return self.stated.text
+        return self.stated().text
 
     @property
     def arities(self) -> tuple[int, ...]:
@@ -327,9 +321,9 @@ class Scope(Struct, frozen=True, eq=False):
     module: str
     source: Source
     origin: str
-    names: Table[str, Entry]
-    definitions: Table[Symbol, Definition]
-    operators: Table[Symbol, OperatorInfo]
+    names: Table[str, Entry] = field(default_factory=Table)
+    definitions: Table[Symbol, Definition] = field(default_factory=Table)
+    operators: Table[Symbol, OperatorInfo] = field(default_factory=Table)
     declared: tuple[Symbol, ...] = ()
     library: bool = False
 
@@ -339,6 +333,10 @@ class Scope(Struct, frozen=True, eq=False):
 
     def place(self, span: ast.Span) -> Place:
         return self.source.place(span)
+
+    def refuse(self, code: str, message: str, span: ast.Span, *hints: str) -> DiagnosticError:
+        """An error at a span of the text; the caller raises it."""
+        return error_at(code, message, self.place(span), hints=hints)
 
     def at(self, origin: str) -> Scope:
         """The same scope with another ``origin`` (a theorem, or a step of its proof) for new symbols."""
@@ -354,17 +352,13 @@ class Scope(Struct, frozen=True, eq=False):
         if not defined:
             ahead = {e.symbol: e.info for e in entries.values() if isinstance(e, Forward)}
             return replace(self, names=names, operators=self.operators.with_(ahead))
-        return self.with_definitions(
+        return replace(self, names=names).with_definitions(
             {e.definition.symbol: e.definition for e in defined},
             {e.definition.symbol: e.info for e in defined},
-            names,
         )
 
     def with_definitions(
-        self,
-        definitions: Mapping[Symbol, Definition],
-        operators: Mapping[Symbol, OperatorInfo],
-        names: Table[str, Entry] | None = None,
+        self, definitions: Mapping[Symbol, Definition], operators: Mapping[Symbol, OperatorInfo]
     ) -> Scope:
         """The scope with definitions that need not have a name here (those that other definitions use).
 
@@ -379,7 +373,6 @@ class Scope(Struct, frozen=True, eq=False):
                 raise ValueError(f"two definitions of {symbol.name} from {symbol.scope}")
         return replace(
             self,
-            names=self.names if names is None else names,
             definitions=self.definitions.with_(new),
             operators=self.operators.with_({s: operators[s] for s in new}),
         )
@@ -392,10 +385,6 @@ class Scope(Struct, frozen=True, eq=False):
     def with_declared(self, symbols: Iterable[Symbol]) -> Scope:
         """The scope with the constants and variables of an extended module."""
         return replace(self, declared=(*self.declared, *symbols))
-
-    def bind_step(self, entry: StepEntry) -> Scope:
-        """The scope with a proof step under its name (``<1>2``)."""
-        return self.bind(entry.name, entry)
 
 
 @lru_cache(4096)  # each module that extends another asks for all its symbols

@@ -8,8 +8,7 @@ from tlaverify.kernel.declarations import close_sequent, local_symbol
 from tlaverify.kernel.sequent import New, Sequent
 from tlaverify.kernel.term import Kind, Level, Term, declared_symbol
 from tlaverify.language.semantics.operands import bare
-from tlaverify.language.semantics.problems import refuse
-from tlaverify.language.semantics.scope import Scope, Text
+from tlaverify.language.semantics.scope import Scope
 from tlaverify.language.syntax import ast
 
 if TYPE_CHECKING:
@@ -54,7 +53,7 @@ def assume_prove(elab: Elaborator, node: ast.AssumeProve, scope: Scope) -> tuple
             context.append(elab.body(inner, scope))
     goal = strip_label(node.prove)
     if isinstance(goal, ast.AssumeProve):
-        raise refuse("not-a-formula", "an ASSUME/PROVE is used where PROVE needs a formula", scope, goal.span)
+        raise scope.refuse("not-a-formula", "an ASSUME/PROVE is used where PROVE needs a formula", goal.span)
     return Sequent(tuple(context), elab.body(goal, scope), node.boxed), scope
 
 
@@ -69,11 +68,6 @@ def statement(elab: Elaborator, node: ast.Expr, scope: Scope) -> tuple[Term | Se
 def as_fact(stated: Term | Sequent) -> Term | Sequent:
     """A result of ``statement`` as it is cited: the NEW symbols of an ASSUME/PROVE are bound."""
     return close_sequent(stated) if isinstance(stated, Sequent) else stated
-
-
-def text_of(node: ast.Expr, scope: Scope, inner: Scope) -> Text:
-    """The text in which references to a statement's subexpressions are resolved."""
-    return Text(node, scope, inner=inner if inner is not scope else None)
 
 
 def strip_label(node: ast.Expr) -> ast.Expr:

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
-from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.diagnostic import Diagnostic, warn_of
 from tlaverify.kernel.sequent import Place, Sequent
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Level, is_builtin_of
@@ -19,7 +19,7 @@ from tlaverify.language.semantics.redefinitions import list_redefinitions
 from tlaverify.language.semantics.scope import Ambiguous
 from tlaverify.language.syntax.blank import appended_modules, blank
 
-_SANY: Final = ("tlapm accepts this, but SANY and TLC reject it",)
+_SANY: Final = "tlapm accepts this, but SANY and TLC reject it"
 _TOKEN: Final = re.compile(
     r"\(\*|\*\)|\\\*|\b(?:THEOREM|LEMMA|PROPOSITION|COROLLARY)\b(?:\s+(\w+)(?=\s*==))?"
 )
@@ -32,15 +32,14 @@ def tolerated_text(program: Program) -> Iterator[Diagnostic]:
             message = (
                 f"the file {Path(module.path).name} holds module {module.header}; it is read as {module.name}"
             )
-            marks, hint = (Annotation(module.place),), f"rename the module to {module.name}"
-            yield Diagnostic("module-name", message, marks, "warning", notes=_SANY, hints=(hint,))
+            yield warn_of("module-name", message, module.place, _SANY, f"rename the module to {module.name}")
     for entry in program.main.scope.names.values():
         if isinstance(entry, Ambiguous) and entry.reason == TWO_MEANINGS:
             (error,) = ambiguous_name(entry, program.main.place).diagnostics
             yield replace(error, severity="warning", notes=("the name cannot be used in this module",))
     for module in program.main.in_file:
         for _, error in list_redefinitions(module):
-            yield replace(error, severity="warning", notes=_SANY)
+            yield replace(error, severity="warning", notes=(_SANY,))
         yield from _mixed_levels(module)
     yield from _theorems_after_the_end(program.main)
 
@@ -52,8 +51,7 @@ def _mixed_levels(module: ModuleInfo) -> Iterator[Diagnostic]:
             continue
         if {Level.ACTION, Level.TEMPORAL} <= {level_of(part, module.definitions) for part in goal.args}:
             message = f"`{goal.op.name}` joins a temporal formula and an action"
-            marks = (Annotation(module.source.place(theorem.node.statement.span)),)
-            yield Diagnostic("level", message, marks, "warning", notes=_SANY)
+            yield warn_of("level", message, module.source.place(theorem.node.statement.span), _SANY)
 
 
 def _theorems_after_the_end(module: ModuleInfo) -> Iterator[Diagnostic]:
@@ -77,5 +75,5 @@ def _theorems_after_the_end(module: ModuleInfo) -> Iterator[Diagnostic]:
                 place = Place(source.path, number, token.start() + 1, number, token.end() + 1)
                 message = f"{name} and the text after it are not checked: the module ends in line {end}"
                 hint = "move the ==== below it, or put it into a comment"
-                yield Diagnostic("unread-module", message, (Annotation(place),), "warning", hints=(hint,))
+                yield warn_of("unread-module", message, place, hint=hint)
                 return

@@ -15,11 +15,11 @@ import re
 from bisect import bisect_right
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import dataclass, field
 
 from msgspec import Struct
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
+from tlaverify.kernel.structs import replace
 from tlaverify.language.syntax.ast import Span
 from tlaverify.language.syntax.source import Source
 
@@ -41,27 +41,21 @@ _COMMENT_EDGE = re.compile(r"\(\*|\*\)")
 _WIDE = re.compile("[\t\U00010000-\U0010ffff]")
 
 
-class Pragma(Struct, frozen=True):
-    """A ``(*{ ... }*)`` comment: its start (an offset into the blanked text) and its content."""
-
-    start: int
-    text: str
-
-
-@dataclass(frozen=True, slots=True)
-class Blanked:
+class Blanked(Struct, frozen=True):
     """The text of the module, with everything else replaced by blanks.
 
     ``text`` has the same lines as the source.  Tabs and wide characters are padded with spaces.  For lines
     with these, ``tabs`` maps the columns back (line -> the source column for each column in ``text``).
-    ``starts`` are the offsets of the lines.  ``blocks`` has the spans of the ``(* *)`` comments.
+    ``starts`` are the offsets of the lines.  ``blocks`` has the spans of the ``(* *)`` comments, and
+    ``pragmas`` the offset and the content of each ``(*{ ... }*)``.
     """
 
+    source: Source
     text: str
-    pragmas: tuple[Pragma, ...]
     starts: tuple[int, ...]
     tabs: dict[int, list[int]]
-    blocks: tuple[Span, ...] = field(default=(), kw_only=True)
+    blocks: tuple[Span, ...] = ()
+    pragmas: tuple[tuple[int, str], ...] = ()
 
     def position(self, offset: int) -> tuple[int, int]:
         """The line and column in the source, from 1."""
@@ -78,6 +72,10 @@ class Blanked:
         end_line, end_column = self.position(end)
         return Span(line, column, end_line, end_column)
 
+    def refuse(self, start: int, end: int, message: str, hint: str, code: str = "syntax") -> DiagnosticError:
+        """An error at a range of offsets; the caller raises it."""
+        return error_at(code, message, self.source.place(self.span(start, end)), hints=(hint,))
+
 
 def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -> Blanked:
     """Blank out everything in a file except its first module.
@@ -89,21 +87,17 @@ def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -
     string, or a module without its ``====`` line.
     """
     text, tabs = _expand_tabs(source.text)
-    starts = [0]
-    starts.extend(match.end() for match in re.finditer(r"\n", text))
-    view = Blanked(text, (), tuple(starts), tabs)
+    view = Blanked(source, text, find_line_starts(text), tabs)
     header = _HEADER.search(text)
     if header is None:
-        raise _error(
-            source,
-            view,
-            start=0,
-            end=0,
-            message="this file has no module",
-            hint="a module starts with a line such as ---- MODULE Name ---- and ends with ====",
+        raise view.refuse(
+            0,
+            0,
+            "this file has no module",
+            "a module starts with a line such as ---- MODULE Name ---- and ends with ====",
         )
     pieces = [to_blanks(text[: header.start()])]
-    pragmas: list[Pragma] = []
+    pragmas: list[tuple[int, str]] = []
     blocks: list[Span] = []
     depth = 0
     at = header.start()
@@ -111,27 +105,18 @@ def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -
         match = _TOKEN.search(text, at)
         if match is None:
             last = len(text.rstrip())
-            raise _error(
-                source,
-                view,
-                start=last - 1,
-                end=last,
-                message="unterminated module",
-                hint="a module ends with a line ====",
-            )
+            raise view.refuse(last - 1, last, "unterminated module", "a module ends with a line ====")
         start, end = match.span()
         kind = match.lastgroup
         pieces.append(text[at:start])
         if kind == "quote":
             end = text.find("\n", start)
             end = end if end >= 0 else len(text)
-            problem = _error(
-                source,
-                view,
+            problem = view.refuse(
                 start,
                 end,
-                message="unterminated string",
-                hint='a string is written "..." on one line; a quote inside it is \\"',
+                "unterminated string",
+                'a string is written "..." on one line; a quote inside it is \\"',
             )
             if unended is None:
                 raise problem
@@ -139,10 +124,10 @@ def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -
         if kind == "block":
             if not (end := comment_end(text, start)):
                 hint = "comments (* ... *) nest: each (* needs its own *)"
-                raise _error(source, view, start, start + 2, "unterminated comment", hint=hint)
+                raise view.refuse(start, start + 2, "unterminated comment", hint)
             blocks.append(view.span(start, end))
             if text.startswith("(*{", start) and text.endswith("}*)", start, end) and end - start >= 6:
-                pragmas.append(Pragma(start, text[start + 3 : end - 3].strip()))
+                pragmas.append((start, text[start + 3 : end - 3].strip()))
         if kind in ("block", "line", "quote"):
             pieces.append(to_blanks(text[start:end]))
         else:
@@ -155,7 +140,7 @@ def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -
             if depth == 0:
                 break
     pieces.append(to_blanks(text[at:]))
-    return Blanked("".join(pieces), tuple(pragmas), view.starts, tabs, blocks=tuple(blocks))
+    return replace(view, text="".join(pieces), blocks=tuple(blocks), pragmas=tuple(pragmas))
 
 
 def to_blanks(text: str) -> str:
@@ -207,5 +192,6 @@ def comment_end(text: str, start: int) -> int:
     return 0
 
 
-def _error(source: Source, view: Blanked, start: int, end: int, message: str, hint: str) -> DiagnosticError:
-    return error_at("syntax", message, source.place(view.span(start, end)), hints=(hint,))
+def find_line_starts(text: str) -> tuple[int, ...]:
+    """The offset of each line."""
+    return (0, *(match.end() for match in re.finditer(r"\n", text)))

@@ -12,16 +12,7 @@ from tree_sitter import Node
 
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.ast import Expr, Span
-from tlaverify.language.syntax.nesting import (
-    ChainOperator,
-    Conflict,
-    Element,
-    FieldAccess,
-    OpenConstruct,
-    Subscript,
-    join,
-    nest,
-)
+from tlaverify.language.syntax.nesting import ChainOperator, Conflict, Element, OpenConstruct, join, nest
 from tlaverify.language.syntax.operators import CANONICAL, OPERATORS, Fix
 from tlaverify.language.syntax.reader import Reader
 
@@ -59,15 +50,15 @@ class Chains(Reader):
             kind = item.type
             flatten = _CHAIN_KINDS.get(kind)
             if flatten is None:
-                elements.append(self.expression(item))
+                elements.append(self.primary(item, kind))
             else:
                 todo.extend(reversed(flatten(self, item)))
         if len(elements) > MAX_CHAIN and _depth(elements) > MAX_CHAIN:
             self.fail(
-                "nesting",
+                node,
                 f"more than {MAX_CHAIN} operators are chained here",
-                self.span(node),
-                hint="name parts of it with definitions",
+                "name parts of it with definitions",
+                code="nesting",
             )
         try:
             if any(isinstance(element, OpenConstruct) and element.label for element in elements[1:]):
@@ -92,10 +83,10 @@ class Chains(Reader):
         ]
         if nest(bare) != without:
             self.fail(
-                "precedence",
-                "this label would change how the expression is parsed",
                 labels[-1].span,
-                hint="put the labelled expression in parentheses",
+                "this label would change how the expression is parsed",
+                "put the labelled expression in parentheses",
+                code="precedence",
             )
 
     def _fail_conflict(self, conflict: Conflict) -> NoReturn:
@@ -109,7 +100,7 @@ class Chains(Reader):
             message = f"the precedences of {shown[0]} and {shown[1]} conflict"
         mistyped = right.name == "=" and conflict.left.span.line < conflict.right.span.line
         hint = "perhaps == was meant here" if mistyped else "add parentheses"
-        self.fail("precedence", message, conflict.right.span, label=f"after {shown[0]}", hint=hint)
+        self.fail(conflict.right.span, message, hint, code="precedence", label=f"after {shown[0]}")
 
     def _infix(self, node: Node) -> list[Node | Element]:
         left, symbol, right = node.named_children
@@ -142,11 +133,13 @@ class Chains(Reader):
     def _function_evaluation(self, node: Node) -> list[Node | Element]:
         function, bracket, *rest = node.children
         args = tuple(self.expression(child) for child in rest if child.is_named)
-        return [function, Subscript(args, join(self.span(bracket), self.span(rest[-1])))]
+        span = join(self.span(bracket), self.span(rest[-1]))
+        return [function, ChainOperator(OPERATORS["["], span, partial(ast.FnApp, args=args))]
 
     def _record_value(self, node: Node) -> list[Node | Element]:
         record, name = node.named_children
-        return [record, FieldAccess(self.field_name(name), self.span(name))]
+        build = partial(ast.Field, name=self.field_name(name))
+        return [record, ChainOperator(OPERATORS["."], self.span(name), build)]
 
     def _quantification(self, node: Node) -> list[Node | Element]:
         quantifier, *middle, body = node.named_children
@@ -239,7 +232,7 @@ def _depth(elements: list[Element]) -> int:
             opened += 1
         elif isinstance(item, ChainOperator) and item.operator.name in ("/\\", "\\/"):
             row = 0
-        elif isinstance(item, ChainOperator | Subscript | FieldAccess):
+        elif isinstance(item, ChainOperator):
             row += 1
             longest = max(longest, row)
     return opened + longest

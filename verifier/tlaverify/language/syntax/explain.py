@@ -13,13 +13,14 @@ from functools import cache
 from typing import Final
 
 from msgspec import Struct, field
-from tree_sitter import Language, LogType, Node, Parser
+from tree_sitter import LogType, Node
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
-from tlaverify.language.syntax.blank import Blanked, to_blanks
-from tlaverify.language.syntax.missing_qed import enclosing_step, missing_qed
-from tlaverify.language.syntax.operators import CANONICAL, RESERVED
-from tlaverify.language.syntax.source import Source
+from tlaverify.language.syntax.blank import Blanked, find_line_starts, to_blanks
+from tlaverify.language.syntax.layout import Insertions
+from tlaverify.language.syntax.operators import CANONICAL, RESERVED, UNIT_WORDS
+from tlaverify.language.syntax.reader import load_grammar, parse_tree
+from tlaverify.language.syntax.steps import enclosing_step, missing_qed
 
 _SYMBOLS = "|".join(re.escape(symbol) for symbol in sorted(CANONICAL, key=len, reverse=True))
 _TOKEN = re.compile(
@@ -28,10 +29,7 @@ _TOKEN = re.compile(
 )
 _BRACKETS: Final = {")": "(", "]": "[", "}": "{", ">>": "<<", ">>_": "<<", "]_": "["}
 _OPENING: Final = frozenset(_BRACKETS.values())
-_UNIT_WORDS: Final = RESERVED & frozenset(
-    {"ASSUME", "ASSUMPTION", "AXIOM", "CONSTANT", "CONSTANTS", "COROLLARY", "EXTENDS", "LEMMA"}
-    | {"LOCAL", "MODULE", "PROPOSITION", "RECURSIVE", "THEOREM", "VARIABLE", "VARIABLES"}
-)
+_UNIT_WORDS: Final = UNIT_WORDS | {"ASSUME", "LOCAL", "RECURSIVE"}
 _HEAD = re.compile(r"\w+\s*(?:\([^()\n]*\)|\[[^\]\n]*\])?\s*(?:==(?!=)|≜)")
 _HEAD_BEFORE = re.compile(r"\w+\s*(?:\([^()\n]*\)|\[[^\]\n]*\])?\s*==\s*\Z")
 _NAME_BEFORE = re.compile(r"\w+\s*(?:\([^()\n]*\))?\s*\Z")
@@ -68,40 +66,43 @@ class _Stop(Struct):
             self.done = True
 
 
-def explain_error(
-    source: Source, blanked: Blanked, encoded: bytes, root: Node, language: Language
-) -> Diagnostic:
-    """The diagnostic for the first syntax error in the text."""
-    text = blanked.text
-    offset, expected = _stop(blanked, encoded, root, language)
-    structure = missing_qed(text)
-    if structure is not None and offset >= structure.start:
-        span = blanked.span(structure.start, structure.end)
+def explain_error(blanked: Blanked, inserted: Insertions, parsed: str, root: Node) -> Diagnostic:
+    """The diagnostic for the first syntax error in the text.
+
+    parsed  what the grammar has read: the text with ``inserted``, after ``rewrite``.  ``root`` is its tree.
+    """
+
+    def mark(start: int, end: int, label: str = "") -> Annotation:
+        span = blanked.span(inserted.original(start), inserted.original(end))
+        return Annotation(blanked.source.place(span), label)
+
+    text = inserted.apply(blanked.text)
+    offset, expected = _stop(text, parsed, root)
+    last, level = missing_qed(text) or (None, 0)
+    if last is not None and offset >= last.start():
         return Diagnostic(
             "proof-structure",
-            f"the proof that ends with step {text[structure.start : structure.end]} has no QED step",
-            (Annotation(source.place(span), "its last step"),),
-            hints=(f"end the proof with <{structure.level}> QED",),
+            f"the proof that ends with step {last[0]} has no QED step",
+            (mark(*last.span(), "its last step"),),
+            hints=(f"end the proof with <{level}> QED",),
         )
-    if typo := _definition_with_equals(text, offset, language):
-        place = Annotation(source.place(blanked.span(typo.end() - 1, typo.end())))
+    if typo := _definition_with_equals(text, offset):
+        place = mark(typo.end() - 1, typo.end())
         return Diagnostic(
             "syntax", f"expected == after {typo[1]}", (place,), hints=("a definition is written with ==",)
         )
     match = _TOKEN.match(text, offset)
     token = match[0] if match else ""
-    annotations = [Annotation(source.place(blanked.span(offset, offset + max(1, len(token)))))]
+    annotations = [mark(offset, offset + max(1, len(token)))]
     message, hints = _describe(text, offset, token, expected)
-    opened = _unclosed(text, offset, token)
-    if opened is not None:
-        annotations.append(Annotation(source.place(blanked.span(*opened)), "opened here"))
-    step = enclosing_step(text, offset)
-    if step is not None:
-        annotations.append(Annotation(source.place(blanked.span(*step)), "in or after this step"))
+    if opened := _unclosed(text, offset, token):
+        annotations.append(mark(*opened, "opened here"))
+    if step := enclosing_step(text, offset):
+        annotations.append(mark(*step, "in or after this step"))
     return Diagnostic("syntax", message, tuple(annotations), hints=hints)
 
 
-def _definition_with_equals(text: str, offset: int, language: Language) -> re.Match[str] | None:
+def _definition_with_equals(text: str, offset: int) -> re.Match[str] | None:
     """``Name =`` at the start of a line before the error, if the error is gone with ``==`` in its place.
 
     The parser stops later, because ``a = b ==`` could define the operator ``=``.
@@ -109,28 +110,26 @@ def _definition_with_equals(text: str, offset: int, language: Language) -> re.Ma
     for typo in list(_NAME_EQUALS.finditer(text, 0, offset + 2))[-1:]:
         following = _UNIT.search(text, max(offset, typo.end()))
         rest = text[typo.end() : following.start()] + "\n====" if following else text[typo.end() :]
-        mended = f"{text[: typo.end()]}={rest}".encode("utf-16-le", "surrogatepass")
-        if not Parser(language).parse(mended, encoding="utf16le").root_node.has_error:
+        if not parse_tree(f"{text[: typo.end()]}={rest}").has_error:
             return typo
     return None
 
 
-def _stop(blanked: Blanked, encoded: bytes, root: Node, language: Language) -> tuple[int, list[str]]:
+def _stop(text: str, parsed: str, root: Node) -> tuple[int, list[str]]:
     """The offset of the token at which the parser stops, and the tokens that it expected there."""
     stop = _Stop()
-    window = _window(blanked.text, encoded, language)
     # Reading the text through a callback would allow an early stop, but the binding leaks its results.
-    Parser(language, logger=stop.log).parse(window, encoding="utf16le")
-    text = blanked.text
+    parse_tree(_window(text, parsed), stop.log)
     if not stop.done:
         # There was no recovery, so the error is a missing token that the grammar inserted.
         error = _first_error(root) or root
         return min(error.start_byte >> 1, len(text)), []
-    offset = blanked.starts[stop.row] + stop.column if stop.row < len(blanked.starts) else len(text)
+    starts = find_line_starts(text)
+    offset = starts[stop.row] + stop.column if stop.row < len(starts) else len(text)
     while offset < len(text) and text[offset].isspace():
         offset += 1
     offset = _relocate(text, offset, stop)
-    return offset, sorted(set(_expected(language, stop.state)))
+    return offset, sorted(set(_expected(stop.state)))
 
 
 def _relocate(text: str, offset: int, stop: _Stop) -> int:
@@ -154,46 +153,40 @@ def _relocate(text: str, offset: int, stop: _Stop) -> int:
     return offset
 
 
-def _window(text: str, encoded: bytes, language: Language) -> bytes:
+def _window(text: str, parsed: str) -> str:
     """Return the text around the error. Earlier correct units are blanked, as logging a parse is slow.
 
     A bisection over the units' starting points finds the correct units.
     """
     header = _HEADER.search(text)
     if header is None or len(text) < _LARGE_TEXT_CHARS:
-        return encoded
-    parser = Parser(language)
+        return parsed
     starts = [header.end(), *(match.start() for match in _UNIT.finditer(text, header.end()))]
     sound, wrong = 0, len(starts)
     while wrong - sound > 1:
         middle = (sound + wrong) // 2
         prefix = text[: starts[middle]]
         ends = "\n====\n" * (len(_HEADER.findall(prefix)) - len(_END.findall(prefix)))
-        part = encoded[: 2 * len(prefix)] + ends.encode("utf-16-le")
-        if parser.parse(part, encoding="utf16le").root_node.has_error:
+        if parse_tree(parsed[: len(prefix)] + ends).has_error:
             wrong = middle
         else:
             sound = middle
     begin, end = header.end(), starts[sound]
     blanks = to_blanks(text[begin:end])
     last = starts[sound + _LOOKAHEAD_UNITS] if sound + _LOOKAHEAD_UNITS < len(starts) else len(text)
-    return encoded[: 2 * begin] + blanks.encode("utf-16-le") + encoded[2 * end : 2 * last]
+    return parsed[:begin] + blanks + parsed[end:last]
 
 
-def _first_error(node: Node) -> Node | None:
-    while True:
-        if node.is_missing or node.type == "ERROR":
-            return node
-        inner = next((child for child in node.children if child.has_error or child.is_missing), None)
-        if inner is None:
-            return None
-        node = inner
+def _first_error(node: Node | None) -> Node | None:
+    while node is not None and not node.is_missing and node.type != "ERROR":
+        node = next((child for child in node.children if child.has_error or child.is_missing), None)
+    return node
 
 
 @cache
-def _expected(language: Language, state: int) -> tuple[str, ...]:
+def _expected(state: int) -> tuple[str, ...]:
     """The tokens allowed in a parser state; cached, because the binding never frees their names."""
-    iterator = language.lookahead_iterator(state)
+    iterator = load_grammar().lookahead_iterator(state)
     names = () if iterator is None else iterator.names()
     return tuple(n for n in names if n not in ("end", "ERROR", "comment") and not n.startswith("_"))
 
@@ -233,12 +226,12 @@ def _unclosed(text: str, offset: int, token: str) -> tuple[int, int] | None:
     if not closes and not begins:
         return None
     begin = max((match.end() for match in re.finditer(r"\n\s*\n|==", text[:offset])), default=0)
-    stack: list[tuple[str, int, int]] = []
+    stack: list[re.Match[str]] = []
     for match in _TOKEN.finditer(text, begin, offset):
         if match[0] in _OPENING:
-            stack.append((match[0], match.start(), match.end()))
+            stack.append(match)
         elif match[0] in _BRACKETS and stack and stack[-1][0] == _BRACKETS[match[0]]:
             stack.pop()
     if not stack or (closes and stack[-1][0] == _BRACKETS[token]):
         return None
-    return stack[-1][1:]
+    return stack[-1].span()

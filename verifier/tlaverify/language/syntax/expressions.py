@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from abc import abstractmethod
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable
 from typing import Final
 
 from tree_sitter import Node
@@ -24,21 +24,63 @@ class Expressions(Chains):
     def primary(self, node: Node, kind: str) -> Expr:
         if kind == "identifier_ref":
             return self._reference(node)
-        method = _PRIMARIES.get(kind)
-        if method is None:
-            self.fail("syntax", f"unexpected {self.text(node)[:40]!r} in an expression", self.span(node))
         self.enter(node)
-        result = method(self, node)
+        method = _METHODS.get(kind)
+        result = self._from_parts(node, kind) if method is None else method(self, node)
         self.leave()
         return result
+
+    def _from_parts(self, node: Node, kind: str) -> Expr:  # noqa: RET503 -- ``fail`` raises
+        """An expression that only puts its parts together."""
+        parts, span = node.named_children, self.span(node)
+        match kind:
+            case "parentheses":
+                return ast.Paren(self.expression(parts[0]), span=span)
+            case "finite_set_literal":
+                return ast.SetEnum(self.expressions(parts), span=span)
+            case "tuple_literal":
+                return ast.Tuple(self.expressions(parts[1:-1]), span=span)
+            case "boolean" | "string_set" | "boolean_set":
+                return OpApp((Name(self.text(node), span=span),), span=span)
+            case "subexpression" | "prefixed_op":
+                prefix, last = parts
+                return OpApp(tuple(map(self._component, (*prefix.named_children, last))), span=span)
+            case "except":
+                function, *updates = parts
+                return ast.Except(self.expression(function), tuple(map(self._update, updates)), span=span)
+            case "prev_func_val":
+                return ast.At(span=span)
+            case "set_filter":
+                generator, body = parts
+                return ast.SetFilter(self._bound(generator), self.expression(body), span=span)
+            case "function_literal":
+                *binds, _, body = parts
+                return ast.FnCons(self.binds(binds), self.expression(body), span=span)
+            case "set_of_functions":
+                domain, _, codomain = parts
+                return ast.FnSet(self.expression(domain), self.expression(codomain), span=span)
+            case "set_of_records":
+                return ast.RecSet(self._fields(parts), span=span)
+            case "step_expr_or_stutter":
+                action, sub = parts
+                return ast.Box(self.expression(action), self._subscript(sub), span=span)
+            case "step_expr_no_stutter":
+                _, action, _, sub = parts
+                return ast.Angle(self.expression(action), self._subscript(sub), span=span)
+            case "fairness":
+                sub, action = parts
+                keyword = self.text(node.children[0])
+                return ast.Fairness(keyword, self.expression(sub), self.expression(action), span=span)
+            case "lambda":
+                *params, body = parts
+                arities = tuple(ast.Arity(self.identifier(param), span=self.span(param)) for param in params)
+                return ast.LambdaExpr(arities, self.expression(body), span=span)
+            case _:
+                self.fail(node, f"unexpected {self.text(node)[:40]!r} in an expression")
 
     def _reference(self, node: Node) -> OpApp:
         span = self.span(node)
         return OpApp((Name(self.identifier(node), span=span),), span=span)
-
-    def _word(self, node: Node) -> OpApp:
-        span = self.span(node)
-        return OpApp((Name(self.text(node), span=span),), span=span)
 
     def _one_component(self, node: Node) -> OpApp:
         """An application or a reference without ``!``."""
@@ -53,26 +95,16 @@ class Expressions(Chains):
         """Refuse a ``-`` that is used as an operator's name."""
         # At the start of an expression, SANY takes - as the prefix operator, which needs an operand.
         if self.text(symbol) == "-":
-            self.fail("syntax", "unexpected -", self.span(symbol), hint="the prefix operator's name is -.")
+            self.fail(symbol, "unexpected -", "the prefix operator's name is -.")
 
     def argument(self, node: Node) -> Expr:
         """An argument of an operator: an expression, or an operator's name, or a LAMBDA."""
         return self._one_component(node) if node.type in _OPERATOR_SYMBOLS else self.expression(node)
 
-    def _subexpression(self, node: Node) -> OpApp:
-        prefix, last = node.named_children
-        path = [*self._prefix_path(prefix), self._component(last)]
-        return OpApp(tuple(path), span=self.span(node))
-
-    def _prefix_path(self, node: Node) -> Iterator[Name | Select | Args]:
-        for child in node.named_children:
-            if child.type == "subexpr_component":
-                yield self._component(child.named_children[0])
-            else:
-                yield self._component(child)
-
     def _component(self, node: Node) -> Name | Select | Args:
         kind = node.type
+        if kind == "subexpr_component":
+            return self._component(node.named_children[0])
         if kind == "subexpr_tree_nav":
             inner = node.named_children[0]
             span = self.span(inner)
@@ -101,15 +133,15 @@ class Expressions(Chains):
         if text[0] == "\\":
             return ast.NumberLiteral(int(text[2:], _BASE[text[1].lower()]), span=self.span(node))
         if len(text) > 4000:  # by default, Python converts at most 4300 digits
-            self.fail("syntax", "this number has more than 4000 digits", self.span(node))
+            self.fail(node, "this number has more than 4000 digits")
         if not text.isdecimal():  # the parser takes the level of ``<+>`` for a number
-            self.fail("syntax", f"unexpected {text}", self.span(node))
+            self.fail(node, f"unexpected {text}")
         return ast.NumberLiteral(int(text), span=self.span(node))
 
     def _decimal(self, node: Node) -> Expr:
         if self.text(node).startswith("."):
             hint = "write 0 before the dot"
-            self.fail("syntax", "numbers must start with a digit", self.span(node), hint=hint)
+            self.fail(node, "numbers must start with a digit", hint)
         return ast.DecimalLiteral(self.text(node), span=self.span(node))
 
     def _string(self, node: Node) -> Expr:
@@ -120,76 +152,45 @@ class Expressions(Chains):
         for escape in _ESCAPE.findall(inside):
             if escape not in _ESCAPES:
                 self.fail(
-                    "syntax",
-                    f"\\{escape} is not an escape sequence",
-                    span,
-                    hint='the escapes are \\" \\\\ \\t \\n \\f \\r',
+                    span, f"\\{escape} is not an escape sequence", 'the escapes are \\" \\\\ \\t \\n \\f \\r'
                 )
         value = _ESCAPE.sub(lambda match: _ESCAPES[match[1]], inside)
         return ast.StringLiteral(value, span=span)
 
-    def _at(self, node: Node) -> Expr:
-        return ast.At(span=self.span(node))
-
-    def _all(self, node: Node) -> tuple[Expr, ...]:
-        return tuple(self.expression(child) for child in node.named_children)
-
-    def _parentheses(self, node: Node) -> Expr:
-        return ast.Paren(self.expression(node.named_children[0]), span=self.span(node))
+    def expressions(self, nodes: Iterable[Node]) -> tuple[Expr, ...]:
+        return tuple(self.expression(node) for node in nodes)
 
     def _junction(self, node: Node) -> Expr:
         items: list[Expr] = []
-        first: Span | None = None
         for item in node.named_children:
             bullet, body = item.named_children
-            first = first or self.span(bullet)
             items.append(self.expression(body))
             self._check_indentation(bullet.start_point[1] >> 1, items[-1].span)
-        assert first is not None
         op = "/\\" if node.type == "conj_list" else "\\/"
-        return ast.Junction(op, tuple(items), span=join(first, items[-1].span))
+        first_bullet = node.named_children[0].named_children[0]
+        return ast.Junction(op, tuple(items), span=join(self.span(first_bullet), items[-1].span))
 
     def _check_indentation(self, bullet: int, item: Span) -> None:
         """Refuse an item that is not to the right of its bullet; the grammar accepts this inside brackets."""
         for line in range(item.line + 1, item.end_line + 1):
             indent = self.indents[line - 1]
             if 0 <= indent <= bullet:
+                start = self.blanked.starts[line - 1] + indent
                 self.fail(
-                    "syntax",
+                    self.blanked.span(start, start + 1),
                     "this belongs to an item of a bulleted list, but is to the left of its text",
-                    self.blanked.span(
-                        self.blanked.starts[line - 1] + indent, self.blanked.starts[line - 1] + indent + 1
-                    ),
+                    "indent it further than the bullet, or close the open bracket before it",
                     label=f"the bullet is in column {bullet + 1}",
-                    hint="indent it further than the bullet, or close the open bracket before it",
                 )
-
-    def _set_enum(self, node: Node) -> Expr:
-        return ast.SetEnum(self._all(node), span=self.span(node))
-
-    def _set_filter(self, node: Node) -> Expr:
-        generator, body = node.named_children
-        return ast.SetFilter(self._bound(generator), self.expression(body), span=self.span(node))
 
     def _set_map(self, node: Node) -> Expr:
         body, *binds = node.named_children
         value = self.expression(body)
         if isinstance(value, OpApp) and isinstance(value.path[0], Name) and value.path[0].name == "\\in":
             self.fail(
-                "syntax",
-                "{a \\in b : c \\in d} can be read in two ways",
-                value.span,
-                hint="put a \\in b in parentheses",
+                value.span, "{a \\in b : c \\in d} can be read in two ways", "put a \\in b in parentheses"
             )
         return ast.SetMap(value, self.binds(binds), span=self.span(node))
-
-    def _function_literal(self, node: Node) -> Expr:
-        *binds, _, body = node.named_children
-        return ast.FnCons(self.binds(binds), self.expression(body), span=self.span(node))
-
-    def _function_set(self, node: Node) -> Expr:
-        domain, _, codomain = node.named_children
-        return ast.FnSet(self.expression(domain), self.expression(codomain), span=self.span(node))
 
     def _fields(self, children: list[Node]) -> tuple[tuple[str, Expr], ...]:
         pairs = zip(children[::2], children[1::2], strict=True)
@@ -202,93 +203,36 @@ class Expressions(Chains):
         value = self.expression(children[1])
         return ast.RecCons(((name, value), *self._fields(children[2:])), span=self.span(node))
 
-    def _record_set(self, node: Node) -> Expr:
-        return ast.RecSet(self._fields(node.named_children), span=self.span(node))
-
-    def _tuple(self, node: Node) -> Expr:
-        children = node.named_children[1:-1]
-        return ast.Tuple(tuple(self.expression(child) for child in children), span=self.span(node))
-
-    def _except(self, node: Node) -> Expr:
-        function, *updates = node.named_children
-        return ast.Except(
-            self.expression(function), tuple(self._update(update) for update in updates), span=self.span(node)
-        )
-
     def _update(self, node: Node) -> ast.Update:
         specifier, value = node.named_children
         path: list[tuple[Expr, ...] | str] = []
         for part in specifier.named_children:
             if part.type == "except_update_fn_appl":
-                path.append(self._all(part))
+                path.append(self.expressions(part.named_children))
             else:
                 path.append(self.field_name(part.named_children[0]))
         return ast.Update(tuple(path), self.expression(value), span=self.span(node))
-
-    def _box(self, node: Node) -> Expr:
-        action, sub = node.named_children
-        return ast.Box(self.expression(action), self._subscript(sub), span=self.span(node))
-
-    def _angle(self, node: Node) -> Expr:
-        _, action, _, sub = node.named_children
-        return ast.Angle(self.expression(action), self._subscript(sub), span=self.span(node))
 
     def _subscript(self, node: Node) -> Expr:
         """The subscript of an action.  A name in it can have arguments only inside parentheses."""
         sub = self.expression(node)
         if isinstance(sub, OpApp) and isinstance(sub.path[-1], Name) and sub.path[-1].args:
             self.fail(
-                "syntax",
-                "the subscript of an action ends before the arguments",
                 sub.span,
-                hint="put all of it in parentheses: [A]_(F(x))",
+                "the subscript of an action ends before the arguments",
+                "put all of it in parentheses: [A]_(F(x))",
             )
         return sub
 
-    def _fairness(self, node: Node) -> Expr:
-        kind = self.text(node.children[0])
-        sub, action = node.named_children
-        return ast.Fairness(kind, self.expression(sub), self.expression(action), span=self.span(node))
 
-    def _lambda(self, node: Node) -> Expr:
-        *params, body = node.named_children
-        arities = tuple(ast.Arity(self.identifier(param), span=self.span(param)) for param in params)
-        return ast.LambdaExpr(arities, self.expression(body), span=self.span(node))
-
-
-#: The types of expression nodes with a fixed start and end.
-_PRIMARIES: Final[dict[str, Callable[[Expressions, Node], Expr]]] = {
-    "nat_number": Expressions._number,
-    "binary_number": Expressions._number,
-    "octal_number": Expressions._number,
-    "hex_number": Expressions._number,
+#: The types of expression nodes that have a method of their own.
+_METHODS: Final[dict[str, Callable[[Expressions, Node], Expr]]] = {
+    **dict.fromkeys(("nat_number", "binary_number", "octal_number", "hex_number"), Expressions._number),
+    **dict.fromkeys(("nat_number_set", "int_number_set", "real_number_set"), Expressions._reference),
+    **dict.fromkeys(("bound_op", "proof_step_ref"), Expressions._one_component),
+    **dict.fromkeys(("conj_list", "disj_list"), Expressions._junction),
     "real_number": Expressions._decimal,
     "string": Expressions._string,
-    "boolean": Expressions._word,
-    "string_set": Expressions._word,
-    "boolean_set": Expressions._word,
-    "nat_number_set": Expressions._reference,
-    "int_number_set": Expressions._reference,
-    "real_number_set": Expressions._reference,
-    "parentheses": Expressions._parentheses,
-    "subexpression": Expressions._subexpression,
-    "prefixed_op": Expressions._subexpression,
-    "proof_step_ref": Expressions._one_component,
-    "bound_op": Expressions._one_component,
-    "finite_set_literal": Expressions._set_enum,
-    "set_filter": Expressions._set_filter,
     "set_map": Expressions._set_map,
-    "function_literal": Expressions._function_literal,
-    "set_of_functions": Expressions._function_set,
     "record_literal": Expressions._record_literal,
-    "set_of_records": Expressions._record_set,
-    "except": Expressions._except,
-    "prev_func_val": Expressions._at,
-    "tuple_literal": Expressions._tuple,
-    "step_expr_or_stutter": Expressions._box,
-    "step_expr_no_stutter": Expressions._angle,
-    "fairness": Expressions._fairness,
-    "conj_list": Expressions._junction,
-    "disj_list": Expressions._junction,
-    "lambda": Expressions._lambda,
 }

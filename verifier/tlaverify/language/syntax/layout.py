@@ -20,19 +20,19 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
 from itertools import pairwise, zip_longest
 from typing import Final
 
 from msgspec import Struct
 
-from tlaverify.language.syntax.blank import Blanked
 from tlaverify.language.syntax.operators import (
     CANONICAL,
     KEYWORD_OPERATORS,
     LONGEST_SYMBOL,
     OPERATORS,
+    PROOF_WORDS,
     RESERVED,
+    UNIT_WORDS,
     Fix,
 )
 
@@ -66,25 +66,6 @@ class Insertions(Struct, frozen=True):
 NOTHING: Final = Insertions()
 
 
-@dataclass(frozen=True, slots=True)
-class Moved(Blanked):
-    """A text with insertions.  Its positions are those in the text without them."""
-
-    inserted: Insertions
-    whole: Blanked
-
-    @classmethod
-    def of(cls, whole: Blanked, inserted: Insertions) -> Moved:
-        """The text ``whole`` with insertions."""
-        text = inserted.apply(whole.text)
-        starts = (0, *(match.end() for match in re.finditer(r"\n", text)))
-        return cls(text, whole.pragmas, starts, whole.tabs, inserted, whole=whole)
-
-    def position(self, offset: int) -> tuple[int, int]:
-        """Line and column, from 1, in the source."""
-        return self.whole.position(self.inserted.original(offset))
-
-
 _TOKEN = re.compile(rf'"(?:[^"\\\n]|\\.)*"|(?<!<)<(?:\d+|[*+])>\w*\.*|[\w]+|{LONGEST_SYMBOL.pattern}|[^\s]')
 _STEP = re.compile(r"<(?:\d|[*+]>)")
 _OPENING: Final = {")": "(", "]": "[", "}": "{", ">>": "<<", "⟩": "⟨", ">>_": "<<", "]_": "[", "⟩_": "⟨"}
@@ -93,11 +74,7 @@ _BULLETS: Final = {"/\\": "/\\", "∧": "/\\", "\\/": "\\/", "∨": "\\/"}
 _LISTS: Final = frozenset(_BULLETS.values())
 _DEFINES: Final = frozenset({"==", "≜"})
 # Tokens that end everything that is open: the start of a unit, of a proof or of a step.
-_UNIT_WORDS: Final = RESERVED & frozenset(
-    {"ASSUMPTION", "AXIOM", "BY", "CONSTANT", "CONSTANTS", "COROLLARY", "DEFINE", "EXTENDS", "HAVE", "HIDE"}
-    | {"LEMMA", "MODULE", "OBVIOUS", "OMITTED", "PICK", "PROOF", "PROPOSITION", "QED", "SUFFICES", "TAKE"}
-    | {"THEOREM", "USE", "VARIABLE", "VARIABLES", "WITNESS"}
-)
+_UNIT_WORDS: Final = UNIT_WORDS | PROOF_WORDS
 
 
 class _Open(Struct, frozen=True):
@@ -151,7 +128,7 @@ def _ends(text: str) -> Iterator[tuple[_Token, _Stack]]:
         outer = _around(token, tokens, operand)
         if outer is not None:
             first, opened = outer
-            if len(opened) < len(first.open) and any(o.what in _LISTS for o in first.open[len(opened) :]):
+            if any(o.what in _LISTS for o in first.open[len(opened) :]):
                 yield first, opened
         elif bullet is not None and not operand and not (opened and opened[-1] == _Open(bullet, column)):
             opened = (*opened, _Open(bullet, column))
@@ -174,9 +151,9 @@ def _around(token: _Token, tokens: list[_Token], operand: bool) -> tuple[_Token,
     if word in ("PROVE", "DEF", "DEFS"):
         return token, ()
     if word == "EXCEPT":
-        return token, _down_to(token.open, ("[",), 0)
+        return token, _down_to(token.open, "[")
     if word in ("[]", "□") and operand:
-        return token, _down_to(token.open, ("CASE",), 0)
+        return token, _down_to(token.open, "CASE")
     return None
 
 
@@ -201,15 +178,15 @@ def _after(opened: _Stack, token: str, column: int) -> _Stack:
         return ()
     closes = _OPENING.get(token) or {"IN": "LET", "ELSE": "IF"}.get(token)
     if closes is not None:
-        return _down_to(opened, (closes,), 1)
+        return _down_to(opened, closes, drop=1)
     if token == "THEN":
-        return _down_to(opened, ("IF",), 0)
+        return _down_to(opened, "IF")
     if token == ",":
-        return _down_to(opened, tuple(_OPENERS), 0)
+        return _down_to(opened, *_OPENERS)
     return opened
 
 
-def _down_to(opened: _Stack, what: tuple[str, ...], drop: int) -> _Stack:
+def _down_to(opened: _Stack, *what: str, drop: int = 0) -> _Stack:
     for count in range(len(opened), 0, -1):
         if opened[count - 1].what in what:
             return opened[: count - drop]

@@ -10,16 +10,16 @@ from __future__ import annotations
 import re
 from typing import Final
 
-from tlaverify.kernel.diagnostic import DiagnosticError, error_at
+from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.language.syntax.blank import Blanked
 from tlaverify.language.syntax.operators import RESERVED
-from tlaverify.language.syntax.source import Source
 from tlaverify.language.syntax.steps import is_citation, step_level
 
 MAX_COLUMN: Final = 30_000
 MAX_LISTS: Final = 100
 MAX_PROOFS: Final = 60
 MAX_LEVEL: Final = 9_999
+_SPLIT: Final = "split it into smaller definitions or lemmas"
 
 _LONG_LINE = re.compile(rf"^[^\n]{{{MAX_COLUMN},}}\S", re.MULTILINE)
 _LINE_OR_BULLET = re.compile(r"\n *+(?P<first>\S)|/\\|\\/|∧|∨")
@@ -29,18 +29,18 @@ _OPERAND_ENDS: Final = tuple(")]}>'\"@#+*")
 _STEP = re.compile(r"<(?<!<<)(\d+|[*+])>\w*\.*(\s*QED\b)?")
 
 
-def check_limits(source: Source, blanked: Blanked) -> None:
+def check_limits(blanked: Blanked) -> None:
     """Raises DiagnosticError (code ``nesting``) for overlong lines and too deeply nested lists or proofs."""
     text = blanked.text
     long_line = _LONG_LINE.search(text)
     if long_line is not None:
         message = f"this line has more than {MAX_COLUMN} characters"
-        raise _error(source, blanked, long_line.start(), message, "break it into several lines")
-    _check_lists(source, blanked)
-    _check_proofs(source, blanked)
+        raise _error(blanked, long_line.start(), message, "break it into several lines")
+    _check_lists(blanked)
+    _check_proofs(blanked)
 
 
-def _check_lists(source: Source, blanked: Blanked) -> None:
+def _check_lists(blanked: Blanked) -> None:
     text, columns, line_start = blanked.text, list[int](), 0
     for match in _LINE_OR_BULLET.finditer(text):
         at = match.start()
@@ -54,7 +54,7 @@ def _check_lists(source: Source, blanked: Blanked) -> None:
             columns.append(column)
             if len(columns) > MAX_LISTS:
                 message = f"bulleted lists are nested more than {MAX_LISTS} deep here"
-                raise _error(source, blanked, at, message)
+                raise _error(blanked, at, message)
 
 
 def _begins_expression(text: str, at: int) -> bool:
@@ -63,12 +63,12 @@ def _begins_expression(text: str, at: int) -> bool:
     return word[0] in RESERVED if word is not None else not before.endswith(_OPERAND_ENDS)
 
 
-def _check_proofs(source: Source, blanked: Blanked) -> None:
+def _check_proofs(blanked: Blanked) -> None:
     text, levels = blanked.text, list[int]()
     for match in _STEP.finditer(text):
         shown = match[1]
         if shown.isdigit() and len(shown) > len(str(MAX_LEVEL)):
-            raise _error(source, blanked, match.start(), f"the maximum step level is {MAX_LEVEL}")
+            raise _error(blanked, match.start(), f"the maximum step level is {MAX_LEVEL}")
         if is_citation(text, match.start()):
             continue
         top = levels[-1] if levels else -1
@@ -77,18 +77,10 @@ def _check_proofs(source: Source, blanked: Blanked) -> None:
             levels.pop()
         levels.append(level)
         if len(levels) > MAX_PROOFS:
-            raise _error(
-                source, blanked, match.start(), f"proofs are nested more than {MAX_PROOFS} deep here"
-            )
+            raise _error(blanked, match.start(), f"proofs are nested more than {MAX_PROOFS} deep here")
         if match[2] is not None and shown in "*+":
             levels.pop()
 
 
-def _error(
-    source: Source,
-    blanked: Blanked,
-    at: int,
-    message: str,
-    hint: str = "split it into smaller definitions or lemmas",
-) -> DiagnosticError:
-    return error_at("nesting", message, source.place(blanked.span(at, at + 1)), hints=(hint,))
+def _error(blanked: Blanked, at: int, message: str, hint: str = _SPLIT) -> DiagnosticError:
+    return blanked.refuse(at, at + 1, message, hint, "nesting")

@@ -16,28 +16,19 @@ from msgspec import Struct
 
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.ast import Expr, Span
-from tlaverify.language.syntax.operators import BY_THE_BOOK, OPERATORS, Fix, OperatorSyntax
+from tlaverify.language.syntax.operators import BY_THE_BOOK, Fix, OperatorSyntax
 
 
 class ChainOperator(Struct, frozen=True):
-    """A prefix, infix or postfix operator in a chain."""
+    """A prefix, infix or postfix operator in a chain.
+
+    ``[e1, ..., en]`` after a function and ``.f`` after a record count as postfix operators.  Their ``build``
+    creates the node from the operand and the keyword argument ``span``.
+    """
 
     operator: OperatorSyntax
     span: Span
-
-
-class Subscript(Struct, frozen=True):
-    """``[e1, ..., en]`` after a function."""
-
-    args: tuple[Expr, ...]
-    span: Span
-
-
-class FieldAccess(Struct, frozen=True):
-    """``.f`` after a record."""
-
-    name: str
-    span: Span
+    build: Callable[..., Expr] | None = None
 
 
 class OpenConstruct(Struct, frozen=True):
@@ -52,7 +43,7 @@ class OpenConstruct(Struct, frozen=True):
     label: bool = False
 
 
-Element = Expr | ChainOperator | Subscript | FieldAccess | OpenConstruct
+Element = Expr | ChainOperator | OpenConstruct
 Chain = Sequence[Element]
 
 
@@ -105,16 +96,10 @@ def _nest_closed(chain: Sequence[Element], like_tlapm: bool) -> Expr:
             if operator.fix is Fix.INFIX:
                 pending.append((element, operand))
                 operand = None
+            elif element.build is not None:
+                operand = element.build(operand, span=join(operand.span, element.span))
             else:
                 operand = _application(element, operand)
-        elif isinstance(element, Subscript):
-            assert operand is not None
-            operand = _reduce(pending, operand, ChainOperator(OPERATORS["["], element.span))
-            operand = ast.FnApp(operand, element.args, span=join(operand.span, element.span))
-        elif isinstance(element, FieldAccess):
-            assert operand is not None
-            operand = _reduce(pending, operand, ChainOperator(OPERATORS["."], element.span))
-            operand = ast.Field(operand, element.name, span=join(operand.span, element.span))
         else:
             assert not isinstance(element, OpenConstruct)
             operand = element
@@ -130,7 +115,7 @@ def _check_minus(pending: _Pending, symbol: ChainOperator) -> None:
         raise Conflict(pending[-1][0], symbol)
 
 
-def _reduce(pending: _Pending, operand: Expr, right: ChainOperator, like_tlapm: bool = False) -> Expr:
+def _reduce(pending: _Pending, operand: Expr, right: ChainOperator, like_tlapm: bool) -> Expr:
     """Apply the pending operators that bind the operand more tightly than the operator to its right."""
     while pending:
         left = pending[-1][0]

@@ -179,65 +179,21 @@ LONGEST_SYMBOL: Final = re.compile(
     )
 )
 
+THEOREM_WORDS: Final = frozenset({"THEOREM", "LEMMA", "PROPOSITION", "COROLLARY"})
+
+#: Words that begin a unit of a module, and that no expression contains.
+UNIT_WORDS: Final = THEOREM_WORDS.union(
+    {"MODULE", "EXTENDS", "CONSTANT", "CONSTANTS", "VARIABLE", "VARIABLES", "ASSUMPTION", "AXIOM"}
+)
+
+#: Words that begin a proof, or the text of a step.
+PROOF_WORDS: Final = frozenset({"PROOF", "BY", "OBVIOUS", "OMITTED"}).union(
+    {"DEFINE", "HAVE", "HIDE", "PICK", "QED", "SUFFICES", "TAKE", "USE", "WITNESS"}
+)
+
 #: Words that cannot be identifiers.
-RESERVED: Final[frozenset[str]] = frozenset(
-    {
-        "ACTION",
-        "ACTIONS",
-        "ASSUME",
-        "ASSUMPTION",
-        "AXIOM",
-        "BY",
-        "CASE",
-        "CHOOSE",
-        "CONSTANT",
-        "CONSTANTS",
-        "COROLLARY",
-        "DEF",
-        "DEFINE",
-        "DEFS",
-        "DOMAIN",
-        "ELSE",
-        "ENABLED",
-        "EXCEPT",
-        "EXTENDS",
-        "HAVE",
-        "HIDE",
-        "IF",
-        "IN",
-        "INSTANCE",
-        "LAMBDA",
-        "LEMMA",
-        "LET",
-        "LOCAL",
-        "MODULE",
-        "NEW",
-        "OBVIOUS",
-        "OMITTED",
-        "ONLY",
-        "OTHER",
-        "PICK",
-        "PROOF",
-        "PROPOSITION",
-        "PROVE",
-        "QED",
-        "RECURSIVE",
-        "SF_",
-        "STATE",
-        "SUBSET",
-        "SUFFICES",
-        "TAKE",
-        "TEMPORAL",
-        "TEMPORALS",
-        "THEN",
-        "THEOREM",
-        "UNCHANGED",
-        "UNION",
-        "USE",
-        "VARIABLE",
-        "VARIABLES",
-        "WF_",
-        "WITH",
-        "WITNESS",
-    }
+RESERVED: Final = (KEYWORD_OPERATORS | UNIT_WORDS | PROOF_WORDS).union(
+    {"IF", "THEN", "ELSE", "CASE", "OTHER", "LET", "IN", "CHOOSE", "EXCEPT", "LAMBDA", "WF_", "SF_"},
+    {"INSTANCE", "WITH", "LOCAL", "RECURSIVE", "DEF", "DEFS", "ONLY"},
+    {"ASSUME", "PROVE", "NEW", "STATE", "ACTION", "ACTIONS", "TEMPORAL", "TEMPORALS"},
 )

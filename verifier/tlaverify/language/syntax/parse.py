@@ -3,11 +3,8 @@
 from __future__ import annotations
 
 import re
-import warnings
-from functools import cache
 
-import tree_sitter_tlaplus
-from tree_sitter import Language, Node, Parser
+from tree_sitter import Node
 
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.garbage import uncollected
@@ -15,9 +12,10 @@ from tlaverify.kernel.sequent import Place
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.blank import Blanked, blank
 from tlaverify.language.syntax.labels import check_labels
-from tlaverify.language.syntax.layout import NOTHING, Moved, end_lists
+from tlaverify.language.syntax.layout import NOTHING, end_lists
 from tlaverify.language.syntax.limits import check_limits
 from tlaverify.language.syntax.proofs import Lowering
+from tlaverify.language.syntax.reader import parse_tree
 from tlaverify.language.syntax.rewrite import rewrite
 from tlaverify.language.syntax.source import Source
 from tlaverify.language.syntax.steps import absolute_levels
@@ -32,51 +30,38 @@ def parse_module(source: Source) -> ast.Module:
     Raises DiagnosticError (codes ``syntax``, ``reserved-word``, ``precedence``, ``proof-structure``,
     ``label``, ``nesting``) with place and hint if the text is not TLA+.
     """
-    return parse_blanked(source, blank(source))
+    return parse_blanked(blank(source))
 
 
-def parse_blanked(source: Source, blanked: Blanked) -> ast.Module:
+def parse_blanked(blanked: Blanked) -> ast.Module:
     """Parse the module in a source whose other text has been blanked.
 
     Raises DiagnosticError, as ``parse_module``.
     """
-    check_limits(source, blanked)
+    check_limits(blanked)
     rewritten = rewrite(blanked.text)
-    encoded, root = _tree(rewritten)
+    root = parse_tree(rewritten)
     if root.has_error and _RELATIVE.search(rewritten):
         rewritten = absolute_levels(rewritten)
-        encoded, root = _tree(rewritten)
+        root = parse_tree(rewritten)
     inserted = end_lists(rewritten) if root.has_error else NOTHING
     if inserted:
-        encoded, root = _tree(inserted.apply(rewritten))
+        rewritten = inserted.apply(rewritten)
+        root = parse_tree(rewritten)
     if root.has_error:
-        view = Moved.of(blanked, inserted)
         from tlaverify.language.syntax.explain import explain_error
 
-        raise DiagnosticError([explain_error(source, view, encoded, root, _language())])
+        raise DiagnosticError([explain_error(blanked, inserted, rewritten, root)])
     try:
         with uncollected():
-            module = Lowering(source, blanked, inserted).module(_module_node(root))
+            module = Lowering(blanked, inserted).module(_module_node(root))
     except RecursionError:
-        place = Place(source.path, 1, 1, 1, 1)
+        place = Place(blanked.source.path, 1, 1, 1, 1)
         raise error_at("nesting", "the module is nested too deeply to be read", place) from None
     if _LABEL.search(blanked.text):
-        check_labels(module, source)
+        check_labels(module, blanked.source)
     return module
-
-
-def _tree(text: str) -> tuple[bytes, Node]:
-    encoded = text.encode("utf-16-le", "surrogatepass")
-    return encoded, Parser(_language()).parse(encoded, encoding="utf16le").root_node
 
 
 def _module_node(root: Node) -> Node:
     return next(child for child in root.named_children if child.type == "module")
-
-
-@cache
-def _language() -> Language:
-    with warnings.catch_warnings():
-        # The grammar's package returns a plain address, which tree-sitter deprecates.
-        warnings.simplefilter("ignore", DeprecationWarning)
-        return Language(tree_sitter_tlaplus.language())

@@ -8,8 +8,6 @@ current level.  The last step is QED.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
-from typing import Final
 
 from tree_sitter import Node
 
@@ -59,13 +57,13 @@ class Lowering(Units):
                 first = seen.setdefault(step_id.text, step_id.span)
                 if first is not step_id.span:
                     self.fail(
-                        "proof-structure",
-                        f"step name {step_id.text} is used twice in this proof",
                         step_id.span,
+                        f"step name {step_id.text} is used twice in this proof",
+                        "rename one of the steps",
+                        code="proof-structure",
                         label=f"first used on line {first.line}",
-                        hint="rename one of the steps",
                     )
-            steps.append(self._step(child, step_id, rest, level))
+            steps.append(self._step(child, step_id, rest))
         return ast.Steps(tuple(steps), span=join(steps[0].span, steps[-1].span))
 
     def _step_id(self, node: Node, outer: int, level: int | None) -> StepId:
@@ -74,20 +72,18 @@ class Lowering(Units):
         shown, _, name = text[1:].partition(">")
         name = name.rstrip(".")
         if not _STEP_NAME.fullmatch(name):
-            self.fail(
-                "syntax", f"{name!r} is not a step name", span, hint="step names use letters, digits and _"
-            )
+            self.fail(span, f"{name!r} is not a step name", "step names use letters, digits and _")
         if shown in ("+", "*") and name:
             self.fail(
-                "proof-structure",
-                f"a step of level <{shown}> cannot have a name",
                 span,
-                hint="write the level as a number, or leave out the name",
+                f"a step of level <{shown}> cannot have a name",
+                "write the level as a number, or leave out the name",
+                code="proof-structure",
             )
         if shown == "+":
             if level is not None:
                 self.fail(
-                    "proof-structure", "<+> can only begin a proof", span, hint="write <*> for a further step"
+                    span, "<+> can only begin a proof", "write <*> for a further step", code="proof-structure"
                 )
             number = outer + 1
         elif shown == "*":
@@ -96,17 +92,17 @@ class Lowering(Units):
             number = int(shown)
         if level is not None and number != level:
             self.fail(
-                "proof-structure",
-                f"this step has level {number}, but the proof it is in has level {level}",
                 span,
-                hint="every proof of several steps ends with a QED step of its level",
+                f"this step has level {number}, but the proof it is in has level {level}",
+                "every proof of several steps ends with a QED step of its level",
+                code="proof-structure",
             )
         if number <= outer:
             self.fail(
-                "proof-structure",
-                f"a proof inside level {outer} cannot have level {number}",
                 span,
-                hint=f"begin its steps with <{outer + 1}>",
+                f"a proof inside level {outer} cannot have level {number}",
+                f"begin its steps with <{outer + 1}>",
+                code="proof-structure",
             )
         return StepId(number, name or None, span=span)
 
@@ -115,93 +111,66 @@ class Lowering(Units):
         end = self.end(node)
         if self.blanked.text.startswith(".", end):
             self.fail(
-                "syntax",
+                node,
                 f"unexpected {self.text(node)}.",
-                self.span(node),
-                hint="a step is cited without the dot; a new step begins with its own <n>name",
+                "a step is cited without the dot; a new step begins with its own <n>name",
             )
         shown, _, name = self.text(node)[1:].partition(">")
         if not _STEP_NAME.fullmatch(name):
-            self.fail("syntax", f"{name!r} is not a step name", self.span(node))
+            self.fail(node, f"{name!r} is not a step name")
         if shown == "*":
             if self._level < 0:
-                self.fail("proof-structure", "<*> outside a proof", self.span(node))
+                self.fail(node, "<*> outside a proof", code="proof-structure")
             return f"<{self._level}>{name}"
         if shown == "+":
-            self.fail("proof-structure", "<+> begins a proof; it cannot cite a step", self.span(node))
+            self.fail(node, "<+> begins a proof; it cannot cite a step", code="proof-structure")
         return f"<{int(shown)}>{name}"
 
-    def _step(self, node: Node, step_id: StepId, rest: list[Node], level: int) -> Step:
+    def _step(self, node: Node, step_id: StepId, rest: list[Node]) -> Step:
         self.enter(node)
-        proof_node: Node | None = None
+        is_qed = node.type == "qed_step"
+        parts = rest if is_qed else rest[0].named_children
+        has_proof = parts and parts[-1].type in ("terminal_proof", "non_terminal_proof")
+        proof_node = parts.pop() if has_proof else None
         body: StepBody
-        if node.type == "qed_step":
-            proof_node = rest[0] if rest else None
+        if is_qed:
             body = ast.Qed(span=self.span(node))
-            end = next(child for child in node.children if child.type == "QED")
-            last = self.span(end)
+            last = self.span(next(child for child in node.children if child.type == "QED"))
         else:
-            body, proof_node = self._body(rest[0])
+            body = self._body(rest[0], parts)
             last = body.span
-        proof = None if proof_node is None else self.proof(proof_node, level)
+        proof = None if proof_node is None else self.proof(proof_node, step_id.level)
         self.leave()
-        if proof is not None:
-            last = proof.span
-        return Step(step_id, body, proof, span=join(step_id.span, last))
+        return Step(step_id, body, proof, span=join(step_id.span, last if proof is None else proof.span))
 
-    def _body(self, node: Node) -> tuple[StepBody, Node | None]:
-        children = node.named_children
-        proof: Node | None = None
-        if children and children[-1].type in ("terminal_proof", "non_terminal_proof"):
-            proof = children.pop()
-        return _BODIES[node.type](self, node, children), proof
-
-    def _assertion(self, node: Node, children: list[Node]) -> StepBody:
-        statement = self.statement(children[0])
-        if node.children[0].type == "SUFFICES":
-            return ast.Suffices(statement, span=join(self.span(node), statement.span))
-        return ast.Assertion(statement, span=statement.span)
-
-    def _case_step(self, node: Node, children: list[Node]) -> StepBody:
-        condition = self.expression(children[0])
-        return ast.CaseStep(condition, span=join(self.span(node), condition.span))
-
-    def _pick(self, node: Node, children: list[Node]) -> StepBody:
-        *binds, body = children
-        expr = self.expression(body)
-        return ast.Pick(self.binds(binds), expr, span=join(self.span(node), expr.span))
-
-    def _take(self, node: Node, children: list[Node]) -> StepBody:
-        binds = self.binds(children)
-        return ast.Take(binds, span=join(self.span(node), binds[-1].span))
-
-    def _witness(self, node: Node, children: list[Node]) -> StepBody:
-        exprs = tuple(self.expression(child) for child in children)
-        return ast.Witness(exprs, span=join(self.span(node), exprs[-1].span))
-
-    def _have(self, node: Node, children: list[Node]) -> StepBody:
-        formula = self.expression(children[0])
-        return ast.Have(formula, span=join(self.span(node), formula.span))
-
-    def _define(self, node: Node, children: list[Node]) -> StepBody:
-        units = tuple(self.unit(child) for child in children)
-        return ast.Define(units, span=join(self.span(node), units[-1].span))
-
-    def _use(self, node: Node, children: list[Node]) -> StepBody:
-        return self.use_or_hide(node, step=True)
-
-    def _instance_step(self, node: Node, children: list[Node]) -> StepBody:
+    def _body(self, node: Node, parts: list[Node]) -> StepBody:
+        """What a step other than QED says; ``parts`` are the node's named children, without the proof."""
+        start = self.span(node)
+        match node.type:
+            case "suffices_proof_step":
+                statement = self.statement(parts[0])
+                if node.children[0].type == "SUFFICES":
+                    return ast.Suffices(statement, span=join(start, statement.span))
+                return ast.Assertion(statement, span=statement.span)
+            case "case_proof_step":
+                condition = self.expression(parts[0])
+                return ast.CaseStep(condition, span=join(start, condition.span))
+            case "pick_proof_step":
+                body = self.expression(parts[-1])
+                return ast.Pick(self.binds(parts[:-1]), body, span=join(start, body.span))
+            case "take_proof_step":
+                binds = self.binds(parts)
+                return ast.Take(binds, span=join(start, binds[-1].span))
+            case "witness_proof_step":
+                exprs = self.expressions(parts)
+                return ast.Witness(exprs, span=join(start, exprs[-1].span))
+            case "have_proof_step":
+                formula = self.expression(parts[0])
+                return ast.Have(formula, span=join(start, formula.span))
+            case "definition_proof_step":
+                units = tuple(self.unit(part) for part in parts)
+                return ast.Define(units, span=join(start, units[-1].span))
+            case "use_or_hide":
+                return self.use_or_hide(node, step=True)
+        assert node.type == "instance"
         return self.instance(node)
-
-
-_BODIES: Final[dict[str, Callable[[Lowering, Node, list[Node]], StepBody]]] = {
-    "suffices_proof_step": Lowering._assertion,
-    "case_proof_step": Lowering._case_step,
-    "pick_proof_step": Lowering._pick,
-    "take_proof_step": Lowering._take,
-    "witness_proof_step": Lowering._witness,
-    "have_proof_step": Lowering._have,
-    "definition_proof_step": Lowering._define,
-    "use_or_hide": Lowering._use,
-    "instance": Lowering._instance_step,
-}

@@ -1,25 +1,42 @@
-"""The common base of the conversion to abstract syntax: texts and spans of nodes, identifiers, errors."""
+"""Run tree-sitter, and read its tree: the texts and spans of nodes, identifiers, errors."""
 
 from __future__ import annotations
 
 import re
+import warnings
+from collections.abc import Callable
+from functools import cache
 from sys import intern
 from typing import Final, NoReturn
 
-from tree_sitter import Node
+import tree_sitter_tlaplus
+from tree_sitter import Language, LogType, Node, Parser
 
 from tlaverify.kernel.diagnostic import error_at
 from tlaverify.language.syntax.ast import Span
 from tlaverify.language.syntax.blank import Blanked
-from tlaverify.language.syntax.layout import NOTHING, Insertions
+from tlaverify.language.syntax.layout import Insertions
 from tlaverify.language.syntax.operators import CANONICAL, LONGEST_SYMBOL, RESERVED
 from tlaverify.language.syntax.rewrite import boxed_keywords
-from tlaverify.language.syntax.source import Source
 
 #: The maximal nesting of expressions, definitions and proofs; real modules stay below 60.
 MAX_DEPTH: Final = 300
 
 _IDENTIFIER = re.compile(r"[0-9_]*[A-Za-z][A-Za-z0-9_]*")
+
+
+@cache
+def load_grammar() -> Language:
+    with warnings.catch_warnings():
+        # The grammar's package returns a plain address, which tree-sitter deprecates.
+        warnings.simplefilter("ignore", DeprecationWarning)
+        return Language(tree_sitter_tlaplus.language())
+
+
+def parse_tree(text: str, logger: Callable[[LogType, str], None] | None = None) -> Node:
+    """The root of the concrete syntax tree of a text."""
+    parser = Parser(load_grammar(), logger=logger)
+    return parser.parse(text.encode("utf-16-le", "surrogatepass"), encoding="utf16le").root_node
 
 
 class Reader:
@@ -29,8 +46,8 @@ class Reader:
     ``inserted``.
     """
 
-    def __init__(self, source: Source, blanked: Blanked, inserted: Insertions = NOTHING) -> None:
-        self.source = source
+    def __init__(self, blanked: Blanked, inserted: Insertions) -> None:
+        self.source = blanked.source
         self.blanked = blanked
         self._inserted = inserted
         self.boxed = boxed_keywords(blanked.text)
@@ -68,18 +85,14 @@ class Reader:
         if text in RESERVED:
             hint = "choose another name; reserved words are in capitals"
             message = f"{text} is a reserved word and cannot be a name"
-            self.fail("reserved-word", message, self.span(node), hint=hint)
+            self.fail(node, message, hint, code="reserved-word")
         if _IDENTIFIER.fullmatch(text):
             if text.startswith(("WF_", "SF_")):
-                self.fail(
-                    "syntax",
-                    f"{text} is not an identifier: names do not begin with {text[:3]}",
-                    self.span(node),
-                )
+                self.fail(node, f"{text} is not an identifier: names do not begin with {text[:3]}")
             return intern(text)  # a module uses few names, but each many times
         name = _NUMBER_SETS.get(text) or CANONICAL.get(text)
         if name is None and text != "@":
-            self.fail("syntax", f"{text!r} is not an identifier", self.span(node))
+            self.fail(node, f"{text!r} is not an identifier")
         return name or text
 
     def field_name(self, node: Node) -> str:
@@ -101,18 +114,14 @@ class Reader:
         """
         match = LONGEST_SYMBOL.match(self.blanked.text, self.start(node))
         if match is not None and len(match[0]) > len(text):
-            self.fail(
-                "syntax",
-                f"unexpected {match[0]}",
-                self.span(node),
-                hint=f"put a blank after {text} if that was meant",
-            )
+            self.fail(node, f"unexpected {match[0]}", f"put a blank after {text} if that was meant")
 
     def fail(
-        self, code: str, message: str, span: Span, *, label: str = "", hint: str | None = None
+        self, at: Node | Span, message: str, hint: str = "", code: str = "syntax", label: str = ""
     ) -> NoReturn:
-        """Raise a DiagnosticError for the span."""
-        raise error_at(code, message, self.source.place(span), label, () if hint is None else (hint,))
+        """Raise a DiagnosticError for the node or span."""
+        span = self.span(at) if isinstance(at, Node) else at
+        raise error_at(code, message, self.source.place(span), label, (hint,) if hint else ())
 
     def enter(self, node: Node) -> None:
         """Enter a nested construct.  Refuses text that is nested too deeply."""
@@ -120,10 +129,10 @@ class Reader:
         if self.depth > MAX_DEPTH:
             start = self.blanked.span(self.start(node), self.start(node) + 1)
             self.fail(
-                "nesting",
-                f"this is nested more than {MAX_DEPTH} levels deep",
                 start,
-                hint="split it into smaller definitions",
+                f"this is nested more than {MAX_DEPTH} levels deep",
+                "split it into smaller definitions",
+                code="nesting",
             )
 
     def leave(self) -> None:

@@ -7,20 +7,21 @@ from typing import Final
 
 from msgspec import Struct
 
+from tlaverify.language.syntax.operators import THEOREM_WORDS
 from tlaverify.language.syntax.steps import is_citation
 
 
-class Region(Struct, frozen=True):
+class Region(Struct):
     """A theorem's offsets: its keyword is at ``start``, and its proof extends from ``proof`` to ``end``.
 
-    proof  equals ``end`` if there is no proof.
+    proof  None if there is no proof.
     """
 
     keyword: str
     name: str | None
     start: int
-    proof: int
-    end: int
+    proof: int | None = None
+    end: int = 0
 
 
 _TOKEN = re.compile(r'"(?:[^"\\\n]|\\.)*"|(?<!<)<(?:\d+|[*+])>\w*\.*|\w+|={2,}|-{4,}|≜|[^\s]')
@@ -29,11 +30,10 @@ _LINE = re.compile(r"={4,}|-{4,}")
 _NAME = re.compile(r"\s*(\w+)\s*(?:==(?!=)|≜)")
 _HEAD = re.compile(r"[ ]*(?:\w+\s*(?:\([^()]*\)|\[[^\]\n]*\])?|\w+\s*[^\w\s()<>]+\s*\w+|-\.\s*\w+)\s*\Z")
 
-_THEOREMS: Final = frozenset({"THEOREM", "LEMMA", "PROPOSITION", "COROLLARY"})
-_UNITS: Final = _THEOREMS | {"AXIOM", "ASSUMPTION", "CONSTANTS", "VARIABLES", "LOCAL", "EXTENDS"}
+_UNITS: Final = THEOREM_WORDS | {"AXIOM", "ASSUMPTION", "CONSTANTS", "VARIABLES", "LOCAL", "EXTENDS"}
 """Words that begin a unit of a module and never occur in a proof."""
 
-_ASSUMING: Final = _THEOREMS | {"==", "≜", "SUFFICES", "ASSUME", "PROVE", "NEW", "BY", ",", "(", ":", "]"}
+_ASSUMING: Final = THEOREM_WORDS | {"==", "≜", "SUFFICES", "ASSUME", "PROVE", "NEW", "BY", ",", "(", ":", "]"}
 _DEFINING: Final = frozenset({"==", "≜", "DEFINE", "LET"})
 _IN_PROOFS: Final = {
     "ASSUME": _ASSUMING,
@@ -58,50 +58,39 @@ def theorem_regions(text: str) -> tuple[Region, ...] | None:
     definition that was intended for a proof does no harm, because nothing else uses it.
     """
     regions: list[Region] = []
-    opened: _Open | None = None
+    opened: Region | None = None  # the theorem that is being read
+    body = column = 0  # the offset of its statement, and the column of its keyword
     before, after_step = "", False
     for match in _TOKEN.finditer(text):
         word, at = match[0], match.start()
         step = _STEP.match(word) is not None and not is_citation(text, at)
-        if opened is not None and at >= opened.body:
+        if opened is not None and at >= body:
             end = None
             if word in _UNITS or _LINE.fullmatch(word):
                 end = at
             elif word in _IN_PROOFS:
                 inside = after_step or before in _IN_PROOFS[word]
-                beside = _column(text, at) <= opened.column
+                beside = _column(text, at) <= column
                 if inside == beside and opened.proof is not None:
                     return None
                 end = None if inside else at
             elif word in ("==", "≜"):
-                end = _head(text, at, opened.column)
+                end = _head(text, at, column)
             elif opened.proof is None and (word in _PROOFS or step):
                 opened.proof = at
             if end is not None:
                 if text[text.rfind("\n", 0, end) + 1 : end].strip():
                     return None
-                regions.append(opened.closed(end))
+                opened.end = end
+                regions.append(opened)
                 opened = None
-        if word in _THEOREMS:
+        if word in THEOREM_WORDS:
             name = _NAME.match(text, match.end())
             body = match.end() if name is None else name.end()
-            opened = _Open(word, None if name is None else name[1], at, body, _column(text, at))
+            opened = Region(word, None if name is None else name[1], at)
+            column = _column(text, at)
         before, after_step = word, step
     return tuple(regions)
-
-
-class _Open(Struct):
-    """The theorem that is being read; its statement begins at ``body``."""
-
-    keyword: str
-    name: str | None
-    start: int
-    body: int
-    column: int
-    proof: int | None = None
-
-    def closed(self, end: int) -> Region:
-        return Region(self.keyword, self.name, self.start, end if self.proof is None else self.proof, end)
 
 
 def _column(text: str, at: int) -> int:

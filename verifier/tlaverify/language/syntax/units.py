@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from abc import abstractmethod
-from collections.abc import Callable, Iterable, Iterator
-from typing import Final
+from collections.abc import Iterable, Iterator
 
 from tree_sitter import Node
 
@@ -57,29 +56,47 @@ class Units(Expressions):
         text = self.blanked.text
         if start > 0 and text[start - 1] == text[start]:
             shown = text[start : start + 4]
-            self.fail("syntax", f"unexpected {shown}: the text before it is incomplete", self.span(node))
+            self.fail(node, f"unexpected {shown}: the text before it is incomplete")
 
     def unit(self, node: Node) -> Unit:
-        method = _UNITS.get(node.type)
-        if method is None:
-            self.fail("syntax", f"unexpected {self.text(node)[:40]!r} in a module", self.span(node))
         self.enter(node)
-        result = method(self, node)
+        result = self._convert_unit(node)
         self.leave()
         return result
 
-    def _separator(self, node: Node) -> Unit:
-        self._check_line(node)
-        return ast.Separator(span=self.span(node))
-
-    def _variables(self, node: Node) -> Unit:
-        return ast.VariableDecl(self._arities(node.named_children), span=self.span(node))
-
-    def _constants(self, node: Node) -> Unit:
-        return ast.ConstantDecl(self._arities(node.named_children), span=self.span(node))
-
-    def _recursive(self, node: Node) -> Unit:
-        return ast.RecursiveDecl(self._arities(node.named_children), span=self.span(node))
+    def _convert_unit(self, node: Node) -> Unit:  # noqa: RET503 -- ``fail`` raises
+        match node.type:
+            case "operator_definition":
+                return self._operator(node)
+            case "function_definition":
+                return self._function(node)
+            case "theorem":
+                return self._theorem(node)
+            case "assumption":
+                return self._assumption(node)
+            case "local_definition":
+                return self._local(node)
+            case "variable_declaration":
+                return ast.VariableDecl(self._arities(node.named_children), span=self.span(node))
+            case "constant_declaration":
+                return ast.ConstantDecl(self._arities(node.named_children), span=self.span(node))
+            case "recursive_declaration":
+                return ast.RecursiveDecl(self._arities(node.named_children), span=self.span(node))
+            case "instance":
+                return self.instance(node)
+            case "module_definition":
+                name, *params, _, instance = node.named_children
+                arities, spelled = self._arities(params), self.identifier(name)
+                return replace(self.instance(instance), name=spelled, params=arities, span=self.span(node))
+            case "use_or_hide":
+                return self.use_or_hide(node)
+            case "module":
+                return self.module(node)
+            case "single_line":
+                self._check_line(node)
+                return ast.Separator(span=self.span(node))
+            case _:
+                self.fail(node, f"unexpected {self.text(node)[:40]!r} in a module")
 
     def _arities(self, nodes: Iterable[Node]) -> tuple[Arity, ...]:
         return tuple(map(self._arity, nodes))
@@ -115,9 +132,9 @@ class Units(Expressions):
         text = self.blanked.text
         start, end = self.start(body), self.end(body)
         end = start + len(text[start:end].rstrip())
-        for pragma in pragmas:
-            if pragma.start >= end:
-                return pragma.text if not text[end : pragma.start].strip() else None
+        for at, pragma in pragmas:
+            if at >= end:
+                return pragma if not text[end:at].strip() else None
         return None
 
     def _function(self, node: Node) -> Unit:
@@ -127,25 +144,12 @@ class Units(Expressions):
             self.identifier(name), self.binds(binds), expr, span=join(self.span(node), expr.span)
         )
 
-    def _module_definition(self, node: Node) -> Unit:
-        name, *params, _, instance = node.named_children
-        arities = self._arities(params)
-        return self._instance_of(instance, self.identifier(name), arities, self.span(node))
-
     def instance(self, node: Node) -> ast.InstanceDef:
         """``INSTANCE M WITH ...`` without a name."""
-        return self._instance_of(node, None, (), self.span(node))
-
-    def _instance_of(
-        self, node: Node, name: str | None, params: tuple[Arity, ...], span: ast.Span
-    ) -> ast.InstanceDef:
         module, *substitutions = node.named_children
+        name = self.identifier(module)
         return ast.InstanceDef(
-            name,
-            params,
-            self.identifier(module),
-            tuple(self._substitution(item) for item in substitutions),
-            span=span,
+            None, (), name, tuple(map(self._substitution, substitutions)), span=self.span(node)
         )
 
     def _substitution(self, node: Node) -> ast.Substitution:
@@ -159,7 +163,7 @@ class Units(Expressions):
         unit = self.unit(inner)
         span = self.span(node)
         if not isinstance(unit, ast.OpDef | ast.FnDef | ast.InstanceDef):
-            self.fail("syntax", "only definitions and instances can be LOCAL", span)
+            self.fail(span, "only definitions and instances can be LOCAL")
         return replace(unit, local=True, span=join(span, unit.span))
 
     def _assumption(self, node: Node) -> Unit:
@@ -192,10 +196,9 @@ class Units(Expressions):
         boxed = [self.start(word) in self.boxed for word in node.children if word.type in ("ASSUME", "PROVE")]
         if boxed[0] is not boxed[1]:
             self.fail(
-                "syntax",
+                node.children[0],
                 "[]ASSUME and []PROVE belong together",
-                self.span(node.children[0]),
-                hint="write ASSUME ... PROVE or []ASSUME ... []PROVE",
+                "write ASSUME ... PROVE or []ASSUME ... []PROVE",
             )
         *assumes, prove = node.named_children
         context = tuple(self._assume(child) for child in assumes)
@@ -226,10 +229,10 @@ class Units(Expressions):
         domain = self.expression(children[2]) if len(children) == 3 else None
         if kind == "VARIABLE" and op.arity:
             hint = f"declare an operator that depends on the state with NEW STATE {op.name}(_)"
-            self.fail("syntax", "a variable takes no arguments", op.span, hint=hint)
+            self.fail(op.span, "a variable takes no arguments", hint)
         if domain is not None and (kind != "CONSTANT" or op.arity):
             hint = "state the membership as an assumption of its own"
-            self.fail("syntax", "only a constant without arguments can have a domain", domain.span, hint=hint)
+            self.fail(domain.span, "only a constant without arguments can have a domain", hint)
         last = op.span if domain is None else domain.span
         return ast.NewDecl(kind, op, domain, span=join(self.span(node), last))
 
@@ -239,7 +242,7 @@ class Units(Expressions):
         only = USE_ONLY.match(self.blanked.text, self.start(keyword))
         if only is not None and not step:
             at = self.blanked.span(*only.span(1))
-            self.fail("syntax", "USE ONLY can only be a step of a proof", at, hint="write USE")
+            self.fail(at, "USE ONLY can only be a step of a proof", "write USE")
         facts, defs = self.use_body(body)
         span = join(self.span(node), (*facts, *defs)[-1].span)
         return ast.UseHide(self.text(keyword) == "HIDE", facts, defs, only is not None, span=span)
@@ -271,30 +274,12 @@ class Units(Expressions):
         name = self.argument(node)
         if not isinstance(name, OpApp) or (isinstance(name.path[-1], Name) and name.path[-1].args):
             self.fail(
-                "syntax",
+                node,
                 "DEF takes names of definitions",
-                self.span(node),
-                hint="give the operator's name without arguments; facts come before DEF",
+                "give the operator's name without arguments; facts come before DEF",
             )
         return name
 
     @abstractmethod
     def proof(self, node: Node, level: int) -> ast.Proof:
         """Convert a proof; ``level`` is the level of the enclosing proof (-1 for a theorem's proof)."""
-
-
-_UNITS: Final[dict[str, Callable[[Units, Node], Unit]]] = {
-    "single_line": Units._separator,
-    "variable_declaration": Units._variables,
-    "constant_declaration": Units._constants,
-    "recursive_declaration": Units._recursive,
-    "operator_definition": Units._operator,
-    "function_definition": Units._function,
-    "module_definition": Units._module_definition,
-    "instance": Units.instance,
-    "local_definition": Units._local,
-    "assumption": Units._assumption,
-    "theorem": Units._theorem,
-    "use_or_hide": Units.use_or_hide,
-    "module": Units.module,
-}

@@ -11,6 +11,7 @@ from msgspec import Struct
 
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.ast import Span
+from tlaverify.language.syntax.blank import comment_end
 from tlaverify.language.syntax.source import Source
 
 _ALGORITHM: Final = re.compile(r"--(fair\s+)?algorithm\b")
@@ -28,7 +29,6 @@ _SWITCHES: Final = (*_FAIRNESS, "termination", "label", "noDoneDisjunct", "nocfg
 _VALUES: Final = {"labelRoot": r"\w+", "version": r"1\.\d+", "lineWidth": r"\d+"}
 OPTIONS: Final = (*_SWITCHES, *_VALUES)
 _OUTSIDE: Final = re.compile(r'"(?:\\.|[^"\\\n])*"|\\\*[^\n]*|\(\*')
-_INSIDE: Final = re.compile(r"\(\*|\*\)")
 
 
 class PlusCalOptions(Struct, frozen=True):
@@ -130,13 +130,10 @@ def _in_line_comment(text: str, offset: int) -> bool:
 
 def _comment_end(text: str, offset: int) -> int:
     """The end of the outermost ``(* *)`` around the offset; 0 if there is none."""
-    at = depth = 0
-    while edge := (_INSIDE if depth else _OUTSIDE).search(text, at):
-        at = edge.end()
-        if at > offset and not depth:
-            break
-        depth += {"(*": 1, "*)": -1}.get(edge[0], 0)
-        if at > offset and not depth:
+    at = 0
+    while (found := _OUTSIDE.search(text, at)) and found.end() <= offset:
+        at = comment_end(text, found.start()) if found[0] == "(*" else found.end()
+        if not at or at > offset:
             return at
     return 0
 

@@ -8,8 +8,6 @@ from __future__ import annotations
 from collections import Counter
 from typing import Final
 
-from msgspec import Struct
-
 from tlaverify.language.syntax.pluscal.expressions import Expression, expression_of
 from tlaverify.language.syntax.pluscal.tree import Algorithm, Block, Statement, Unit, statements_in
 
@@ -45,19 +43,12 @@ def _close_calls(algorithm: Algorithm) -> None:
             unit.called += [n for n in called.get(name, ()) if n not in unit.called]
 
 
-class _Entry(Struct, eq=False):
-    kind: int
-    name: str
-    context: str
-    new: str
-
-
 class _Names:
     """The new name of each name in each context: a procedure, a process, or "" for the algorithm."""
 
     def __init__(self, algorithm: Algorithm) -> None:
-        self._entries: dict[tuple[int, str, str], _Entry] = {}
-        self._first: dict[tuple[str, str], _Entry] = {}
+        self._new: dict[tuple[int, str, str], str] = {}  # by kind, context and old name
+        self._first_kind: dict[tuple[str, str], int] = {}
         self._add(_GLOBAL, "", "pc")
         if algorithm.procedures:
             self._add(_GLOBAL, "", "stack")
@@ -76,32 +67,32 @@ class _Names:
 
     def _add(self, kind: int, context: str, *names: str) -> None:
         for name in names:
-            entry = self._entries.setdefault((kind, context, name), _Entry(kind, name, context, name))
-            self._first.setdefault((context, name), entry)
+            self._new[kind, context, name] = name
+            self._first_kind.setdefault((context, name), kind)
 
     def _add_labels(self, context: str, block: Block) -> None:
         self._add(_LABEL, context, *(s.label for s in statements_in(block) if s.label))
 
     def _disambiguate(self) -> None:
         """Append ``_`` and a growing prefix of the context to a name until it is unique."""
-        used = Counter(entry.new for entry in self._entries.values())
-        for entry in sorted(self._entries.values(), key=lambda entry: entry.kind):
-            more = iter(f"_{entry.context}")
-            while entry.kind != _GLOBAL and used[entry.new] > 1:
-                used[entry.new] -= 1
-                entry.new += next(more, str(entry.kind))
-                used[entry.new] += 1
+        used = Counter(self._new.values())
+        for kind, context, name in sorted(self._new, key=lambda key: key[0]):
+            new, more = name, iter(f"_{context}")
+            while kind != _GLOBAL and used[new] > 1:
+                used[new] -= 1
+                new += next(more, str(kind))
+                used[new] += 1
+            self._new[kind, context, name] = new
 
     def changes(self) -> list[tuple[str, str, str]]:
-        return [(e.context, e.name, e.new) for e in self._entries.values() if e.name != e.new]
+        return [(context, name, new) for (_, context, name), new in self._new.items() if name != new]
 
     def _get(self, kind: int, context: str, name: str) -> str:
-        entry = self._entries.get((kind, context, name))
-        return entry.new if entry else name
+        return self._new.get((kind, context, name), name)
 
     def _variable(self, context: str, name: str) -> str:
-        entry = self._first.get((context, name))
-        return entry.new if entry and entry.kind in _VARIABLES else name
+        kind = self._first_kind.get((context, name))
+        return self._new[kind, context, name] if kind in _VARIABLES else name
 
     def rename_unit(self, unit: Unit) -> None:
         """Rename the unit and everything in it."""

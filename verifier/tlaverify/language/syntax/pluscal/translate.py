@@ -8,7 +8,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at, warn_of
 from tlaverify.kernel.structs import replace
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.parse import parse_module
@@ -100,8 +100,8 @@ def _translate(source: Source, located: Located, is_omitted: Callable[[str, Text
     body = SpecificationWriter(algorithm, options, with_pc=with_pc, ends=ends).write(is_omitted)
     box = above(*(f"\\* {sentence}" for sentence in renamed), body)
     departures = tuple(
-        Diagnostic("pluscal", message, (Annotation(source.place(span)),), "warning", notes=notes)
-        for found, notes in ((defects, (_FOLLOWED,)), (surprises, ()))
+        warn_of("pluscal", message, source.place(span), note)
+        for found, note in ((defects, _FOLLOWED), (surprises, ""))
         for span, message in dict.fromkeys(found)
     )
     module = above("---- MODULE Translation ----", box, "====").at(located.span)
