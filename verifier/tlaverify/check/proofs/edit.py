@@ -219,7 +219,10 @@ class ModuleEditor:
 
     def prove(self, node: ast.Theorem | ast.Step, draft: Draft) -> Edit:
         """Give a theorem or step the draft as its proof."""
-        text = proof_text(node, draft)
+        return self.replace_proof(node, proof_text(node, draft))
+
+    def replace_proof(self, node: ast.Theorem | ast.Step, text: str) -> Edit:
+        """Give a theorem or step these lines as its proof."""
         if node.proof is None:
             return Edit(self.end(node), self.end(node), f"\n{text}")
         start, end = self.start(node.proof), self.end(node.proof)

@@ -24,7 +24,7 @@ def obligations_of_draft(theorem: ProofContext, draft: Draft, step: str = "") ->
 
     Raises DiagnosticError if the draft is not a valid proof there.
     """
-    proof = _proof(draft, level_below(step))
+    proof = parse_proof(draft, level_below(step))
     if step in ("", theorem.id):
         made, wrong = theorem.prove(proof)
         if wrong:
@@ -38,7 +38,8 @@ def obligations_of_draft(theorem: ProofContext, draft: Draft, step: str = "") ->
     return own
 
 
-def _proof(draft: Draft, level: int) -> ast.Proof | None:
+def parse_proof(draft: Draft, level: int) -> ast.Proof | None:
+    """Raises DiagnosticError."""
     source = Source("draft", _HEAD + "\n".join(lines(draft, level)) + "\n====\n")
     (unit,) = parse_module(source).units
     assert isinstance(unit, ast.Theorem)

@@ -37,7 +37,7 @@ def with_proof_module(module: ModuleInfo, theorem: TheoremUnit, generated: str, 
 
     The caller must check the result: the proof may use a definition that comes after ``theorem``.
     """
-    source, node = ModuleEditor(module.source.text), theorem.node
+    source, node = ModuleEditor(module.source.text, module.node), theorem.node
     parsed, proof = parse_module(Source("", generated)), ModuleEditor(generated)
     last = parsed.units[-1]
     assert isinstance(last, ast.Theorem) and last.proof is not None
@@ -54,7 +54,9 @@ def with_proof_module(module: ModuleInfo, theorem: TheoremUnit, generated: str, 
         names = dict.fromkeys([*_temporal(module, theorem.statement), *own])
         if new := [name for name in names if name not in unfolded]:
             steps += f"{',' if unfolded else ' DEF'} {', '.join(new)}"
-        text = with_proof(source, node, textwrap.indent(steps, " " * (node.span.column - 1)))
+        text = source.apply(
+            [source.replace_proof(node, textwrap.indent(steps, " " * (node.span.column - 1)))]
+        )
         at, inserted = source.offset(node.span.line), f"{lemmas}\n\n"
     else:
         text, inserted = source.text, f"\n\n{lemmas}\n\n{statement}{steps}\n"
@@ -70,13 +72,3 @@ def _temporal(module: ModuleInfo, statement: Term | Sequent) -> list[str]:
         parts = [*(part for part in statement.context if isinstance(part, Term)), statement.goal]
     found = symbols_in(builtin("/\\", *parts), module.definitions)
     return [s.name for s in found if s.kind is Kind.DEFINED and s.level is Level.TEMPORAL]
-
-
-def with_proof(source: ModuleEditor, theorem: ast.Theorem | ast.Step, proof: str) -> str:
-    """The module's text with these lines as the proof of the theorem or step; the rest is unchanged."""
-    if theorem.proof is None:
-        at = source.offset(theorem.span.end_line, theorem.span.end_column)
-        return f"{source.text[:at]}\n{proof}{source.text[at:]}"
-    span = theorem.proof.span
-    start, end = source.offset(span.line, span.column), source.offset(span.end_line, span.end_column)
-    return f"{source.text[:start].rstrip()}\n{proof}{source.text[end:]}"

@@ -3,16 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import TYPE_CHECKING
 
 from lsprotocol import types
 
-from tlaverify.frontends.lsp.arguments import path_of
 from tlaverify.frontends.lsp.fixes import changed_lines
-from tlaverify.frontends.lsp.text import TextLines, text_of
-
-if TYPE_CHECKING:
-    from tlaverify.frontends.lsp.lsp import Server
+from tlaverify.frontends.lsp.lsp import Server
+from tlaverify.frontends.lsp.text import TextLines, path_of, text_of
 
 
 def edit_of(ls: Server, uri: str, version: int, edits: Sequence[types.TextEdit]) -> types.WorkspaceEdit:
@@ -25,9 +21,7 @@ def edits_of(
     ls: Server, edits: Mapping[str, tuple[int | None, Sequence[types.TextEdit]]]
 ) -> types.WorkspaceEdit:
     """Edits for several modules.  Modules that are not open have no version."""
-    workspace = ls.client_capabilities.workspace
-    capability = None if workspace is None else workspace.workspace_edit
-    if capability is None or not capability.document_changes:
+    if not ls.supports("workspace.workspace_edit.document_changes"):
         return types.WorkspaceEdit({uri: own for uri, (_, own) in edits.items()})
     return types.WorkspaceEdit(
         document_changes=[
@@ -45,8 +39,7 @@ async def apply_change(ls: Server, uri: str, title: str, change: Callable[[TextL
     An editor refuses an edit if its text has changed in the meantime.  The edit is then computed again for
     the new text.
     """
-    path = path_of(uri)
-    while path in ls.uris:
+    while path_of(uri) in ls.documents:
         document = ls.workspace.get_text_document(uri)
         # the text can change during the next request
         now, version = text_of(document.source), document.version or 0
@@ -60,4 +53,4 @@ async def apply_change(ls: Server, uri: str, title: str, change: Callable[[TextL
         if answer.failure_reason:
             ls.say(f"nothing was edited: {answer.failure_reason}")
             return
-        await ls.newer_text(path, version)
+        await ls.newer_text(uri, version)

@@ -29,9 +29,8 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Unknown
-from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.solvers.schedule.job import CANCELLED, Goal
-from tlaverify.solvers.schedule.module_cache import LastVerdict, ModuleCache
+from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
@@ -89,7 +88,8 @@ class DocumentChecker:
         self._known: Final = Results()
         self._run: ModuleTask | None = None
         self._next: tuple[ModuleTask, Task] | None = None
-        self._roots = setup.roots
+        self.roots = setup.roots
+        """The folders in which to look for modules, after the module's own folder."""
         self._gone: list[Path] = []
         self._ungrounded: list[Result] = []
         self._reading = False
@@ -119,7 +119,7 @@ class DocumentChecker:
     def look_in(self, roots: Sequence[Path]) -> None:
         """Also look for modules in these folders."""
         with self._changed:
-            self._roots = (*self.setup.roots, *roots)
+            self.roots = (*self.setup.roots, *roots)
             self._read_again()
 
     def _read_again(self) -> None:
@@ -152,12 +152,6 @@ class DocumentChecker:
     def texts(self) -> dict[Path, str]:
         with self._changed:
             return {path: document.text for path, document in self._documents.items()}
-
-    @property
-    def roots(self) -> tuple[Path, ...]:
-        """The folders in which to look for modules, after the module's own folder."""
-        with self._changed:
-            return self._roots
 
     def stop(self) -> None:
         """End the current task."""
@@ -235,16 +229,17 @@ class DocumentChecker:
                     self._documents[path].due = False
                 texts = {p: (d.text, d.version) for p, d in self._documents.items()}
                 first = [p for p, d in self._documents.items() if d.reading is None]
-                roots, renewed, self._renewed = self._roots, self._renewed, False
+                roots, renewed, self._renewed = self.roots, self._renewed, False
                 if not due:
                     self._begin()
             try:
                 for path in gone:
                     reader.forget(path)
-                if renewed:
-                    reader.look_again()
                 if due:
-                    due += self._take(reader, texts, first, roots)
+                    for path in first:  # the places of a new module's steps are published at once
+                        self._place(first_state(path, *texts[path], *reader.glance(path, texts)))
+                        self._publish(path)
+                    due += self._take(reader, reader.read(texts, roots, renewed), first)
                 else:
                     idle = reader.prepare()
             except Exception as problem:  # after a defect, the thread must go on reading
@@ -258,30 +253,17 @@ class DocumentChecker:
         return any(d.due for d in self._documents.values())
 
     def _take(
-        self,
-        reader: ModuleReader,
-        texts: Mapping[Path, tuple[str, int]],
-        first: Sequence[Path],
-        roots: tuple[Path, ...],
+        self, reader: ModuleReader, found: Mapping[Path, ReadText], first: Sequence[Path]
     ) -> list[Path]:
-        """Read the open modules; return those whose state has changed.
-
-        For new modules, the places of their steps are published first.
-        """
-        for path in first:
-            self._place(path, texts[path], *reader.glance(path, texts))
-            self._publish(path)
-        found = reader.read(texts, roots)
+        """Keep the readings; return the modules whose state has changed.  Those in ``first`` are new."""
         for path in first:
             # a module that cannot be read only has the places of its steps
-            if found[path].snapshot.program is None:
-                self._place(path, texts[path], reader.outline(path, texts[path][0]), {})
-        recorded = [reader.recorded(path, found[path].snapshot) for path in first]
-        absurd = [reader.contradictions(found[path], roots) for path in first]
+            if (new := found[path]).snapshot.program is None:
+                self._place(first_state(path, new.text, new.version, reader.outline(path, new.text), {}))
+        recorded = [reader.recorded(found[path]) for path in first]
         with self._changed:
-            for results in recorded:
+            for results, contradictions in recorded:
                 self._known.restore(results)
-            for contradictions in absurd:
                 self._known.absurd.update(contradictions)
             unsaved = {path: self._known.unsaved(reading.snapshot) for path, reading in found.items()}
             news = []
@@ -303,18 +285,12 @@ class DocumentChecker:
             if proved and self._run is None and self._next is None:
                 self._hand_over(ModuleTask(path), lambda prover, token: self._end(prover, path, token, []))
 
-    def _place(
-        self,
-        path: Path,
-        text: tuple[str, int],
-        theorems: Sequence[StepOutline],
-        known: Mapping[str, LastVerdict],
-    ) -> None:
+    def _place(self, state: ModuleState) -> None:
         """Keep the places of a module's steps until there is a better state."""
         with self._changed:
-            document = self._documents.get(path)
-            if theorems and document is not None and document.first is None:
-                document.first = first_state(path, *text, theorems, known)
+            document = self._documents.get(state.path)
+            if state.theorems and document is not None and document.first is None:
+                document.first = state
 
     def _drop_unwanted(self) -> None:
         """Cancel the obligations that occur in no open module any more."""
@@ -397,11 +373,11 @@ class DocumentChecker:
         if isinstance(prover.cache, SqliteCache):
             cache = ModuleCache(prover.cache, self.setup.options)
             cache.keep_verdicts(run.path, [o for _, o in goals if o.id in found], found)
-        reading, roots = self._end(prover, run.path, run.token, [*found.values()])
+        reading = self._end(prover, run.path, run.token, [*found.values()])
         if reading is not None and not run.token.cancelled:
             self._compare_with_ledger(run)
             failed = [(d, o) for d, o in goals if o.id in found and not found[o.id].proved]
-            hints = hints_for(failed, reading, roots, prover)
+            hints = hints_for(failed, reading.snapshot, prover)
             with self._changed:
                 self._known.missing.update(hints)
             if failed:
@@ -420,22 +396,23 @@ class DocumentChecker:
 
     def _end(
         self, prover: Prover, path: Path, token: Cancellation, results: Sequence[Result]
-    ) -> tuple[ReadText | None, tuple[Path, ...]]:
+    ) -> ReadText | None:
         """Check whether the theorems' presuppositions are consistent, and save the module's state.
 
         results  the new results.
 
-        Returns the module's reading and the folders in which to look for other modules.
+        Returns the module's reading.
         """
         with self._changed:
-            document, roots = self._documents.get(path), self._roots
+            document = self._documents.get(path)
             reading, known = None if document is None else document.reading, dict(self._known.results)
             results, self._ungrounded = [*results, *self._ungrounded], []
         absurd: Contradictions = {}
         if reading is not None and not token.cancelled:
-            module = whole_module(reading.snapshot, roots)
             try:
-                absurd = find_contradictions(module, reading.cited, known, results, prover)
+                absurd = find_contradictions(
+                    whole_module(reading.snapshot), reading.cited, known, results, prover
+                )
             except KeyboardInterrupt:  # the run is cancelled, so the module must not be saved as consistent
                 reading = None
             with self._changed:
@@ -447,7 +424,7 @@ class DocumentChecker:
             with self._changed:  # theorems of other modules may depend on these
                 self._renewed = True
                 self._read_again()
-        return reading, roots
+        return reading
 
     def _keep_proof(self, digest: str, result: Result) -> None:
         """Keep a proof, even if it is for a text that is not yet in the module."""

@@ -3,19 +3,28 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import chain
 from pathlib import Path
 from typing import Final
 
 from msgspec import Struct, field
 
+from tlaverify.check.proofs.draft import ByProof, level_below
+from tlaverify.check.proofs.elaborate import parse_proof
+from tlaverify.check.proofs.write import node_of
 from tlaverify.check.session.advice.fact_checker import FactChecker
+from tlaverify.check.session.modules.snapshot import Snapshot
+from tlaverify.check.session.outcome.results import covers
 from tlaverify.check.session.prove import Cancellation, Prover
 from tlaverify.check.session.selection.project import Project
 from tlaverify.explain.citations.missing import MissingCitations, first_hints
-from tlaverify.frontends.lsp.fixes import with_citations
-from tlaverify.frontends.lsp.reading import ReadText, whole_module
+from tlaverify.explain.citations.needed import replace_proofs
+from tlaverify.frontends.lsp.reading import whole_module
+from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.obligations.generate import ProofContext
+from tlaverify.kernel.structs import replace
+from tlaverify.language.semantics.program import TheoremUnit
+from tlaverify.language.syntax import ast
 from tlaverify.solvers.schedule.portfolio import probing
 
 _MAX_HINTS: Final = 3
@@ -36,7 +45,7 @@ class ModuleTask(Struct):
 
 
 def hints_for(
-    failed: Sequence[tuple[str, Obligation]], reading: ReadText, roots: Sequence[Path], prover: Prover
+    failed: Sequence[tuple[str, Obligation]], snapshot: Snapshot, prover: Prover
 ) -> dict[str, MissingCitations]:
     """The missing citations of failed obligations, by digest; empty if many have failed.
 
@@ -46,25 +55,25 @@ def hints_for(
     if not failed or len(failed) > _MAX_HINTS:
         return {}
     quick = probing(prover.options)
-    standing = FactChecker(Project((whole_module(reading.snapshot, roots),)), prover.options, prover.pool)
+    standing = FactChecker(Project((whole_module(snapshot),)), prover.options, prover.pool)
     hints = first_hints([o for _, o in failed], lambda tries: prover.proved(tries, quick), standing)
-    found = {digest: hints[o.id] for digest, o in failed if o.id in hints}
-    contexts = {theorem.id: theorem.context for theorem in reading.snapshot.theorems.values()}
-    prover.proved(
-        [
-            other
-            for digest, obligation in failed
-            if digest in found
-            for other in _obligations_with_citations(contexts, obligation, found[digest])
-        ]
-    )
-    return found
+    cited = (_obligations_with_citations(snapshot, o.step, hints[o.id]) for _, o in failed if o.id in hints)
+    prover.proved([*chain.from_iterable(cited)])
+    return {digest: hints[o.id] for digest, o in failed if o.id in hints}
 
 
-def _obligations_with_citations(
-    contexts: dict[str, ProofContext], obligation: Obligation, missing: MissingCitations
-) -> list[Obligation]:
+def _obligations_with_citations(snapshot: Snapshot, step: str, missing: MissingCitations) -> list[Obligation]:
     """The obligations of a step after the citations have been added."""
-    name = next((name for name in contexts if f"{obligation.step}!".startswith(f"{name}!")), None)
-    made = () if name is None else with_citations(contexts[name], obligation.step, missing)
-    return [o for o in made if o.step == obligation.step]
+    theorem = next((t.context for t in snapshot.theorems.values() if covers(t.id, step)), None)
+    node = theorem and node_of(theorem, step)
+    if not theorem or not node or not isinstance(node.proof, ast.By | ast.Obvious):
+        return []
+    try:
+        proof = parse_proof(ByProof(missing.facts, missing.definitions), level_below(step))
+    except DiagnosticError:
+        return []
+    assert isinstance(theorem.unit, TheoremUnit) and isinstance(proof, ast.By)
+    if isinstance(old := node.proof, ast.By):
+        proof = replace(old, facts=(*old.facts, *proof.facts), defs=(*old.defs, *proof.defs))
+    made, _ = theorem.prove(replace_proofs(theorem.unit.node.proof, theorem.id, {step: proof}))
+    return [o for o in made.obligations if o.step == step]

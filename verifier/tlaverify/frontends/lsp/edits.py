@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from operator import attrgetter
+from typing import Any
 
 from lsprotocol import types
 
+from tlaverify.api.job import Job, ModuleText
 from tlaverify.check.session.prove import Cancellation, Prover
 from tlaverify.frontends.lsp.actions import (
     DECOMPOSE,
@@ -19,13 +21,11 @@ from tlaverify.frontends.lsp.actions import (
     SPLIT,
     Offer,
     offers,
-    open_step,
-    theorem_at,
 )
 from tlaverify.frontends.lsp.apply import apply_change
-from tlaverify.frontends.lsp.arguments import line_of, path_of, uri_of
 from tlaverify.frontends.lsp.induction import induction_table
 from tlaverify.frontends.lsp.invariants import found_invariant, question_at
+from tlaverify.frontends.lsp.lsp import Server
 from tlaverify.frontends.lsp.merge import merge_changes
 from tlaverify.frontends.lsp.proposals import (
     NothingFound,
@@ -35,88 +35,68 @@ from tlaverify.frontends.lsp.proposals import (
     shorter_proofs,
 )
 from tlaverify.frontends.lsp.repair import propose_repair
-from tlaverify.frontends.lsp.state import ModuleState
-from tlaverify.frontends.lsp.text import text_of
-from tlaverify.language.semantics.program import TheoremUnit
-
-if TYPE_CHECKING:
-    from tlaverify.frontends.lsp.lsp import Server
-    from tlaverify.obligations.generate import ProofContext
-
+from tlaverify.frontends.lsp.state import ModuleState, StepCursor, find_cursor
+from tlaverify.frontends.lsp.text import path_of
+from tlaverify.kernel.structs import replace
 
 _Work = Callable[[Search], str]
-_Choose = Callable[[ModuleState, "ProofContext", int], _Work | None]
-"""Gives the work for a line of a theorem; None if the command does not apply there."""
+_StepWork = Callable[[Search, StepCursor], str]
+_Applies = Callable[[StepCursor], object]
+"""Whether a command applies to a step."""
 
 
-def register_edits(server: Server) -> None:
-    checker, setup = server.checker, server.checker.setup
+def register_edits(ls: Server) -> None:
+    setup = ls.checker.setup
 
-    @server.feature(types.TEXT_DOCUMENT_CODE_ACTION)
-    async def actions(ls: Server, params: types.CodeActionParams) -> list[Offer]:
+    @ls.feature(types.TEXT_DOCUMENT_CODE_ACTION)
+    async def actions(params: types.CodeActionParams) -> list[Offer]:
         uri = params.text_document.uri
         state = await ls.newest(uri)
         return [] if state is None else [*offers(ls, state, uri, params.range)]
 
-    def offer(command: str, title: str, choose: _Choose) -> None:
-        @server.command(command)
-        async def run(ls: Any, document: Any, place: Any) -> None:
-            await _edit_theorem(ls, uri_of(document), line_of(place), title, choose)
+    async def edit_step(uri: str, place: types.Range, title: str, work: _StepWork, applies: _Applies) -> None:
+        """Compute a new text for the theorem at a place, and apply the changes."""
+        state = await ls.newest(uri)
+        if not state or not (cursor := find_cursor(state, place.start.line + 1)) or not applies(cursor):
+            ls.say("this command does not apply here")
+            return
+        span = cursor.whole.outline.place
+        _begin(ls, uri, state, title, lambda s: work(s, cursor), lines=range(span.line - 1, span.end_line))
 
-    def invariant(state: ModuleState, theorem: ProofContext, line: int) -> _Work | None:
-        step = state.at(line)
-        question = None if step is None else question_at(state, theorem, step)
-        if question is None:
-            return None
-        return partial(found_invariant, question=question, on_lemmas=checker.found_lemmas)
+    def offer(command: str, title: str, work: _StepWork, applies: _Applies) -> None:
+        @ls.command(command)
+        async def run(document: types.TextDocumentIdentifier, place: types.Range) -> None:
+            await edit_step(document.uri, place, title, work, applies)
 
-    offer(FIND, "Proof found", _for_open_step(partial(found_proof, depth=4)))
-    offer(SPLIT, "Proof found", _for_open_step(partial(found_proof, depth=1)))
-    offer(DROP_UNUSED, "Citations dropped", lambda _, theorem, line: partial(shorter_proofs, theorem=theorem))
-    offer(INVARIANT, "Invariant found", invariant)
+    is_open = attrgetter("is_open")
+    offer(FIND, "Proof found", partial(found_proof, depth=4), is_open)
+    offer(SPLIT, "Proof found", partial(found_proof, depth=1), is_open)
+    offer(DROP_UNUSED, "Citations dropped", shorter_proofs, lambda _: True)
+    offer(
+        INVARIANT, "Invariant found", partial(found_invariant, on_lemmas=ls.checker.found_lemmas), question_at
+    )
 
-    @server.command(REPAIR)
-    async def repair(ls: Any, document: Any, place: Any) -> None:
-        if (state := await ls.newest(uri := uri_of(document))) is not None:
-            _begin(ls, uri, state, "Proofs repaired", partial(propose_repair, ledgers=setup.ledgers))
+    @ls.command(DECOMPOSE)
+    async def decompose(document: types.TextDocumentIdentifier, place: types.Range, title: str) -> None:
+        await edit_step(document.uri, place, title, partial(propose_decomposition, title=title), is_open)
 
-    @server.command(INDUCTIVE)
-    async def inductive(ls: Any, document: Any, place: Any, invariants: Any, choices: Any) -> None:
-        if (state := await ls.newest(uri := uri_of(document))) is not None:
-            work = partial(induction_table, invariants=invariants, cache=setup.cache, choices=choices)
-            _begin(ls, uri, state, "Invariant checked", work)
+    @ls.command(REPAIR)
+    async def repair(document: types.TextDocumentIdentifier, place: Any) -> None:
+        if state := await ls.newest(document.uri):
+            _begin(ls, document.uri, state, "Proofs repaired", partial(propose_repair, ledgers=setup.ledgers))
 
-    @server.command(DECOMPOSE)
-    async def decompose(ls: Any, document: Any, place: Any, title: str) -> None:
-        choose = _for_open_step(partial(propose_decomposition, title=title))
-        await _edit_theorem(ls, uri_of(document), line_of(place), title, choose)
-
-
-def _for_open_step(work: Callable[[Search, ProofContext, str], str]) -> _Choose:
-    def choose(state: ModuleState, theorem: ProofContext, line: int) -> _Work | None:
-        step = open_step(state, theorem, line)
-        return None if step is None else lambda search: work(search, theorem, step.outline.id)
-
-    return choose
-
-
-async def _edit_theorem(ls: Server, uri: str, line: int, title: str, choose: _Choose) -> None:
-    """Compute a new text for the theorem at a line, and apply the changes."""
-    state = await ls.newest(uri)
-    theorem = None if state is None else theorem_at(state, line)
-    if state is None or theorem is None or (work := choose(state, theorem, line)) is None:
-        ls.say("this command does not apply here")
-        return
-    assert isinstance(theorem.unit, TheoremUnit)
-    place = theorem.unit.node.span
-    _begin(ls, uri, state, title, work, lines=range(place.line - 1, place.end_line))
+    @ls.command(INDUCTIVE)
+    async def inductive(document: types.TextDocumentIdentifier, place: Any, names: Any, choices: Any) -> None:
+        if state := await ls.newest(document.uri):
+            work = partial(induction_table, invariants=names, cache=setup.cache, choices=choices)
+            _begin(ls, document.uri, state, "Invariant checked", work)
 
 
 def _begin(
     ls: Server, uri: str, state: ModuleState, title: str, work: _Work, lines: range = range(1)
 ) -> None:
     """Start the work.  Its edit is dropped if these lines (from 0) change in the meantime."""
-    read, texts, roots = text_of(state.text), ls.checker.texts, ls.checker.roots
+    others = [ModuleText(path, text) for path, text in ls.checker.texts.items() if path != state.path]
 
     def report(text: str) -> None:
         ls.later(lambda: ls.display.say(text))
@@ -125,12 +105,13 @@ def _begin(
         def unless_stopped(then: Callable[[], None]) -> None:
             ls.later(lambda: None if token.cancelled else then())
 
+        job = Job(replace(prover.options, parts=False), ls.checker.roots, others, report, token)
         try:
-            new = work(Search(state, texts, roots, prover, token, report=report))
+            new = work(Search(state, prover, job))
         except NothingFound as nothing:
             unless_stopped(partial(ls.say, str(nothing), nothing.shown, nothing.page, nothing.kind))
         else:
-            change = partial(merge_changes, read, new, theorem=lines)
+            change = partial(merge_changes, state.lines, new, theorem=lines)
             unless_stopped(lambda: ls.begin(apply_change(ls, uri, title, change)))
 
     ls.checker.work(path_of(uri), task)

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState, StepState, worst_status
+from tlaverify.kernel.structs import replace
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.solvers.schedule.module_cache import LastVerdict
 
@@ -38,7 +39,7 @@ def first_state(
         name: {fact for s in step.walk() for one in own.get(s.outline.id, ()) for fact in one.cited}
         for name, step in found.items()
     }
-    states = [_with(step, _open(name, found, cited)) for name, step in found.items()]
+    states = (_with_cited(name, found, cited) for name in found)
     return ModuleState(path, text, version, theorems=tuple(states))
 
 
@@ -57,29 +58,17 @@ def _step(outline: StepOutline, own: Mapping[str, Sequence[LastVerdict]]) -> Ste
     return StepState(outline, worst_status(every), (), children) if every else None
 
 
-def _open(
-    theorem: str, found: Mapping[str, StepState], cited: Mapping[str, set[str]]
-) -> Iterator[EditorStatus]:
-    """The states of the unproved theorems on which this one depends.  Theorems of other modules count as
-    pending."""
-    todo, seen = [*cited[theorem]], {theorem}
-    while todo:
-        name = todo.pop()
-        if name in seen:
-            continue
-        seen.add(name)
+def _with_cited(theorem: str, found: Mapping[str, StepState], cited: Mapping[str, set[str]]) -> StepState:
+    """Adjust the status of a proved theorem to the theorems on which it depends.
+
+    Those of other modules count as pending.  Unchecked ones of this module have their own mark.
+    """
+    step, reached, states = found[theorem], [theorem], set[EditorStatus]()
+    for name in reached:  # grows during the iteration
         if name not in found:
-            yield EditorStatus.PENDING
-        elif found[name].status is not EditorStatus.PENDING:
-            yield found[name].status
-            todo += cited[name]
-
-
-def _with(step: StepState, others: Iterable[EditorStatus]) -> StepState:
-    """Adjust the status of a proved theorem to the theorems on which it depends; see
-    ``state.ModuleState``."""
-    states = {EditorStatus.OMITTED if s is EditorStatus.MISSING else s for s in others}
-    if step.status is not EditorStatus.PROVED or states <= {EditorStatus.PROVED}:
-        return step
-    final = (status for status in (EditorStatus.FAILED, EditorStatus.OMITTED) if status in states)
-    return StepState(step.outline, next(final, EditorStatus.PENDING), (), step.children)
+            states.add(EditorStatus.PENDING)
+        elif (status := found[name].status) is not EditorStatus.PENDING:
+            states.add(EditorStatus.OMITTED if status is EditorStatus.MISSING else status)
+            reached += cited[name].difference(reached)
+    worst = (s for s in (EditorStatus.FAILED, EditorStatus.OMITTED, EditorStatus.PENDING) if s in states)
+    return replace(step, status=next(worst, step.status)) if step.status is EditorStatus.PROVED else step

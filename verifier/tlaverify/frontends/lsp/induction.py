@@ -7,6 +7,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any, Final
 
+from tlaverify.api.job import ModuleText
 from tlaverify.frontends.lsp.proposals import NothingFound, Search
 from tlaverify.frontends.lsp.state import ModuleState
 from tlaverify.induction.problem.types import extract_typing, find_typing
@@ -22,40 +23,31 @@ from tlaverify.models.systems.read import read_system
 _WIDTH: Final = 100
 
 
-def candidates_at(state: ModuleState, line: int) -> Iterator[tuple[str, ...]]:
-    """The state predicate that is defined at a line (from 1); then also with the types, if it lacks them."""
+def list_tables(state: ModuleState, line: int) -> Iterator[tuple[str, list[str], dict[str, Any]]]:
+    """The commands for the state predicate at a line (from 1): the title, invariants and choices of each."""
     if (module := state.module) is None:
         return
     units = (u for u in module.node.units if isinstance(u, ast.OpDef))
     name = next((u.name for u in units if u.span.line <= line <= u.span.end_line), "")
-    if not isinstance(entry := module.exports.get(name), Defined):
+    defined = {own: entry.definition for own, entry in module.exports.items() if isinstance(entry, Defined)}
+    if name not in defined or name not in (predicates := list_state_predicates(module)):
         return
-    if name in list_state_predicates(module):
-        yield (name,)
-        with suppress(DiagnosticError):
-            system = read_system(module)
-            types, own = find_typing(system), extract_typing(system, ref(entry.definition.symbol), name)
-            if types is not None and types.name and (own is None or types.types.keys() - own.types.keys()):
-                yield types.name, name
-
-
-def list_variants(state: ModuleState, line: int) -> Iterator[tuple[str, str, dict[str, Any]]]:
-    """More commands for the predicate at a line: the title, the invariant, and the choices of each."""
-    candidate = next(candidates_at(state, line), None)
-    if candidate is None or state.module is None:
-        return
-    name, exports = candidate[0], state.module.exports
-    yield f"Find the first counterexample to induction of {name}", name, {"fail_fast": True}
-    yield f"Check {name} for the model's constants only", name, {"fixed_constants": True}
-    yield f"Write the proof of {name}, with a lemma for each open cell", name, {"write": True}
-    defined = {own: entry.definition for own, entry in exports.items() if isinstance(entry, Defined)}
-    for whole in list_state_predicates(state.module):
+    yield f"Check whether {name} is inductive", [name], {}
+    with suppress(DiagnosticError):  # also with the types, if it lacks them
+        system = read_system(module)
+        types, own = find_typing(system), extract_typing(system, ref(defined[name].symbol), name)
+        if types is not None and types.name and (own is None or types.types.keys() - own.types.keys()):
+            yield f"Check whether {types.name} /\\ {name} is inductive", [types.name, name], {}
+    yield f"Find the first counterexample to induction of {name}", [name], {"fail_fast": True}
+    yield f"Check {name} for the model's constants only", [name], {"fixed_constants": True}
+    yield f"Write the proof of {name}, with a lemma for each open cell", [name], {"write": True}
+    for whole in predicates:
         if whole in defined and ref(defined[name].symbol) in conjuncts(defined[whole].body):
-            yield f"Check only the row {name} of {whole}", whole, {"only": [name]}
+            yield f"Check only the row {name} of {whole}", [whole], {"only": [name]}
 
 
-def _require_saved(texts: Mapping[Path, str]) -> None:
-    for path, text in texts.items():
+def _require_saved(*modules: ModuleText) -> None:
+    for path, text in ((Path(module.path), module.text) for module in modules):
         if not path.is_file() or read_source(path).text.splitlines() != text.splitlines():
             raise NothingFound(f"save {path.name} first")
 
@@ -76,7 +68,8 @@ def induction_table(
     module, job, path = search.module_text, search.job, search.state.path
     file = path.with_name(f"{path.stem}Inductive.tla") if choices.get("write") else None
     flags = {name: choices[name] for name in ("only", "fail_fast", "fixed_constants") if name in choices}
-    _require_saved(search.texts if file else {})
+    if file:
+        _require_saved(module, *job.texts)
     try:
         target = ProofTarget.read(file) if file else None
         result = api.inductive(module, invariants, cache=cache, proof_file=file, job=job, **flags)

@@ -9,18 +9,18 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
+from tlaverify.api.job import ModuleText
 from tlaverify.check.proofs.write import with_proof_module
 from tlaverify.check.session.internal import version
 from tlaverify.check.session.modules.snapshot import Snapshot
-from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.explain.render.trace_text import PrintedAction, PrintedTrace, print_trace
 from tlaverify.frontends.lsp.proposals import NothingFound, Search
-from tlaverify.frontends.lsp.state import EditorStatus, ModuleState, StepState
-from tlaverify.kernel.term import Apply, Kind, Term, is_builtin
+from tlaverify.frontends.lsp.state import EditorStatus, StepCursor, StepState
+from tlaverify.induction.problem.formulas import is_call
+from tlaverify.kernel.term import Term, is_builtin
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.language.syntax import ast
 from tlaverify.models.systems.read import read_claim
-from tlaverify.obligations.generate import ProofContext
 
 if TYPE_CHECKING:
     from tlaverify.models.traces.trace import Trace
@@ -41,57 +41,50 @@ class InvariantRequest(Struct, frozen=True):
     failing: tuple[str, ...]
 
 
-def question_at(state: ModuleState, theorem: ProofContext, step: StepState) -> InvariantRequest | None:
+def question_at(cursor: StepCursor) -> InvariantRequest | None:
     """The question for an unproved theorem ``Spec => []P``, or for a step that fails to prove that an
     invariant is preserved."""
-    unit = theorem.unit
-    if not isinstance(unit, TheoremUnit) or unit not in theorem.module.theorems:
+    module, unit, whole = cursor.theorem.module, cursor.theorem.unit, cursor.whole
+    if not isinstance(unit, TheoremUnit) or unit not in module.theorems:
         return None
     if isinstance(unit.node.proof, ast.Unreadable):  # the proof is being typed
         return None
-    whole = next((t for t in state.theorems if t.outline.id == theorem.id), step)
     if whole.status in (EditorStatus.PROVED, EditorStatus.PROGRESS):
         return None
-    kept = [*_find_broken_invariants(whole)]
-    if read_claim(theorem.module, unit) is not None:
+    kept = _find_broken_invariants(whole)
+    if read_claim(module, unit) is not None:
         missing = whole.status in (EditorStatus.MISSING, EditorStatus.OMITTED) and not whole.children
         if missing or kept:
             return InvariantRequest(unit, unit.id, True, tuple(digest for _, digest in kept))
         return None
-    here = [*_find_broken_invariants(step)]
-    if not here:
+    if not (here := _find_broken_invariants(cursor.step)):
         return None
     name = here[0][0]
     return InvariantRequest(unit, name, False, tuple(digest for n, digest in kept if n == name))
 
 
-def _find_broken_invariants(step: StepState) -> Iterator[tuple[str, str]]:
+def _find_broken_invariants(step: StepState) -> list[tuple[str, str]]:
     """The names of the invariants that failing steps should preserve, with the digests of the obligations."""
-    for one in step.walk():
-        for found in one.obligations:
-            name = _invariant(found.obligation.goal) if found.status is EditorStatus.FAILED else ""
-            if name:
-                yield name, found.digest
+    return [(name, one.digest) for one in step.failures if (name := _invariant(one.obligation.goal))]
 
 
 def _invariant(goal: Term) -> str:
     r"""``Inv`` for ``Inv /\ Next => Inv'``; empty if the goal is not a primed state predicate."""
     while is_builtin(goal, "=>"):
         goal = goal.args[1]
-    if not is_builtin(goal, "'"):
-        return ""
-    inner = goal.args[0]
-    named = isinstance(inner, Apply) and inner.op.kind is Kind.DEFINED and not inner.args
-    return inner.op.name if isinstance(inner, Apply) and named else ""
+    inner = goal.args[0] if is_builtin(goal, "'") else None
+    return inner.op.name if is_call(inner) and not inner.args else ""
 
 
 def found_invariant(
-    search: Search, question: InvariantRequest, on_lemmas: Callable[[Sequence[str], Sequence[str]], None]
+    search: Search, cursor: StepCursor, on_lemmas: Callable[[Sequence[str], Sequence[str]], None]
 ) -> str:
     """Add an inductive invariant and its checked proof to the module.
 
     on_lemmas  called with the digests of obligations and the lemmas found for them, as definitions.
     """
+    question = question_at(cursor)
+    assert question is not None
     answer, trace = _ask(question.name, search)
     on_lemmas(question.failing, [f"{lemma.name} == {lemma.formula}" for lemma in answer.lemmas])
     if answer.result != "proved":
@@ -100,14 +93,15 @@ def found_invariant(
         raise shown_behaviour(_why(answer), trace, search.state.path, "--property", question.name)
     assert answer.proof is not None and search.state.module is not None
     text = with_proof_module(search.state.module, question.theorem, answer.proof.text, question.claimed)
-    search.report("checking the proof in context")
+    search.job.report("checking the proof in context")
     _demand_proved(search, text)
     return text
 
 
 def _demand_proved(search: Search, text: str) -> None:
     """Raise NothingFound unless all new theorems, and all theorems with a new proof, are proved."""
-    snapshot = Workspace(search.texts.items()).change(search.state.path, text, search.roots)
+    path, workspace = search.job.workspace(ModuleText(search.state.path, text))
+    snapshot = workspace.snapshot(path, search.job.roots)
     if snapshot.program is None or len(snapshot.diagnostics) > len(search.snapshot.diagnostics):
         raise NothingFound("an invariant was found, but what it needs is defined below the theorem")
     known = {*_texts(search.snapshot, search.state.text)}

@@ -3,24 +3,21 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from lsprotocol import types
 
+from tlaverify.frontends.lsp.lsp import Server
 from tlaverify.frontends.lsp.names import list_around, occurrences, step_list, word_at
 from tlaverify.frontends.lsp.state import ModuleState
-from tlaverify.frontends.lsp.text import TextLines, range_of, text_of
+from tlaverify.frontends.lsp.text import TextLines
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.scope import Declared, Defined, FactEntry, place_of
 from tlaverify.models.systems.read import find_entry
 from tlaverify.obligations.step_outline import StepOutline
-
-if TYPE_CHECKING:
-    from tlaverify.frontends.lsp.lsp import Server
 
 _THEOREM: Final = re.compile(
     r"^(?:THEOREM|LEMMA|PROPOSITION|COROLLARY|AXIOM)\s+(\w+)\s*==(.*?)(?=^\S|\Z)", re.MULTILINE | re.DOTALL
@@ -32,64 +29,39 @@ _MAX_SYMBOLS: Final = 200
 
 def register_names(server: Server) -> None:
     """Register references and highlights, for every editor."""
-
-    @server.feature(types.TEXT_DOCUMENT_REFERENCES)
-    async def references(ls: Server, params: types.ReferenceParams) -> list[types.Location]:
-        uri = params.text_document.uri
-        return [types.Location(uri, r) for r in await _ranges(ls, uri, params.position)]
-
-    @server.feature(types.TEXT_DOCUMENT_DOCUMENT_HIGHLIGHT)
-    async def highlights(ls: Server, params: types.DocumentHighlightParams) -> list[types.DocumentHighlight]:
-        found = await _ranges(ls, params.text_document.uri, params.position)
-        return [types.DocumentHighlight(r) for r in found]
-
-
-async def _ranges(ls: Server, uri: str, position: types.Position) -> list[types.Range]:
-    state = await ls.read(uri)
-    if state is None or state.snapshot is None:
-        return []
-    text = text_of(state.text)
-    word = word_at(text, position)
-    return [] if word is None else [w.range(text) for w in occurrences(text, word, state.snapshot.outline)]
+    server.answer(types.TEXT_DOCUMENT_REFERENCES, _references)
+    server.answer(types.TEXT_DOCUMENT_DOCUMENT_HIGHLIGHT, _highlights)
 
 
 def register_lookup(server: Server) -> None:
     """Register symbols, definitions and completion, for editors without the TLA+ extension."""
-
-    @server.feature(types.TEXT_DOCUMENT_DEFINITION)
-    async def definition(ls: Server, params: types.DefinitionParams) -> types.Location | None:
-        state = await ls.read(params.text_document.uri)
-        place = None if state is None else _place(state, params.position)
-        if state is None or place is None:
-            return None
-        if place.path == str(state.path):
-            return types.Location(params.text_document.uri, text_of(state.text).range(place))
-        return types.Location(Path(place.path).resolve().as_uri(), range_of(place))
-
-    @server.feature(types.TEXT_DOCUMENT_DOCUMENT_SYMBOL)
-    async def symbols(ls: Server, params: types.DocumentSymbolParams) -> list[types.DocumentSymbol]:
-        state = await ls.read(params.text_document.uri)
-        return [] if state is None else [*_symbols(state)]
-
-    @server.feature(types.TEXT_DOCUMENT_COMPLETION)
-    async def completion(ls: Server, params: types.CompletionParams) -> list[types.CompletionItem]:
-        state = await ls.read(params.text_document.uri)
-        return [] if state is None else [*_completions(state, params.position.line + 1)]
+    server.answer(types.TEXT_DOCUMENT_DEFINITION, _definition)
+    server.answer(types.TEXT_DOCUMENT_DOCUMENT_SYMBOL, _symbols)
+    server.answer(types.TEXT_DOCUMENT_COMPLETION, _completions)
 
     @server.feature(types.WORKSPACE_SYMBOL)
-    def found(ls: Server, params: types.WorkspaceSymbolParams) -> list[types.SymbolInformation]:
+    def found(params: types.WorkspaceSymbolParams) -> list[types.SymbolInformation]:
         """Search the theorems of the package library by name and content."""
         words = params.query.lower().split()
-        fits = ((n, m, p) for n, m, p, said in _library_theorems() if all(w in said for w in words))
-        return [
-            types.SymbolInformation(
-                types.Location(Path(place.path).as_uri(), range_of(place)),
-                name,
-                types.SymbolKind.Property,
-                container_name=module,
-            )
-            for name, module, place in [*fits][:_MAX_SYMBOLS]
-        ]
+        fits = [symbol for symbol, said in _library_theorems() if all(word in said for word in words)]
+        return fits[:_MAX_SYMBOLS]
+
+
+def _references(state: ModuleState, params: types.TextDocumentPositionParams) -> list[types.Location]:
+    word = word_at(state.lines, params.position)
+    uses = [] if word is None else occurrences(state.lines, word, state.outline)
+    return [types.Location(params.text_document.uri, use.range(state.lines)) for use in uses]
+
+
+def _highlights(
+    state: ModuleState, params: types.TextDocumentPositionParams
+) -> list[types.DocumentHighlight]:
+    return [types.DocumentHighlight(use.range) for use in _references(state, params)]
+
+
+def _definition(state: ModuleState, params: types.DefinitionParams) -> types.Location | None:
+    place = _place(state, params.position)
+    return None if place is None else state.locate(place, params.text_document.uri)
 
 
 def definition_text(state: ModuleState, position: types.Position) -> str:
@@ -109,14 +81,14 @@ def definition_text(state: ModuleState, position: types.Position) -> str:
 def _place(state: ModuleState, position: types.Position) -> Place | None:
     """The place where the name at a position is defined, declared or stated."""
     snapshot = state.snapshot
-    word = word_at(text_of(state.text), position)
+    word = word_at(state.lines, position)
     if snapshot is None or snapshot.program is None or word is None:
         return None
     if word.is_step:
         proof = step_list(snapshot.outline, word)
         steps = proof.children if proof is not None else ()
         return next((s.head for s in steps if word.text in (s.name, s.alias)), None)
-    before = text_of(state.text).lines[word.line - 1][: word.column - 1]
+    before = state.lines.lines[word.line - 1][: word.column - 1]
     instances = _INSTANCES.search(before)
     entry = find_entry(snapshot.program.main, f"{instances[0] if instances else ''}{word.text}")
     if isinstance(entry, FactEntry):
@@ -125,17 +97,14 @@ def _place(state: ModuleState, position: types.Position) -> Place | None:
     return place_of(entry) if isinstance(entry, Declared | Defined) else None
 
 
-def _symbols(state: ModuleState) -> Iterator[types.DocumentSymbol]:
-    snapshot, text = state.snapshot, text_of(state.text)
-    if snapshot is None or snapshot.program is None:
-        return
-    found = [_step_symbol(text, theorem) for theorem in snapshot.outline]
-    for name, entry in snapshot.program.main.scope.names.items():
+def _symbols(state: ModuleState, _: types.DocumentSymbolParams) -> list[types.DocumentSymbol]:
+    found = [_step_symbol(state.lines, theorem) for theorem in state.outline]
+    for name, entry in state.module.scope.names.items() if state.module else ():
         place = entry.definition.place if isinstance(entry, Defined) else None
         if place is not None and place.path == str(state.path):
-            where = text.range(place)
+            where = state.lines.range(place)
             found.append(types.DocumentSymbol(name, types.SymbolKind.Function, where, where))
-    yield from sorted(found, key=lambda s: (s.range.start.line, s.range.start.character))
+    return sorted(found, key=lambda symbol: symbol.range.start)
 
 
 def _step_symbol(text: TextLines, step: StepOutline) -> types.DocumentSymbol:
@@ -149,33 +118,35 @@ def _step_symbol(text: TextLines, step: StepOutline) -> types.DocumentSymbol:
     )
 
 
-def _completions(state: ModuleState, line: int) -> Iterator[types.CompletionItem]:
+def _completions(state: ModuleState, params: types.CompletionParams) -> list[types.CompletionItem]:
     """The steps that can be cited at a line, and the facts and definitions of the module."""
-    snapshot = state.snapshot
-    if snapshot is None or snapshot.program is None:
-        return
-    for around in list_around(snapshot.outline, line):
+    line, found = params.position.line + 1, []
+    for around in list_around(state.outline, line):
         for step in around.children:
             if step.place.line <= line and "#" not in step.name and not step.name.endswith("QED"):
-                yield types.CompletionItem(step.name, kind=types.CompletionItemKind.Reference)
+                found.append(types.CompletionItem(step.name, kind=types.CompletionItemKind.Reference))
     kinds = {
         Defined: types.CompletionItemKind.Function,
         FactEntry: types.CompletionItemKind.Property,
         Declared: types.CompletionItemKind.Variable,
     }
-    for name, entry in snapshot.program.main.scope.names.items():
+    for name, entry in state.module.scope.names.items() if state.module else ():
         if type(entry) in kinds:
-            yield types.CompletionItem(name, kind=kinds[type(entry)])
+            found.append(types.CompletionItem(name, kind=kinds[type(entry)]))
+    return found
 
 
 @cache
-def _library_theorems() -> tuple[tuple[str, str, Place, str], ...]:
-    """The library's theorems, each with its module, place and text in lower case."""
+def _library_theorems() -> list[tuple[types.SymbolInformation, str]]:
+    """The library's theorems, each with its module's name and its text in lower case."""
     out = []
     for module, path in library_modules().items():
         text = Path(path).read_text(encoding="utf-8")
         for match in _THEOREM.finditer(text):
-            line = text.count("\n", 0, match.start()) + 1
-            place = Place(path, line, 1, line, 1)
-            out.append((match[1], module, place, f"{module} {match[0]}".lower()))
-    return tuple(out)
+            start = types.Position(text.count("\n", 0, match.start()), 0)
+            where = types.Location(Path(path).as_uri(), types.Range(start, start))
+            symbol = types.SymbolInformation(
+                where, match[1], types.SymbolKind.Property, container_name=module
+            )
+            out.append((symbol, f"{module} {match[0]}".lower()))
+    return out

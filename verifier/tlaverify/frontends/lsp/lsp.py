@@ -9,21 +9,25 @@ import asyncio
 import logging
 import uuid
 from collections.abc import Callable, Coroutine, Generator
+from contextlib import suppress
+from functools import partial
+from operator import attrgetter
 from pathlib import Path
 from typing import Any, Final
 
 from lsprotocol import types
+from msgspec import Struct
 from pygls.exceptions import JsonRpcInvalidParams
 from pygls.lsp.server import LanguageServer
 from pygls.protocol import LanguageServerProtocol, lsp_method
 from pygls.protocol.json_rpc import JsonRPCNotification
 
 from tlaverify.check.session.internal import version
-from tlaverify.frontends.lsp.arguments import path_of
 from tlaverify.frontends.lsp.checker import DocumentChecker, Setup
 from tlaverify.frontends.lsp.messages import Marked, Messages, details
 from tlaverify.frontends.lsp.search_paths import SearchPaths, own_modules
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState
+from tlaverify.frontends.lsp.text import path_of
 
 _LOG: Final = logging.getLogger(__name__)
 
@@ -67,6 +71,18 @@ class _Protocol(LanguageServerProtocol):
             return JsonRPCNotification("$/refused", "2.0", None)
 
 
+class OpenDocument(Struct):
+    """What the editor has been told about an open module.
+
+    lenses  the statuses that it shows above the theorems.
+    """
+
+    uri: str
+    messages: Messages
+    marked: Marked | None = None
+    lenses: list[EditorStatus] | None = None
+
+
 class Server(LanguageServer):
     """The server for one editor."""
 
@@ -78,29 +94,28 @@ class Server(LanguageServer):
             "verify", version(), types.TextDocumentSyncKind.Full, protocol_cls=_Protocol, max_workers=2
         )
         self.protocol.modules = own_modules(folder / "modules")
-        (folder / "paths").mkdir()
-        self.paths: Final = SearchPaths(folder / "paths")
-        self._folder: Final = folder
-        self.checker: Final = DocumentChecker(self._news, setup)
-        self.display: Final = ProgressDisplay(self, self.checker)
-        self.uris: Final[dict[Path, str]] = {}
+        self.paths: Final = SearchPaths(folder)
+        self.folder: Final = folder
+        self.checker: Final = DocumentChecker(lambda path: self.later(partial(self._tell_soon, path)), setup)
+        self.display: Final = ProgressDisplay(self)
+        self.documents: Final[dict[Path, OpenDocument]] = {}
         self._loop: asyncio.AbstractEventLoop | None = None
         self._dirty: Final[dict[Path, None]] = {}
-        self._messages: Final[dict[Path, Messages]] = {}
         self._resting = False
         self.shows_marks = False
         self._cursor: tuple[Path, int] | None = None
-        self._lenses: Final[dict[Path, tuple[EditorStatus, ...]]] = {}
-        self._marked: Final[dict[Path, Marked]] = {}
-        self._waiting: Final[list[asyncio.Future[None]]] = []
+        self._changed: Final = asyncio.Event()
         self._tasks: Final[set[asyncio.Task[None]]] = set()
 
     def report_server_error(self, error: Exception, source: Any) -> None:
         """Write defects to the log instead of showing them to the user."""
         _LOG.error("%s", error, exc_info=error)
 
-    def _news(self, path: Path) -> None:
-        self.later(lambda: self._tell_soon(path))
+    def supports(self, capability: str) -> bool:
+        """Whether the editor has a capability such as ``window.work_done_progress``."""
+        with suppress(AttributeError):  # the editor has left out the whole group
+            return bool(attrgetter(capability)(self.client_capabilities))
+        return False
 
     def _tell_soon(self, path: Path) -> None:
         """Send an update at once, but at most one for each pause; later changes are sent together."""
@@ -127,8 +142,16 @@ class Server(LanguageServer):
         """The state of a module after its newest text has been read; None if it is not open."""
         path = path_of(uri)
         while not self.checker.is_read(path):
-            await self._wait()
+            await self._changed.wait()
         return self.checker.state(path)
+
+    def answer(self, feature: str, find: Callable[[ModuleState, Any], object]) -> None:
+        """Register a feature.  ``find`` gets the state of the module, once it is read, and the parameters."""
+
+        @self.feature(feature)
+        async def handler(params: Any) -> object:
+            state = await self.read(params.text_document.uri)
+            return None if state is None else find(state, params)
 
     async def newest(self, uri: str) -> ModuleState | None:
         """The state, if it belongs to the editor's current text; edits must not be based on another text."""
@@ -136,24 +159,17 @@ class Server(LanguageServer):
         source = self.workspace.get_text_document(uri).source
         return state if state is not None and state.text == source else None
 
-    async def newer_text(self, path: Path, version: int) -> None:
+    async def newer_text(self, uri: str, version: int) -> None:
         """Wait until the open module has a newer version, or is closed."""
-
-        def current() -> int:
-            return self.workspace.get_text_document(self.uris[path]).version or 0
-
-        while path in self.uris and current() == version:
-            await self._wait()
-
-    async def _wait(self) -> None:
-        self._waiting.append(asyncio.get_running_loop().create_future())
-        await self._waiting[-1]
+        while (
+            path_of(uri) in self.documents and (self.workspace.get_text_document(uri).version or 0) == version
+        ):
+            await self._changed.wait()
 
     def _wake(self) -> None:
         """Resume all waiting tasks, so that they check their condition again."""
-        while self._waiting:
-            if not (future := self._waiting.pop()).done():
-                future.set_result(None)
+        self._changed.set()
+        self._changed.clear()
 
     def begin(self, work: Coroutine[Any, Any, None]) -> None:
         """Start a task that waits for the editor."""
@@ -167,22 +183,21 @@ class Server(LanguageServer):
 
     def tell(self, path: Path) -> None:
         """Send the state of a module."""
-        state, uri = self.checker.state(path), self.uris.get(path)
-        if state is None or uri is None:
+        state, document = self.checker.state(path), self.documents.get(path)
+        if state is None or document is None:
             return
-        newest = self.workspace.get_text_document(uri)
-        messages = self._messages.setdefault(path, Messages(uri))
+        uri, newest = document.uri, self.workspace.get_text_document(document.uri)
         unreadable = state.snapshot is not None and state.snapshot.program is None
-        first = self.checker.at_first(path) if unreadable and path not in self._marked else None
-        if first is not None:  # the first state was replaced before it was sent
-            self._marked[path] = Marked(first, Messages(uri).of(first)[0])
-        marks, diagnostics = messages.of(state)
-        unreadable = unreadable and path in self._marked
+        if unreadable and document.marked is None and (first := self.checker.at_first(path)):
+            # the first state was replaced before it was sent
+            document.marked = Marked(first, Messages(uri).of(first)[0])
+        marks, diagnostics = document.messages.of(state)
+        unreadable = unreadable and document.marked is not None
         if not unreadable:
-            self._marked[path] = Marked(state, marks)
+            document.marked = Marked(state, marks)
         current = state.version == newest.version
         if current:  # otherwise diagnostics are sent after the text has been read
-            self._refresh_lenses(path, state)
+            self._refresh_lenses(document, state)
             self.text_document_publish_diagnostics(
                 types.PublishDiagnosticsParams(uri, diagnostics, state.version)
             )
@@ -191,28 +206,19 @@ class Server(LanguageServer):
         else:  # after the diagnostics, so that no step is green and has an error
             self.protocol.notify_plain(_MARKS, [uri, marks])
         if current and self._cursor is not None and self._cursor[0] == path:
-            self.tell_step(state, uri)
+            self.point(uri, self._cursor[1], state)
 
-    def show_lenses(self, path: Path, state: ModuleState) -> None:
-        """Record the statuses that the editor shows above theorems."""
-        self._lenses[path] = tuple(theorem.status for theorem in state.theorems)
-
-    def _refresh_lenses(self, path: Path, state: ModuleState) -> None:
+    def _refresh_lenses(self, document: OpenDocument, state: ModuleState) -> None:
         """Ask the editor to update the lines above theorems, if their statuses have changed."""
-        workspace = self.client_capabilities.workspace
-        capability = None if workspace is None else workspace.code_lens
-        shown = self._lenses.get(path)
-        if capability is None or not capability.refresh_support or shown is None:
-            return
-        if shown != tuple(theorem.status for theorem in state.theorems):
-            del self._lenses[path]
+        is_stale = document.lenses not in (None, [theorem.status for theorem in state.theorems])
+        if is_stale and self.supports("workspace.code_lens.refresh_support"):
+            document.lenses = None
             self.workspace_code_lens_refresh(None)
 
     def move_marks(self, path: Path, text: str) -> None:
         """Send the old marks, adjusted to the new text, until it has been read."""
-        known, uri = self._marked.get(path), self.uris.get(path)
-        if known is not None and uri is not None:
-            self.protocol.notify_plain(_MARKS, [uri, known.after(text)])
+        if (document := self.documents.get(path)) and document.marked:
+            self.protocol.notify_plain(_MARKS, [document.uri, document.marked.after(text)])
 
     def change(self, uri: str, version: int) -> None:
         path, text = path_of(uri), self.workspace.get_text_document(uri).source
@@ -222,16 +228,8 @@ class Server(LanguageServer):
 
     def close(self, path: Path) -> None:
         self.checker.forget(path)
-        self.uris.pop(path, None)
-        self._marked.pop(path, None)
-        self._messages.pop(path, None)
-        self._lenses.pop(path, None)
+        self.documents.pop(path, None)
         self._wake()
-
-    def tell_step(self, state: ModuleState | None, uri: str) -> None:
-        """Send the state of the step at the cursor."""
-        found = details(state, uri, self._cursor[1]) if state is not None and self._cursor else None
-        self.protocol.notify("tlaplus/tlaps/currentProofStep", [found])
 
     def say(self, text: str, shown: str = "", page: str = "", kind: str = "behaviour") -> None:
         """Show a message.
@@ -241,12 +239,11 @@ class Server(LanguageServer):
         kind   what they show: "behaviour" or "table".
         """
         if shown:
-            text_file, page_file = self._folder / f"{kind}.txt", self._folder / f"{kind}.html"
+            text_file, page_file = self.folder / f"{kind}.txt", self.folder / f"{kind}.html"
             in_text, in_page = _VIEWS[kind]
             text_file.write_text(shown, encoding="utf-8")
             page_file.write_text(page, encoding="utf-8")
-            window = self.client_capabilities.window
-            if window is not None and window.show_document is not None and window.show_document.support:
+            if self.supports("window.show_document.support"):
                 self.window_show_document(types.ShowDocumentParams(text_file.as_uri(), take_focus=False))
                 self.begin(self._offer_page(text, f"Show the {in_page}", page_file))
                 return
@@ -267,39 +264,36 @@ class Server(LanguageServer):
         if self._loop is not None and not self._loop.is_closed():
             self._loop.call_soon_threadsafe(work)
 
-    def point(self, uri: str, line: int) -> None:
-        """The cursor has moved to this line (from 1)."""
-        path = path_of(uri)
-        self._cursor = path, line
-        self.tell_step(self.checker.state(path), uri)
+    def point(self, uri: str, line: int, state: ModuleState | None) -> None:
+        """The cursor is at this line (from 1).  Send the state of the step there."""
+        self._cursor = path_of(uri), line
+        self.protocol.notify("tlaplus/tlaps/currentProofStep", [state and details(state, uri, line)])
 
 
 class ProgressDisplay:
     """Shows the progress of a server's checker."""
 
-    def __init__(self, server: LanguageServer, checker: DocumentChecker) -> None:
+    def __init__(self, server: Server) -> None:
         self._server: Final = server
-        self._checker: Final = checker
         self._token: str | None = None
         self._shown = (0, 0)
 
     def update(self) -> None:
         """Show the current progress: ``37 of 120 obligations``."""
         ls = self._server
-        window = ls.client_capabilities.window
-        if window is None or not window.work_done_progress:
+        if not ls.supports("window.work_done_progress"):
             return
-        counted = self._checker.progress
-        if self._checker.busy and self._token is None:
+        counted = ls.checker.progress
+        if ls.checker.busy and self._token is None:
             self._token = token = str(uuid.uuid4())
             ls.work_done_progress.create(token, lambda *_: self._begin(token))
-        elif not self._checker.busy and self._token is not None:
+        elif not ls.checker.busy and self._token is not None:
             token, self._token = self._token, None
             if token in ls.work_done_progress.tokens:
                 ls.work_done_progress.end(token, types.WorkDoneProgressEnd())
         elif counted != self._shown and counted[1]:
             self._shown = counted
-            self.say(_message(counted), _percentage(counted))
+            self.say(*_describe_progress(*counted))
 
     def say(self, text: str, percentage: int | None = None) -> None:
         """Show a message about the progress."""
@@ -309,20 +303,14 @@ class ProgressDisplay:
             progress.report(str(self._token), report)
 
     def _begin(self, token: str) -> None:
-        progress, counted = self._server.work_done_progress, self._checker.progress
-        begin = types.WorkDoneProgressBegin(
-            "verify", cancellable=True, message=_message(counted), percentage=_percentage(counted)
-        )
+        progress = self._server.work_done_progress
+        text, percentage = _describe_progress(*self._server.checker.progress)
+        begin = types.WorkDoneProgressBegin("verify", cancellable=True, message=text, percentage=percentage)
         progress.begin(token, begin)
         if token != self._token:
             progress.end(token, types.WorkDoneProgressEnd())
 
 
-def _message(counted: tuple[int, int]) -> str:
-    done, total = counted
-    return f"{done} of {total} obligations" if total else "at work"
-
-
-def _percentage(counted: tuple[int, int]) -> int | None:
-    done, total = counted
-    return 100 * done // total if total else None
+def _describe_progress(done: int, total: int) -> tuple[str, int | None]:
+    """A message and a percentage."""
+    return (f"{done} of {total} obligations", 100 * done // total) if total else ("at work", None)

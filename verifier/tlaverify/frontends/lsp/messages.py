@@ -17,7 +17,7 @@ from tlaverify.check.session.outcome.transcribe import checked
 from tlaverify.explain.refute import Refutation
 from tlaverify.frontends.lsp.merge import places, together
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState, ObligationState, StepState
-from tlaverify.frontends.lsp.text import TextLines, range_of, text_of
+from tlaverify.frontends.lsp.text import TextLines, text_of
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
@@ -26,7 +26,9 @@ from tlaverify.language.semantics.printing import show
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.report.failures import conditional_message, failure
 from tlaverify.report.sequent import sequent_lines
+from tlaverify.solvers.schedule.result import Result
 
+_NOWHERE: Final = Place("", 1, 1, 1, 1)
 _SEVERITY = {
     "error": types.DiagnosticSeverity.Error,
     "warning": types.DiagnosticSeverity.Warning,
@@ -50,17 +52,16 @@ class Messages:
         There is a mark for each theorem and step, from its name to the end of its statement.  There are
         diagnostics for errors in the text and for steps whose proofs have failed.
         """
-        text = text_of(state.text)
         before, self._made = self._made, {}
         for step in state.steps():
             made = before.get(id(step))
             if made is None or made.step is not step:
-                where = plain_range(text.range(step.outline.head))
+                where = plain_range(state.lines.range(step.outline.head))
                 mark = {"status": str(step.status), "range": where, "hover": _status(step)}
-                made = _Made(step, mark, tuple(_failures(state, step, text, self._uri)))
+                made = _Made(step, mark, tuple(_failures(state, step, self._uri)))
             self._made[id(step)] = made
         every = self._made.values()
-        return [m.mark for m in every], [*_problems(state, text), *(d for m in every for d in m.diagnostics)]
+        return [m.mark for m in every], [*_problems(state), *(d for m in every for d in m.diagnostics)]
 
 
 Mark = dict[str, Any]
@@ -109,76 +110,57 @@ def describe_failure(one: ObligationState) -> Diagnostic:
     obligation = one.obligation
     if one.result is None:
         return Diagnostic("error", obligation.refused or "it is not proved yet")
-    nowhere = Place("", 1, 1, 1, 1)
-    step = StepOutline(obligation.step, "", "", nowhere, nowhere)
+    step = StepOutline(obligation.step, "", "", _NOWHERE, _NOWHERE)
     checked_step = checked(step, one.result, lambda _: show(obligation.goal, names=obligation.names))
     found = failure(replace(checked_step, solver=None))  # only the command line lists the encodings
     return found or Diagnostic("error", obligation.refused or "it could not be read")
 
 
-def _problems(state: ModuleState, text: TextLines) -> Iterator[types.Diagnostic]:
+def _problems(state: ModuleState) -> Iterator[types.Diagnostic]:
     for problem in state.problems:
         here = next((a.place for a in problem.annotations if a.place.path == str(state.path)), None)
-        said, where = _with_hints(problem), text.range(here or Place("", 1, 1, 1, 1))
+        found = _convert(problem, state.lines.range(here or _NOWHERE))
         if here is None and problem.annotations:  # the error is in an imported module
             place = problem.annotations[0].place
-            said = f"{Path(place.path).name}, line {place.line}: {said}"
-        yield types.Diagnostic(where, said, _SEVERITY[problem.severity], code=problem.code, source="verify")
+            found.message = f"{Path(place.path).name}, line {place.line}: {found.message}"
+        yield found
 
 
-def _failures(state: ModuleState, step: StepState, text: TextLines, uri: str) -> Iterator[types.Diagnostic]:
+def _failures(state: ModuleState, step: StepState, uri: str) -> Iterator[types.Diagnostic]:
     if step.open:
-        yield types.Diagnostic(
-            text.range(step.outline.head),
-            conditional_message(step.outline.name, step.open),
-            _SEVERITY["error" if step.status is EditorStatus.FAILED else "warning"],
-            code="conditional",
-            source="verify",
-        )
+        severity = _SEVERITY["error" if step.status is EditorStatus.FAILED else "warning"]
+        where, said = state.lines.range(step.outline.head), conditional_message(step.outline.name, step.open)
+        yield types.Diagnostic(where, said, severity, code="conditional", source="verify")
     for one in step.obligations:
-        if one.status is not EditorStatus.FAILED or one.result is None:
-            continue
-        finding = describe_failure(one)
-        yield types.Diagnostic(
-            text.range(one.obligation.place),
-            "\n".join((_with_hints(finding), *_advice(one))),
-            _SEVERITY[finding.severity],
-            code=finding.code,
-            source="verify",
-            related_information=[*_mark_violated_conjuncts(state, one, text, uri)] or None,
-        )
+        if one.status is EditorStatus.FAILED and one.result is not None:
+            found = _convert(describe_failure(one), state.lines.range(one.obligation.place), *_advice(one))
+            found.related_information = [*_mark_violated_conjuncts(state, one.result, uri)] or None
+            yield found
+
+
+def _convert(problem: Diagnostic, where: types.Range, *advice: str) -> types.Diagnostic:
+    said = "\n".join((problem.message, *problem.notes, *problem.hints, *advice))
+    return types.Diagnostic(where, said, _SEVERITY[problem.severity], code=problem.code, source="verify")
 
 
 def _mark_violated_conjuncts(
-    state: ModuleState, one: ObligationState, text: TextLines, uri: str
+    state: ModuleState, result: Result, uri: str
 ) -> Iterator[types.DiagnosticRelatedInformation]:
     """The conjuncts that a counterexample violates, at their places in the definitions; innermost
     definitions first."""
-    verdict = None if one.result is None else one.result.verdict
-    found = verdict.counterexample if isinstance(verdict, Refuted) else None
+    found = result.verdict.counterexample if isinstance(result.verdict, Refuted) else None
     places = None if state.snapshot is None else state.snapshot.places
     if not isinstance(found, Refutation) or places is None:
         return
     after = " after the step" if found.reading.inductive else ""
     for symbol, part in reversed(found.reading.violated):
-        place = places.of(part, symbol)
-        if place is None:
-            continue
-        here = place.path == str(state.path)
-        where = text.range(place) if here else range_of(place)
-        file = uri if here else Path(place.path).resolve().as_uri()
-        yield types.DiagnosticRelatedInformation(
-            types.Location(file, where), f"{symbol.name} requires this, but it is false{after}"
-        )
-
-
-def _with_hints(problem: Diagnostic) -> str:
-    return "\n".join((problem.message, *problem.notes, *problem.hints))
+        if (place := places.of(part, symbol)) is not None:
+            said = f"{symbol.name} requires this, but it is false{after}"
+            yield types.DiagnosticRelatedInformation(state.locate(place, uri), said)
 
 
 def details(state: ModuleState, uri: str, line: int) -> dict[str, Any] | None:
     """The step at a line (from 1) for the view "Current Proof Step"; if there is none, the module."""
-    text = text_of(state.text)
     step = state.at(line)
     if step is None and not state.theorems:
         return None
@@ -187,7 +169,7 @@ def details(state: ModuleState, uri: str, line: int) -> dict[str, Any] | None:
         where = types.Range(types.Position(0, 0), types.Position(0, 0))
     else:
         kind, status, below = "struct" if step.children else "leaf", step.status, step.children
-        where = text.range(step.outline.head)
+        where = state.lines.range(step.outline.head)
     own = () if step is None else step.obligations
     bare = all(one.obligation.omitted for one in own)
     if kind == "leaf" and bare and status in (EditorStatus.OMITTED, EditorStatus.MISSING):
@@ -197,7 +179,7 @@ def details(state: ModuleState, uri: str, line: int) -> dict[str, Any] | None:
         "kind": kind,
         "status": str(status),
         "location": {"uri": uri, "range": where},
-        "obligations": [_obligation(one, text, number == 0) for number, one in enumerate(own)],
+        "obligations": [_obligation(one, state.lines, number == 0) for number, one in enumerate(own)],
         "sub_count": {str(s): counts[s] for s in EditorStatus},
     }
 
@@ -213,16 +195,10 @@ def _obligation(one: ObligationState, text: TextLines, main: bool) -> dict[str, 
         notes += [{"level": "info", "text": hint} for hint in finding.hints]
     notes += [{"level": "info", "text": advice} for advice in _advice(one)]
     if one.result is not None:
-        last = next((a for a in reversed(one.result.attempts) if a.solver), None)
-        results.append(
-            {
-                "prover": last.solver if last is not None else "verify",
-                "meth": None,
-                "status": str(one.status),
-                "reason": None,
-                "obligation": None,
-            }
-        )
+        prover = next((a.solver for a in reversed(one.result.attempts) if a.solver), "verify")
+        results = [
+            {"prover": prover, "meth": None, "status": str(one.status), "reason": None, "obligation": None}
+        ]
     return {
         "role": "main" if main else "aux",
         "range": text.range(one.obligation.place),
@@ -241,7 +217,7 @@ class Marked:
 
     def after(self, text: str) -> list[Mark]:
         """The marks at their new lines; changed steps are pending."""
-        old, new = text_of(self._state.text).lines, text_of(text).lines
+        old, new = self._state.lines.lines, text_of(text).lines
         same, now = places(old, new), places(old, new, changed=True)
         out = []
         for mark, step in zip(self._marks, self._state.steps(), strict=True):

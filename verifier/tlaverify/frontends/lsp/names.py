@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache
 
 from lsprotocol import types
@@ -69,6 +69,15 @@ def occurrences(text: TextLines, word: Word, theorems: tuple[StepOutline, ...]) 
             return [word]
         lines = range(proof.place.line, proof.place.end_line + 1)
     return [w for w in words(text) if w.text == word.text and w.line in lines]
+
+
+def replace_words(text: TextLines, uses: Sequence[Word], new: str) -> str:
+    """``uses`` are in the order of the text."""
+    lines = [*text.lines]
+    for word in reversed(uses):
+        line, start = lines[word.line - 1], word.column - 1
+        lines[word.line - 1] = line[:start] + new + line[start + len(word.text) :]
+    return "\n".join(lines)
 
 
 def list_around(steps: tuple[StepOutline, ...], line: int) -> Iterator[StepOutline]:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
-from pathlib import Path
 from typing import Final, Literal
 
 from msgspec import Struct
@@ -11,18 +9,16 @@ from msgspec import Struct
 from tlaverify.api.job import Job, ModuleText
 from tlaverify.api.proving import BUDGET_S, ProofRequest
 from tlaverify.check.proofs.draft import Draft, OpenLeaf, level_below, replaced
-from tlaverify.check.proofs.edit import ModuleEditor, proof_text
+from tlaverify.check.proofs.edit import ModuleEditor
 from tlaverify.check.proofs.elaborate import obligations_of_draft
-from tlaverify.check.proofs.write import node_of, with_proof
 from tlaverify.check.session.advice.fact_checker import FactChecker
 from tlaverify.check.session.modules.snapshot import Snapshot
-from tlaverify.check.session.prove import Cancellation, Prover
+from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.selection.project import Project, SelectedModule
 from tlaverify.check.session.vacuity.contexts import consistency_of_proof
 from tlaverify.frontends.lsp.reading import whole_module
-from tlaverify.frontends.lsp.state import ModuleState
+from tlaverify.frontends.lsp.state import ModuleState, StepCursor
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.kernel.structs import replace
 from tlaverify.obligations.generate import ProofContext
 from tlaverify.search.proof_search.citations import SufficientPremises, cite
 from tlaverify.search.proof_search.decompose import list_decompositions
@@ -53,18 +49,12 @@ class NothingFound(Exception):
 class Search(Struct, frozen=True):
     """What the work for one command needs.  It returns the module's new text, or raises NothingFound.
 
-    texts   the texts of the open modules.
-    roots   the folders in which to look for modules.
-    token   work that runs for long without a solver must check it.
-    report  gets the progress.
+    job  has the texts of the other open modules, the token, and the report of progress.
     """
 
     state: ModuleState
-    texts: Mapping[Path, str]
-    roots: Sequence[Path]
     prover: Prover
-    token: Cancellation
-    report: Callable[[str], None]
+    job: Job
 
     @property
     def snapshot(self) -> Snapshot:
@@ -75,22 +65,15 @@ class Search(Struct, frozen=True):
     def module_text(self) -> ModuleText:
         return ModuleText(self.state.path, self.state.text)
 
-    @property
-    def job(self) -> Job:
-        """The job for a function of ``tlaverify.api``."""
-        others = [ModuleText(path, text) for path, text in self.texts.items() if path != self.state.path]
-        return Job(replace(self.prover.options, parts=False), self.roots, others, self.report, self.token)
 
-
-def found_proof(search: Search, theorem: ProofContext, step: str, depth: int) -> str:
+def found_proof(search: Search, cursor: StepCursor, depth: int) -> str:
     """Find a proof for a theorem or step without one.
 
     All its obligations are proved, except in a split.
 
-    step   the id of the step or theorem.
     depth  the nesting depth of steps; 1 for a split, which may leave steps open.
     """
-    snapshot, prover = search.snapshot, search.prover
+    snapshot, prover, theorem, step = search.snapshot, search.prover, cursor.theorem, cursor.step.outline.id
     module = SelectedModule(search.state.path, snapshot=snapshot, roots=snapshot.roots)
     standing = FactChecker(Project((module,)), prover.options, prover.pool)
     request = ProofRequest(module, step, prover.options, prover.pool, standing, prover=_searcher(prover))
@@ -102,33 +85,33 @@ def found_proof(search: Search, theorem: ProofContext, step: str, depth: int) ->
     split = depth == 1 and left and step not in left
     # The editor's prover checks the leaves again, so that their results are known after the edit.
     if (split or found.confirmed) and _prove_leaves(prover, theorem, step, draft):
-        return insert_draft(search.state, theorem, step, draft)
+        return insert_draft(cursor, draft)
     reasons = (text for d in found.diagnostics for text in (d.message, *d.notes))
     raise NothingFound("; ".join(["no proof was found", *reasons]))
 
 
-def propose_decomposition(search: Search, theorem: ProofContext, step: str, title: str) -> str:
+def propose_decomposition(search: Search, cursor: StepCursor, title: str) -> str:
     """Decompose a step or theorem by the method of ``proof_search.decompose`` with this title.
 
     A part is proved if citations suffice for it; else it stays open.
     """
+    theorem, step = cursor.theorem, cursor.step.outline.id
     searcher, facts = _searcher(search.prover), list_citable_facts(theorem.context)
     obligation = next(o for o in obligations_of_draft(theorem, OpenLeaf(), step) if o.omitted)
     way = next((d for d in list_decompositions(obligation) if d.title == title), None)
     if way is None:
         raise NothingFound("the step has changed in the meantime")
-    problem = Subgoal(theorem, obligation, facts, searcher, level_below(step))
-    draft: Draft = way.steps(problem)
+    draft: Draft = way.steps(Subgoal(theorem, obligation, facts, searcher, level_below(step)))
     try:
         for part in obligations_of_draft(theorem, draft, step):
             found = cite(part, facts, searcher) if part.omitted else None
             if isinstance(found, SufficientPremises):
-                by = CitationHistory(searcher).shorten(found).write_by(problem.facts)
+                by = CitationHistory(searcher).shorten(found).write_by(facts)
                 draft = replaced(draft, {part.step: by}, step)
     except OutOfBudget:
-        search.report("the rest is left open")
+        search.job.report("the rest is left open")
     _prove_leaves(search.prover, theorem, step, draft)
-    return insert_draft(search.state, theorem, step, draft)
+    return insert_draft(cursor, draft)
 
 
 def _searcher(prover: Prover) -> BudgetedProver:
@@ -154,24 +137,24 @@ def _prove_leaves(prover: Prover, theorem: ProofContext, step: str, draft: Draft
     return True
 
 
-def insert_draft(state: ModuleState, theorem: ProofContext, step: str, draft: Draft) -> str:
+def insert_draft(cursor: StepCursor, draft: Draft) -> str:
     """Insert the draft into the module's text.
 
     The theorem's own source may be older than the module's text (``modules.unchanged``).
     """
-    node = node_of(theorem, step)
-    assert node is not None and state.module is not None
-    return with_proof(ModuleEditor(state.module.source.text), node, proof_text(node, draft))
+    module = cursor.state.module
+    assert module is not None
+    editor = ModuleEditor(module.source.text, module.node)
+    return editor.apply([editor.prove(cursor.node, draft)])
 
 
-def shorter_proofs(search: Search, theorem: ProofContext) -> str:
+def shorter_proofs(search: Search, cursor: StepCursor) -> str:
     """Remove unneeded citations from a theorem's proof; a second run confirms the result."""
     from tlaverify.search.proof_search.shorten import minimise_steps, shorten_proofs
 
     snapshot, info = search.snapshot, search.state.module
     assert info is not None
-    module = whole_module(snapshot, snapshot.roots)
-    found = minimise_steps(module, snapshot.obligations(theorem.id), search.prover)
+    found = minimise_steps(whole_module(snapshot), snapshot.obligations(cursor.theorem.id), search.prover)
     if not any(n.unused for n in found.needed):
         reasons = "; ".join(d.message for d in found.contradictory.values())
         raise NothingFound(reasons or "this proof needs all its citations")

@@ -80,7 +80,6 @@ class ModuleReader:
         self._workspace: Final = Workspace()
         self._ahead = list(_OFTEN)
         self._last: Final[dict[Path, ReadText]] = {}
-        self._stale = False
 
     def prepare(self) -> bool:
         """Read one library module in advance; False if there is none left."""
@@ -117,10 +116,14 @@ class ModuleReader:
         """The theorems of a module from its text alone."""
         return self._workspace.outline(path, text)
 
-    def read(self, texts: Mapping[Path, tuple[str, int]], roots: tuple[Path, ...]) -> dict[Path, ReadText]:
+    def read(
+        self, texts: Mapping[Path, tuple[str, int]], roots: tuple[Path, ...], renewed: bool
+    ) -> dict[Path, ReadText]:
         """Read all open modules; ``texts`` has their texts with the editor's version numbers.
 
         This also generates their obligations, so that later requests need not wait for them.
+
+        renewed  whether the results of other modules' theorems may have changed.
         """
         for path, (text, _) in texts.items():
             self._workspace.edit(path, text)
@@ -132,41 +135,30 @@ class ModuleReader:
                 renamed: Renamed = {}
             elif last.snapshot is not snapshot:
                 renamed = find_renamed_obligations(last.snapshot, last.renamed, snapshot)
-            elif self._stale or _depends_on_a_link(last):
+            elif renewed or _depends_on_a_link(last):
                 renamed = last.renamed
             else:
                 self._last[path] = replace(last, text=text, version=version)
                 continue
-            cited, links = self._load_cited(snapshot, roots)
+            cited, links = self._load_cited(snapshot)
             self._last[path] = ReadText(text, version, snapshot, cited=cited, links=links, renamed=renamed)
-        self._stale = False
         return dict(self._last)
-
-    def look_again(self) -> None:
-        """From now on, look up the theorems of other modules again, because their results may have
-        changed."""
-        self._stale = True
 
     def forget(self, path: Path) -> None:
         """From now on, use the saved file of the module."""
         self._last.pop(path, None)
         self._workspace.forget(path)
 
-    def recorded(self, path: Path, snapshot: Snapshot) -> dict[str, Result]:
-        """The results of earlier runs for the present obligations, by digest."""
-        every = snapshot.by_digest
-        with self._memory() as memory:
-            verdicts = {} if memory is None else memory.verdicts(path, every.values())
-        return {digest: result_for(o, verdicts[o.id]) for digest, o in every.items() if o.id in verdicts}
-
-    def contradictions(self, read: ReadText, roots: tuple[Path, ...]) -> Contradictions:
-        """The contradictions that earlier runs have found in the presuppositions of the module's theorems."""
+    def recorded(self, read: ReadText) -> tuple[dict[str, Result], Contradictions]:
+        """The results of earlier runs by digest, and the contradictions that they have found."""
+        snapshot, every = read.snapshot, read.snapshot.by_digest
         with self._memory() as memory:
             if memory is None:
-                return {}
-            module = whole_module(read.snapshot, roots)
-            found = known_contradictions(module, list_assumed([*read.cited, module]), memory)
-        return by_digests(read.snapshot, found)
+                return {}, {}
+            verdicts, module = memory.verdicts(snapshot.path, every.values()), whole_module(snapshot)
+            absurd = known_contradictions(module, list_assumed([*read.cited, module]), memory)
+        results = {digest: result_for(o, verdicts[o.id]) for digest, o in every.items() if o.id in verdicts}
+        return results, by_digests(snapshot, absurd)
 
     def save(self, path: Path, proved: Sequence[tuple[Obligation, Result]]) -> None:
         """Save proofs of the module's obligations, so that ``recorded`` finds them."""
@@ -174,13 +166,11 @@ class ModuleReader:
             if memory is not None and proved:
                 memory.keep_verdicts(path, [o for o, _ in proved], {r.id: r for _, r in proved})
 
-    def _load_cited(
-        self, snapshot: Snapshot, roots: tuple[Path, ...]
-    ) -> tuple[tuple[SelectedModule, ...], dict[str, Obligation]]:
+    def _load_cited(self, snapshot: Snapshot) -> tuple[tuple[SelectedModule, ...], dict[str, Obligation]]:
         """The state of the other modules' theorems on which this module depends, and the links to them."""
         if snapshot.program is None:
             return (), {}
-        project = Project((whole_module(snapshot, roots),), workspace=lambda: self._workspace)
+        project = Project((whole_module(snapshot),), workspace=lambda: self._workspace)
         with self._memory() as memory:
             verdicts: Verdicts = (lambda path, obligations: {}) if memory is None else memory.verdicts
             project = add_cited(project, verdicts=verdicts)
@@ -218,10 +208,10 @@ def keep_whole(cache: ModuleCache, snapshot: Snapshot, results: Mapping[str, Res
     cache.keep_whole(snapshot.path, snapshot.program.states, every.values(), known)
 
 
-def whole_module(snapshot: Snapshot, roots: Sequence[Path]) -> SelectedModule:
+def whole_module(snapshot: Snapshot) -> SelectedModule:
     """The module with all its obligations selected."""
     theorems = tuple(SelectedTheorem(t.outline, t.obligations, ()) for t in snapshot.theorems.values())
-    return SelectedModule(snapshot.path, theorems, snapshot, roots=tuple(roots))
+    return SelectedModule(snapshot.path, theorems, snapshot, roots=snapshot.roots)
 
 
 def find_renamed_obligations(before: Snapshot, known: Renamed, now: Snapshot) -> Renamed:

@@ -5,66 +5,53 @@ from __future__ import annotations
 import asyncio
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from functools import partial
 from itertools import chain
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from lsprotocol import types
 from pygls.exceptions import JsonRpcInvalidParams
 
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.frontends.lsp.apply import edit_of, edits_of
-from tlaverify.frontends.lsp.fixes import apply_text_edits, edits_of_names
-from tlaverify.frontends.lsp.names import Word, occurrences, step_list, word_at, words
+from tlaverify.frontends.lsp.fixes import edits_of_names
+from tlaverify.frontends.lsp.lsp import Server
+from tlaverify.frontends.lsp.names import Word, occurrences, replace_words, step_list, word_at, words
 from tlaverify.frontends.lsp.state import ModuleState
 from tlaverify.frontends.lsp.text import TextLines, text_of
 from tlaverify.language.semantics.scope import Declared, Defined, FactEntry, place_of
 
-if TYPE_CHECKING:
-    from tlaverify.frontends.lsp.lsp import Server
-
 _NAME: Final = re.compile(r"[A-Za-z0-9_]*[A-Za-z][A-Za-z0-9_]*")
 
 
-def register_renaming(server: Server) -> None:
-    @server.feature(types.TEXT_DOCUMENT_PREPARE_RENAME)
-    async def prepared(
-        ls: Server, params: types.PrepareRenameParams
-    ) -> types.PrepareRenamePlaceholder | None:
-        state = await ls.newest(params.text_document.uri)
-        if state is None or state.snapshot is None:
+def register_renaming(ls: Server) -> None:
+    @ls.feature(types.TEXT_DOCUMENT_PREPARE_RENAME)
+    async def prepared(params: types.PrepareRenameParams) -> types.PrepareRenamePlaceholder | None:
+        if (state := await ls.newest(params.text_document.uri)) is None:
             return None
         word = _find_renamable_name(state, params.position)
-        return types.PrepareRenamePlaceholder(word.range(text_of(state.text)), word.text)
+        return types.PrepareRenamePlaceholder(word.range(state.lines), word.text)
 
-    @server.feature(types.TEXT_DOCUMENT_RENAME, types.RenameOptions(prepare_provider=True))
-    async def renamed(ls: Server, params: types.RenameParams) -> types.WorkspaceEdit | None:
-        uri = params.text_document.uri
-        state = await ls.newest(uri)
-        if state is None or state.snapshot is None:
+    @ls.feature(types.TEXT_DOCUMENT_RENAME, types.RenameOptions(prepare_provider=True))
+    async def renamed(params: types.RenameParams) -> types.WorkspaceEdit | None:
+        uri, new = params.text_document.uri, params.new_name
+        if (state := await ls.newest(uri)) is None:
             return None
         word = _find_renamable_name(state, params.position)
         if word.is_step:
-            new = _name_for_step(state, word, params.new_name)
-            uses = occurrences(text_of(state.text), word, state.snapshot.outline)
-            edits = edits_of_names(text_of(state.text), dict.fromkeys(uses, new))
+            uses = occurrences(state.lines, word, state.outline)
+            edits = edits_of_names(state.lines, dict.fromkeys(uses, _name_for_step(state, word, new)))
             return edit_of(ls, uri, state.version, edits)
         texts = {**_beside(state.path), **ls.checker.texts}
-        rename = partial(
-            _collect_edits, state, word.text, params.new_name, texts=texts, roots=ls.checker.roots
-        )
-        found = await asyncio.get_running_loop().run_in_executor(None, rename)
-        versions = {path: ls.workspace.get_text_document(own).version for path, own in ls.uris.items()}
-        return edits_of(
-            ls,
-            {ls.uris.get(path, path.as_uri()): (versions.get(path), edits) for path, edits in found.items()},
-        )
+        found = await asyncio.to_thread(_collect_edits, state, word.text, new, texts, roots=ls.checker.roots)
+        uris = {path: path.as_uri() for path in found} | {p: own.uri for p, own in ls.documents.items()}
+        versions = {path: ls.workspace.get_text_document(uris[path]).version for path in ls.documents}
+        return edits_of(ls, {uris[path]: (versions.get(path), edits) for path, edits in found.items()})
 
 
 def _find_renamable_name(state: ModuleState, position: types.Position) -> Word:
     """The name at a position, if it can be renamed.  Raises an error for the editor if it cannot."""
-    word = word_at(text_of(state.text), position)
+    word = word_at(state.lines, position)
     if word is not None and state.module is not None:
         if word.is_step:
             return word
@@ -76,8 +63,7 @@ def _find_renamable_name(state: ModuleState, position: types.Position) -> Word:
 
 
 def _name_for_step(state: ModuleState, word: Word, given: str) -> str:
-    assert state.snapshot is not None
-    proof = step_list(state.snapshot.outline, word)
+    proof = step_list(state.outline, word)
     level = word.text[: word.text.index(">") + 1]
     name = given if given.startswith("<") else level + given
     if proof is None or not re.fullmatch(rf"{re.escape(level)}\w+", name):
@@ -115,7 +101,7 @@ def _collect_edits(
             raise JsonRpcInvalidParams(f"{path.name} has a name {new} already")
         if uses:
             found[path] = edits_of_names(text, dict.fromkeys(uses, new))
-        after.edit(path, apply_text_edits(text, found.get(path, ())))
+        after.edit(path, replace_words(text, uses, new))
     for path in concerned:
         problems = after.snapshot(path, roots).diagnostics
         if len(problems) > len(before.snapshot(path, roots).diagnostics):

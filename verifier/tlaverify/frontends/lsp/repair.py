@@ -25,7 +25,7 @@ _STATES: Final = 20_000
 def can_repair(state: ModuleState, line: int) -> bool:
     """Whether a written proof fails at the line, or a name there is unknown."""
     step = state.at(line)
-    if step is not None and any(o.status is EditorStatus.FAILED for s in step.walk() for o in s.obligations):
+    if step is not None and step.failures:
         return True
     unknown = (a.place for d in state.problems if d.code == "unknown-identifier" for a in d.annotations[:1])
     return any(place.path == str(state.path) and place.line == line for place in unknown)
@@ -70,7 +70,7 @@ def outcomes_of(
     module = program.main
     listed = find_proved_lines(module, [ledger])
     own = [t for t in state.theorems if t.outline.id in listed]
-    broken = [t for t in own if any(o.status is EditorStatus.FAILED for s in t.walk() for o in s.obligations)]
+    broken = [t for t in own if t.failures]
     units = {f"{module.name}!{unit.id}": unit for unit in module.theorems}
     if not broken:
         for theorem in own if all(t.status is EditorStatus.PROVED for t in own) else ():
@@ -81,21 +81,14 @@ def outcomes_of(
                 yield Diagnostic("ledger-statement", message, (Annotation(theorem.outline.head),), "note")
         return
 
-    def stop_if_cancelled(_: str) -> None:
-        if token.cancelled:
-            raise KeyboardInterrupt
-
-    doubtful = [
-        units[t.outline.id] for t in own if t.status is not EditorStatus.PROVED and t.outline.id in units
-    ]
+    job = Job(Options(jobs=1), texts=[ModuleText(*pair) for pair in texts.items()], token=token)
+    unproved = [t.outline.id for t in own if t.status is not EditorStatus.PROVED and t.outline.id in units]
     models = models_of(program, Workspace(texts.items()), state.snapshot.roots)[0]
-    false = find_violations(models.values(), module, doubtful, _STATES, stop_if_cancelled)
+    false = find_violations(models.values(), module, [units[name] for name in unproved], _STATES, job.report)
     reasons = [violation_diagnostic(outcome, find_causes(ledger, program)) for outcome in false]
     if not reasons:
-        job = Job(Options(jobs=1), texts=[ModuleText(*pair) for pair in texts.items()], token=token)
-        unproved = {f"{module.name}!{unit.id}" for unit in doubtful}
         proved = {t.outline.name for t in state.theorems if t.status is EditorStatus.PROVED}
-        if diagnosed := diagnose_regression(state.snapshot, unproved, ledgers, job, proved):
+        if diagnosed := diagnose_regression(state.snapshot, set(unproved), ledgers, job, proved):
             reasons.append(report_diagnosis(*diagnosed, SMALL_STATES))
     errors = [found for found in reasons if found.severity == "error"]
     for found in errors:

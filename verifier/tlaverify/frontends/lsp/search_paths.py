@@ -6,6 +6,7 @@ import shutil
 import zipfile
 from collections.abc import Sequence
 from pathlib import Path
+from tempfile import mkdtemp
 from typing import Final
 from urllib.parse import unquote
 
@@ -58,15 +59,10 @@ class SearchPaths:
 
         Missing paths are left out, and so are modules that the package library contains.
         """
-        found = []
         for text in paths:
-            if text not in self._made:
-                made = self._folder_of(text)
-                if made is None:
-                    continue
+            if text not in self._made and (made := self._folder_of(text)):
                 self._made[text] = made
-            found.append(self._made[text])
-        return tuple(dict.fromkeys(found))
+        return tuple(dict.fromkeys(self._made[text] for text in paths if text in self._made))
 
     def _folder_of(self, text: str) -> Path | None:
         known = library_modules()
@@ -80,7 +76,7 @@ class SearchPaths:
         own = [f for f in folder.glob("*.tla") if f.stem not in known]
         if len(own) == len([*folder.glob("*.tla")]):
             return folder
-        out = self._new()
+        out = Path(mkdtemp(dir=self._folder))
         for file in own:
             shutil.copyfile(file, out / file.name)
         return out
@@ -88,7 +84,7 @@ class SearchPaths:
     def _unpack_archive(self, archive: Path, inner: str, known: set[str]) -> Path | None:
         try:
             with zipfile.ZipFile(archive) as opened:
-                out = self._new()
+                out = Path(mkdtemp(dir=self._folder))
                 for name in opened.namelist():
                     folder, _, file = name.rpartition("/")
                     module = file.removesuffix(".tla")
@@ -97,8 +93,3 @@ class SearchPaths:
                 return out
         except (OSError, zipfile.BadZipFile, RuntimeError):
             return None
-
-    def _new(self) -> Path:
-        out = self._folder / str(len(list(self._folder.iterdir())))
-        out.mkdir()
-        return out

@@ -8,23 +8,19 @@ from __future__ import annotations
 import shutil
 import tempfile
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 from lsprotocol import types
 
-from tlaverify.frontends.lsp.actions import STOP
-from tlaverify.frontends.lsp.arguments import CHECK, check_command, line_of, lines_of, path_of, uri_of
+from tlaverify.frontends.lsp.actions import CHECK, STOP, check_command
 from tlaverify.frontends.lsp.checker import Setup
 from tlaverify.frontends.lsp.edits import register_edits
 from tlaverify.frontends.lsp.lookup import definition_text, register_lookup, register_names
-from tlaverify.frontends.lsp.lsp import Server
-from tlaverify.frontends.lsp.messages import hover
+from tlaverify.frontends.lsp.lsp import OpenDocument, Server
+from tlaverify.frontends.lsp.messages import Messages, hover
 from tlaverify.frontends.lsp.renaming import register_renaming
-from tlaverify.frontends.lsp.state import EditorStatus
-from tlaverify.frontends.lsp.text import text_of
-
-if TYPE_CHECKING:
-    from tlaverify.frontends.lsp.lsp import Server
+from tlaverify.frontends.lsp.state import EditorStatus, ModuleState
+from tlaverify.frontends.lsp.text import lines_of, path_of
 
 _CURRENT: Final = "tlaplus.tlaps.currentProofStep.set.lsp"
 _MARKERS: Final = "tlaplus.tlaps.proofStepMarkers.fetch.lsp"
@@ -38,23 +34,23 @@ _IN_WORDS: Final = {
 """What the code lenses say where the status alone would not be understood."""
 
 
-def _register_commands(server: Server, folder: Path) -> None:
+def _register_commands(server: Server) -> None:
     @server.command(CHECK)
-    def check(ls: Server, document: Any, place: Any) -> None:
+    def check(ls: Server, document: types.TextDocumentIdentifier, place: types.Range) -> None:
         """Prove the selected steps, or the step at a place, with all steps below them."""
-        ls.checker.check(path_of(uri_of(document)), *lines_of(place))
+        ls.checker.check(path_of(document.uri), *lines_of(place))
 
     @server.command(STOP)
     def stop(ls: Server) -> None:
         ls.checker.stop()
 
     @server.command(_CURRENT)
-    def current(ls: Server, document: Any, place: Any) -> None:
-        ls.point(uri_of(document), line_of(place))
+    def current(ls: Server, document: types.TextDocumentIdentifier, place: types.Range) -> None:
+        ls.point(document.uri, place.start.line + 1, ls.checker.state(path_of(document.uri)))
 
     @server.command(_MARKERS)
-    def marks(ls: Server, document: Any) -> None:
-        ls.tell(path_of(uri_of(document)))
+    def marks(ls: Server, document: types.TextDocumentIdentifier) -> None:
+        ls.tell(path_of(document.uri))
 
     @server.command(_PATHS)
     def paths(ls: Server, *paths: Any) -> None:
@@ -68,22 +64,19 @@ def _register_commands(server: Server, folder: Path) -> None:
     def shutdown(ls: Server, params: None) -> None:
         """Clean up here, because some editors kill the server right after this response."""
         ls.checker.stop()
-        shutil.rmtree(folder, ignore_errors=True)
+        shutil.rmtree(ls.folder, ignore_errors=True)
 
 
 def serve(setup: Setup) -> None:
     """Serve one editor on standard input and output until it disconnects."""
     with tempfile.TemporaryDirectory(prefix="tlaverify-lsp-", ignore_cleanup_errors=True) as folder:
         server = Server(setup, Path(folder))
-        for register in (
-            _register_documents,
-            _register_views,
-            register_edits,
-            register_names,
-            register_renaming,
-        ):
-            register(server)
-        _register_commands(server, Path(folder))
+        _register_documents(server)
+        _register_views(server)
+        register_edits(server)
+        register_names(server)
+        register_renaming(server)
+        _register_commands(server)
         try:
             server.start_io()
         finally:
@@ -106,7 +99,7 @@ def _register_documents(server: Server) -> None:
     def opened(ls: Server, params: types.DidOpenTextDocumentParams) -> None:
         document = params.text_document
         path = path_of(document.uri)
-        ls.uris[path] = document.uri
+        ls.documents[path] = OpenDocument(document.uri, Messages(document.uri))
         ls.checker.change(path, document.text, document.version)
 
     @server.feature(types.TEXT_DOCUMENT_DID_CHANGE)
@@ -120,40 +113,29 @@ def _register_documents(server: Server) -> None:
 
 
 def _register_views(server: Server) -> None:
-    @server.feature(types.TEXT_DOCUMENT_HOVER)
-    async def hovered(ls: Server, params: types.HoverParams) -> types.Hover | None:
-        state = await ls.read(params.text_document.uri)
-        if state is None:
-            return None
-        defined = definition_text(state, params.position)
-        if defined:
-            code = types.MarkupContent(types.MarkupKind.Markdown, f"```tlaplus\n{defined}\n```")
-            return types.Hover(code)
-        if ls.shows_marks:  # the marks already show the status
-            return None
+    def hovered(state: ModuleState, params: types.HoverParams) -> types.Hover | None:
+        if defined := definition_text(state, params.position):
+            return types.Hover(types.MarkupContent(types.MarkupKind.Markdown, f"```tlaplus\n{defined}\n```"))
         step = state.at(params.position.line + 1)
-        text = "" if step is None else hover(step)
-        return types.Hover(types.MarkupContent(types.MarkupKind.PlainText, text)) if text else None
+        if step is None or server.shows_marks:  # the marks already show the status
+            return None
+        return types.Hover(types.MarkupContent(types.MarkupKind.PlainText, hover(step)))
 
-    @server.feature(types.TEXT_DOCUMENT_FOLDING_RANGE)
-    async def folded(ls: Server, params: types.FoldingRangeParams) -> list[types.FoldingRange]:
+    def folded(state: ModuleState, _: types.FoldingRangeParams) -> list[types.FoldingRange]:
         """A range for each theorem and step with more than one line."""
-        state = await ls.read(params.text_document.uri)
-        theorems = () if state is None or state.snapshot is None else state.snapshot.outline
-        steps = (step for theorem in theorems for step in theorem.walk() if step.last_line > step.place.line)
+        steps = (s for theorem in state.outline for s in theorem.walk() if s.last_line > s.place.line)
         return [types.FoldingRange(step.place.line - 1, step.last_line - 1) for step in steps]
 
-    @server.feature(types.TEXT_DOCUMENT_CODE_LENS)
-    async def lenses(ls: Server, params: types.CodeLensParams) -> list[types.CodeLens]:
-        uri = params.text_document.uri
-        state = await ls.read(uri)
-        if state is None:
-            return []
-        ls.show_lenses(path_of(uri), state)
-        text = text_of(state.text)
-        out = []
+    def lenses(state: ModuleState, params: types.CodeLensParams) -> list[types.CodeLens]:
+        uri, out = params.text_document.uri, []
+        if document := server.documents.get(path_of(uri)):
+            document.lenses = [theorem.status for theorem in state.theorems]
         for theorem in state.theorems:
-            where = text.range(theorem.outline.head)
+            where = state.lines.range(theorem.outline.head)
             title = f"Check this theorem ({_IN_WORDS.get(theorem.status, theorem.status)})"
             out.append(types.CodeLens(where, check_command(title, uri, state.version, where)))
         return out
+
+    server.answer(types.TEXT_DOCUMENT_HOVER, hovered)
+    server.answer(types.TEXT_DOCUMENT_FOLDING_RANGE, folded)
+    server.answer(types.TEXT_DOCUMENT_CODE_LENS, lenses)

@@ -6,20 +6,26 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from enum import StrEnum
 from pathlib import Path
 
-from msgspec import Struct, field
+from lsprotocol import types
+from msgspec import Struct
 
 from tlaverify.check.audit.dependencies import DependencyGraph, OpenFact
+from tlaverify.check.proofs.write import has_proof, node_of
 from tlaverify.check.session.modules.snapshot import Snapshot, TheoremSnapshot
+from tlaverify.check.session.outcome.results import covers
 from tlaverify.check.session.selection.cited import in_citation_order
 from tlaverify.check.session.selection.project import SelectedModule, SelectedTheorem
 from tlaverify.explain.citations.missing import MissingCitations
 from tlaverify.frontends.lsp.reading import ReadText, Renamed
 from tlaverify.frontends.lsp.results import Results
+from tlaverify.frontends.lsp.text import TextLines, range_of, text_of
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.sequent import Obligation, Place
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Omitted, Proved
 from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.language.syntax import ast
+from tlaverify.obligations.generate import ProofContext
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.solvers.schedule.result import Result, result_for
 from tlaverify.solvers.schedule.run import immediate_verdict
@@ -79,6 +85,11 @@ class StepState(Struct, frozen=True):
         for child in self.children:
             yield from child.walk()
 
+    @property
+    def failures(self) -> list[ObligationState]:
+        """The failed obligations of this step and of those below it."""
+        return [o for step in self.walk() for o in step.obligations if o.status is EditorStatus.FAILED]
+
 
 class ModuleState(Struct, frozen=True):
     """The state of a module's proofs.
@@ -95,7 +106,7 @@ class ModuleState(Struct, frozen=True):
     version: int
     snapshot: Snapshot | None = None
     problems: tuple[Diagnostic, ...] = ()
-    theorems: tuple[StepState, ...] = field(default_factory=tuple)
+    theorems: tuple[StepState, ...] = ()
 
     def steps(self) -> Iterator[StepState]:
         """All theorems and steps, in the order of the text."""
@@ -110,6 +121,20 @@ class ModuleState(Struct, frozen=True):
     def module(self) -> ModuleInfo | None:
         """None unless the module could be read."""
         return None if self.snapshot is None or self.snapshot.program is None else self.snapshot.program.main
+
+    @property
+    def outline(self) -> tuple[StepOutline, ...]:
+        return () if self.snapshot is None else self.snapshot.outline
+
+    @property
+    def lines(self) -> TextLines:
+        return text_of(self.text)
+
+    def locate(self, place: Place, uri: str) -> types.Location:
+        """A place in any file; ``uri`` is the editor's name for this module."""
+        if place.path == str(self.path):
+            return types.Location(uri, self.lines.range(place))
+        return types.Location(Path(place.path).resolve().as_uri(), range_of(place))
 
     def selected(self, first: int, last: int) -> frozenset[str]:
         """The ids of the innermost steps at these lines; empty if there are none."""
@@ -128,11 +153,36 @@ class ModuleState(Struct, frozen=True):
         return found
 
 
+class StepCursor(Struct, frozen=True):
+    """The innermost ``step`` at a line, with its theorem; ``whole`` is the state of that theorem."""
+
+    state: ModuleState
+    theorem: ProofContext
+    whole: StepState
+    step: StepState
+    node: ast.Theorem | ast.Step
+
+    @property
+    def is_open(self) -> bool:
+        """Whether the step is not proved and has no written proof."""
+        return self.step.status is not EditorStatus.PROVED and not has_proof(self.node)
+
+
+def find_cursor(state: ModuleState, line: int) -> StepCursor | None:
+    """None unless the text or the proof of a readable theorem covers the line (from 1)."""
+    if state.snapshot is None or (step := state.at(line)) is None:
+        return None
+    whole = next(t for t in state.theorems if covers(t.outline.id, step.outline.id))
+    theorem = state.snapshot.theorems[whole.outline.id].context
+    node = node_of(theorem, step.outline.id)
+    return None if node is None else StepCursor(state, theorem, whole, step, node)
+
+
 class _Proof(Struct, frozen=True):
-    """The states of a theorem's obligations, in order, and of its steps, by id."""
+    """The states of a theorem's obligations, in order, and of the theorem itself."""
 
     states: tuple[ObligationState, ...]
-    steps: Mapping[str, StepState]
+    step: StepState
     selected: SelectedTheorem
 
 
@@ -169,14 +219,9 @@ class States:
             )
             if module is own:
                 open_[theorem.outline.id] = dependencies.open
-        theorems = (_conditional(proof.steps[name], open_[name]) for name, proof in proofs.items())
+        theorems = tuple(_conditional(proof.step, open_[name]) for name, proof in proofs.items())
         return ModuleState(
-            snapshot.path,
-            reading.text,
-            reading.version,
-            snapshot,
-            problems=snapshot.diagnostics,
-            theorems=tuple(theorems),
+            snapshot.path, reading.text, reading.version, snapshot, snapshot.diagnostics, theorems=theorems
         )
 
 
@@ -194,11 +239,11 @@ def _proof(proof: TheoremSnapshot, known: Results, renamed: Renamed, before: _Pr
         own.setdefault(step, []).append(states[-1])
     if before is not None and before.selected.outline is proof.outline and _same(before.states, states):
         return before
-    steps: dict[str, StepState] = {}
-    _add_step(steps, proof.outline, own, {} if before is None else before.steps)
+    whole = _step_state(proof.outline, own, {s.outline.id: s for s in before.step.walk()} if before else {})
+    assert whole is not None  # the theorem has obligations
     results = tuple(s.judged for s in states if s.judged is not None)
     left_out = tuple(s.obligation.step for s in states if s.judged is None)
-    return _Proof(tuple(states), steps, SelectedTheorem(proof.outline, (), left_out, results))
+    return _Proof(tuple(states), whole, SelectedTheorem(proof.outline, (), left_out, results))
 
 
 def _linked_proof(stated: TheoremSnapshot, link: Obligation, before: _Proof | None) -> _Proof:
@@ -210,31 +255,22 @@ def _linked_proof(stated: TheoremSnapshot, link: Obligation, before: _Proof | No
     assert result is not None  # a link needs no solver
     states = (ObligationState(link, EditorStatus.PROVED, digest, result, judged=result),)
     step = StepState(stated.outline, EditorStatus.PROVED, states)
-    return _Proof(states, {link.step: step}, SelectedTheorem(stated.outline, (), (), (result,)))
+    return _Proof(states, step, SelectedTheorem(stated.outline, (), (), (result,)))
 
 
-def _add_step(
-    steps: dict[str, StepState],
-    outline: StepOutline,
-    own: Mapping[str, list[ObligationState]],
-    before: Mapping[str, StepState],
+def _step_state(
+    outline: StepOutline, own: Mapping[str, list[ObligationState]], before: Mapping[str, StepState]
 ) -> StepState | None:
-    """Add the state of a step and of all steps below it, unless there are no obligations."""
-    found = (_add_step(steps, child, own, before) for child in outline.children)
-    children = tuple(child for child in found if child is not None)
+    """The state of a step with all steps below it; None if there are no obligations."""
+    children = tuple(filter(None, (_step_state(child, own, before) for child in outline.children)))
     obligations = tuple(own.get(outline.id, ()))
-    if not children and not obligations:
+    parts: tuple[ObligationState | StepState, ...] = (*obligations, *children)
+    if not parts:
         return None
     old = before.get(outline.id)
-    if (
-        old is None
-        or old.outline is not outline
-        or not _same((*old.obligations, *old.children), (*obligations, *children))
-    ):
-        every = [*(o.status for o in obligations), *(c.status for c in children)]
-        old = StepState(outline, worst_status(every), obligations, children)
-    steps[outline.id] = old
-    return old
+    if old and _same((old.outline, *old.obligations, *old.children), (outline, *parts)):
+        return old
+    return StepState(outline, worst_status(part.status for part in parts), obligations, children)
 
 
 def _same(old: Sequence[object], new: Sequence[object]) -> bool:

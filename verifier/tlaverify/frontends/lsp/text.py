@@ -1,4 +1,4 @@
-"""Convert between places in a text and the protocol's positions.
+"""Convert between files and places in them, and the protocol's URIs and positions.
 
 The protocol counts lines from 0, and columns from 0 in UTF-16 units.
 """
@@ -6,8 +6,10 @@ The protocol counts lines from 0, and columns from 0 in UTF-16 units.
 from __future__ import annotations
 
 from functools import lru_cache
+from pathlib import Path
 
 from lsprotocol import types
+from pygls import uris
 
 from tlaverify.kernel.sequent import Place
 
@@ -57,3 +59,13 @@ def range_of(place: Place) -> types.Range:
     """The range of a place in a file whose text is not available; columns are not converted."""
     start = types.Position(place.line - 1, place.column - 1)
     return types.Range(start, types.Position(place.end_line - 1, place.end_column - 1))
+
+
+def lines_of(where: types.Range) -> tuple[int, int]:
+    """The first and the last line, from 1, of a selection."""
+    first, last = where.start.line + 1, where.end.line + 1
+    return first, last - 1 if last > first and not where.end.character else last
+
+
+def path_of(uri: str) -> Path:
+    return Path(uris.to_fs_path(uri) or uri)

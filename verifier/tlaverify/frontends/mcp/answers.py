@@ -10,7 +10,6 @@ import math
 import re
 import shlex
 from collections import Counter
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, Final
 
@@ -64,6 +63,11 @@ _APPLIED: Final = ("proof", "diff", "command")
 _HINT: Final = "these keys are incomplete; select less, or call again with verbose = true"
 
 
+def name_tool(schema: str) -> str:
+    """The tool whose results have this schema."""
+    return _TOOLS.get(schema, schema.replace("-", "_"))
+
+
 def for_assistant(document: JsonObject, call: ToolCall, verbose: bool, seconds: float) -> JsonObject:
     """The result of a call with the time limit ``seconds``.  It still fits the command's schema."""
     steps = [step for step in (_tool_step(step, call, verbose) for step in document["next"]) if step]
@@ -89,8 +93,7 @@ def _repeat_step(call: ToolCall, seconds: float) -> JsonObject:
 
 def _same_call(text: str, call: ToolCall, **more: Any) -> JsonObject:
     given = {name: value for name, value in call.arguments.items() if value not in (None, "", (), [])}
-    tool = _TOOLS.get(call.schema, call.schema.replace("-", "_"))
-    return {"text": text, "command": None, "tool": tool, "arguments": given | more}
+    return {"text": text, "command": None, "tool": name_tool(call.schema), "arguments": given | more}
 
 
 def _with_findings_only(table: JsonObject) -> JsonObject:
@@ -166,17 +169,13 @@ def _arguments(words: list[str], call: ToolCall) -> JsonObject:
 
 def shorten(document: JsonObject) -> JsonObject:
     """The document if it is small enough.  Else a part of it, whose key ``shortened`` names the cuts."""
-    for version in _list_versions(document):
+    version = document
+    for entries, characters in _LIMITS:
         if _measure(version) < MAX_BYTES:
             break
-    return version
-
-
-def _list_versions(document: JsonObject) -> Iterator[JsonObject]:
-    yield document
-    for entries, characters in _LIMITS:
         cutter = _Cutter(entries, characters)
-        yield cutter.cut("", document) | {"shortened": {"keys": sorted(cutter.keys), "hint": _HINT}}
+        version = cutter.cut("", document) | {"shortened": {"keys": sorted(cutter.keys), "hint": _HINT}}
+    return version
 
 
 def _measure(value: object) -> int:

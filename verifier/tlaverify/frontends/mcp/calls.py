@@ -9,7 +9,6 @@ import pickle
 import signal
 import sys
 import time
-from collections.abc import Callable
 from pathlib import Path
 from typing import Any, Final
 
@@ -100,7 +99,7 @@ def _answer(call: ToolCall, job: api.Job) -> Document:
     tops = (top for top in folder.paths or (folder.path,) if top.is_dir() and is_below(path, [top.resolve()]))
     roots = [Path(shown_path(root)) for root in (*folder.roots, *tops)]
     options = api.Options(jobs=call.jobs, budget=folder.budget, seed=folder.seed)
-    return _TOOLS[call.schema](module, replace(job, options=options, roots=roots), folder, **given)
+    return _run_tool(call.schema, module, replace(job, options=options, roots=roots), folder, given)
 
 
 def _locate_path(text: str, call: ToolCall) -> tuple[Path, ServedFolder]:
@@ -112,62 +111,51 @@ def _locate_path(text: str, call: ToolCall) -> tuple[Path, ServedFolder]:
     return Path(text), max(around, key=lambda folder: len(folder.path.parts))
 
 
-def _check(module: Module, job: api.Job, folder: ServedFolder, selector: str, **given: Any) -> Document:
-    """Proved steps are only counted, because a large proof would fill the assistant's context."""
-    from tlaverify.api.documents.check import check_document
-
-    result = api.check(
-        module,
-        selector,
-        max_states=folder.max_states,
-        skip_models=folder.skip_models,
-        advise=True,
-        job=job,
-        **given,
-    )
-    return check_document(result, with_proved=False)
-
-
-def _show(module: Module, job: api.Job, _: ServedFolder, selector: str) -> Document:
-    from tlaverify.api.documents.show import show_document
-
-    return show_document(job.project(module, selector))
-
-
-def _explain(module: Module, job: api.Job, _: ServedFolder, selector: str) -> Document:
-    from tlaverify.api.documents.explain import explain_document
-
-    return explain_document(api.explain(module, selector, job=job))
-
-
-def _audit(module: Module, job: api.Job, _: ServedFolder, selector: str) -> Document:
-    from tlaverify.api.documents.audit import audit_document
-
-    return audit_document(api.check(module, selector, only="proofs", job=job))
-
-
-def _try(module: Module, job: api.Job, _: ServedFolder, step: str, proofs: list[str]) -> Document:
-    from tlaverify.api.documents.try_proofs import try_document
-
-    return try_document(api.try_proofs(module, step, proofs, job=job))
-
-
-def _prove(module: Module, job: api.Job, _: ServedFolder, selector: str, depth: int) -> Document:
-    from tlaverify.api.documents.prove import prove_document
-
-    return prove_document(api.prove(module, selector, depth=depth, job=job))
-
-
-def _infer(
-    module: Module, job: api.Job, folder: ServedFolder, properties: list[str], **rest: Any
+def _run_tool(
+    schema: str, module: Module, job: api.Job, folder: ServedFolder, given: dict[str, Any]
 ) -> Document:
-    from tlaverify.api.documents.infer import infer_document
+    """Each call starts a new process, so a tool imports only its own document."""
+    match schema:
+        case "check":
+            from tlaverify.api.documents.check import check_document
 
-    rest["overrides"] = ModelRecord(init=rest.pop("init", ""), next=rest.pop("next", ""))
-    return infer_document(api.infer(module, *properties, max_states=folder.max_states, job=job, **rest))
+            given |= {"max_states": folder.max_states, "skip_models": folder.skip_models}
+            # Proved steps are only counted, because a large proof would fill the assistant's context.
+            return check_document(api.check(module, advise=True, job=job, **given), with_proved=False)
+        case "show":
+            from tlaverify.api.documents.show import show_document
+
+            return show_document(job.project(module, given["selector"]))
+        case "explain":
+            from tlaverify.api.documents.explain import explain_document
+
+            return explain_document(api.explain(module, given["selector"], job=job))
+        case "audit":
+            from tlaverify.api.documents.audit import audit_document
+
+            return audit_document(api.check(module, given["selector"], only="proofs", job=job))
+        case "try-proofs":
+            from tlaverify.api.documents.try_proofs import try_document
+
+            return try_document(api.try_proofs(module, given["step"], given["proofs"], job=job))
+        case "prove":
+            from tlaverify.api.documents.prove import prove_document
+
+            return prove_document(api.prove(module, given["selector"], depth=given["depth"], job=job))
+        case "infer":
+            from tlaverify.api.documents.infer import infer_document
+
+            names = given.pop("properties")
+            given["overrides"] = ModelRecord(init=given.pop("init"), next=given.pop("next"))
+            return infer_document(api.infer(module, *names, max_states=folder.max_states, job=job, **given))
+        case "inductive":
+            return _inductive(module, job, **given)
+        case "repair":
+            return _repair(module, job, folder, **given)
+    raise AssertionError(f"no tool has the schema {schema}")
 
 
-def _inductive(module: Module, job: api.Job, _: ServedFolder, **given: Any) -> Document:
+def _inductive(module: Module, job: api.Job, **given: Any) -> Document:
     from tlaverify.api.configurations import configured_checks
     from tlaverify.api.documents.inductive import inductive_document
     from tlaverify.check.session.module_files import check_module_name
@@ -201,17 +189,3 @@ def _repair(module: Module, job: api.Job, folder: ServedFolder, **rest: Any) -> 
         **rest,
     )
     return repair_document([result])
-
-
-_TOOLS: Final[dict[str, Callable[..., Document]]] = {
-    "check": _check,
-    "show": _show,
-    "explain": _explain,
-    "audit": _audit,
-    "try-proofs": _try,
-    "prove": _prove,
-    "inductive": _inductive,
-    "infer": _infer,
-    "repair": _repair,
-}
-"""The function of each tool, by the name of its schema."""

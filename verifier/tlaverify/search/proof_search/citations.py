@@ -12,13 +12,14 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.check.proofs.draft import ByProof
-from tlaverify.explain.citations.additions import definitions_around, with_additions
+from tlaverify.explain.citations.additions import with_additions
 from tlaverify.explain.refute import Refutation
 from tlaverify.induction.engine.effort import Effort
+from tlaverify.induction.problem.formulas import is_quantified
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import Hypothesis, Obligation
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Bind, Binder, Level, Symbol, Term, is_builtin
+from tlaverify.kernel.term import Level, Symbol, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.printing import called
 from tlaverify.obligations.replace import terms_of
@@ -28,6 +29,7 @@ from tlaverify.search.proof_search.premise_selection import (
     drop_other_conjuncts,
     drop_repeated,
     list_first_selections,
+    list_folded,
     list_selections,
     list_temporal_selections,
     select_facts_without_next,
@@ -273,20 +275,17 @@ def _prove_first_order(
     obligation: Obligation, own: Sequence[Hypothesis], prover: BudgetedProver
 ) -> SufficientPremises | None:
     """Prove a quantified temporal formula by first-order reasoning: PTL does not instantiate quantifiers."""
-    near, far, _ = definitions_around(replace(obligation, hypotheses=(*own, *obligation.hypotheses)))
-    temporal = [d for d in (*near, *far) if d.level is Level.TEMPORAL]
-    terms = (obligation.goal, *(obligation.definitions[d].body for d in temporal))
-    if not any(_is_quantified(t, obligation) for term in terms for t in subterms(term)):
+    definitions = obligation.definitions
+    temporal = [d for d in list_folded(obligation, own) if d.level is Level.TEMPORAL]
+    terms = (
+        t for term in (obligation.goal, *(definitions[d].body for d in temporal)) for t in subterms(term)
+    )
+    if not any(is_quantified(t) and level_of(t, definitions) is Level.TEMPORAL for t in terms):
         return None
     bare = strip_context(obligation)
     selection: Selection = (*own, *temporal)
     enough = prover.prove_by_solver(with_additions(bare, selection))
     return None if enough is None else SufficientPremises(bare, selection, enough)
-
-
-def _is_quantified(term: Term, obligation: Obligation) -> bool:
-    quantifier = isinstance(term, Bind) and term.binder in (Binder.FORALL, Binder.EXISTS)
-    return quantifier and level_of(term, obligation.definitions) is Level.TEMPORAL
 
 
 def mentions_enabled(obligation: Obligation) -> bool:

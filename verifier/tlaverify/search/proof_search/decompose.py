@@ -14,14 +14,15 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.check.proofs.draft import StepsProof
+from tlaverify.induction.problem.formulas import is_existential, is_universal
 from tlaverify.kernel.binders import instantiate
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Obligation, Sequent
-from tlaverify.kernel.term import Bind, Binder, Level, Term, builtin, is_builtin
+from tlaverify.kernel.term import Bind, Level, Term, builtin, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.printing import show
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
-from tlaverify.search.proof_search.shapes import expose_head, open_goal
+from tlaverify.search.proof_search.shapes import expose_head, list_assumed_terms, list_members, open_goal
 
 _MAX_FACTS: Final = 6
 """The largest number of facts that are offered, the most recent first.
@@ -51,7 +52,7 @@ def list_decompositions(obligation: Obligation) -> Iterator[Decomposition]:
 
 def _split_goal(obligation: Obligation) -> Iterator[Decomposition]:
     shown = expose_head(obligation.goal, obligation.definitions)
-    if is_builtin(shown, "=>") or _binds(shown, Binder.FORALL):
+    if is_builtin(shown, "=>") or is_universal(shown):
         yield Decomposition("Assume what the goal assumes", _suffices_step)
     elif is_builtin(shown, "/\\"):
         yield _offer_steps("Prove each conjunct of the goal by itself", shown.args)
@@ -62,10 +63,10 @@ def _split_goal(obligation: Obligation) -> Iterator[Decomposition]:
     elif is_builtin(shown, "\\/"):
         for part in shown.args:
             title = f"Prove {_abbreviate(part, obligation)}, assuming the rest of the goal is false"
-            yield Decomposition(title, partial(_prove_disjunct, shown.args, part))
-    elif isinstance(shown, Bind) and shown.binder is Binder.EXISTS and len(shown.bounds) == 1:
-        (bound,) = shown.bounds
-        for value in _list_members(obligation, bound.domain):
+            others = tuple(builtin("~", other) for other in shown.args if other is not part)
+            yield Decomposition(title, partial(Subgoal.reduce_to, sequent=Sequent(others, part)))
+    elif is_existential(shown) and len(shown.bounds) == 1:
+        for value in list_members(list_assumed_terms(obligation), shown.bounds[0].domain):
             title = f"Prove that {_abbreviate(value, obligation)} is a witness"
             yield _offer_steps(title, [instantiate(shown, (value,))])
 
@@ -83,7 +84,7 @@ def _split_facts(obligation: Obligation) -> Iterator[Decomposition]:
                 yield _offer_steps(f"Use {name}: a case for each disjunct", shown.args, "CASE")
             elif is_builtin(shown, "=>"):
                 yield _offer_steps(f"Use {name}: prove what it assumes", shown.args)
-            elif _binds(shown, Binder.EXISTS):
+            elif is_existential(shown):
                 yield Decomposition(f"Use {name}: pick what exists", partial(_pick_step, shown))
 
 
@@ -93,31 +94,13 @@ def _abbreviate(term: Term, obligation: Obligation) -> str:
     return text if len(text) <= _MAX_TITLE_CHARS else f"{text[: _MAX_TITLE_CHARS - 3]}..."
 
 
-def _binds(term: Term, binder: Binder) -> bool:
-    return isinstance(term, Bind) and term.binder is binder
-
-
-def _list_members(obligation: Obligation, domain: Term | None) -> Iterator[Term]:
-    r"""Return each term t for which a hypothesis states ``t \in domain``."""
-    for fact in obligation.hypotheses:
-        if is_builtin(fact.statement, "\\in") and fact.statement.args[1] == domain:
-            yield fact.statement.args[0]
-
-
 def _suffices_step(problem: Subgoal) -> StepsProof:
-    sequent = open_goal(problem.goal, problem.definitions, problem.is_taken)
-    return add_qed(problem.write_step("", sequent, keyword="SUFFICES"))
+    return problem.reduce_to(open_goal(problem.goal, problem.definitions, problem.is_taken))
 
 
 def _offer_steps(title: str, goals: Sequence[Term], keyword: str = "") -> Decomposition:
     return Decomposition(title, lambda problem: add_qed(*problem.write_steps(goals, keyword)))
 
 
-def _prove_disjunct(disjuncts: tuple[Term, ...], part: Term, problem: Subgoal) -> StepsProof:
-    others = tuple(builtin("~", other) for other in disjuncts if other is not part)
-    return add_qed(problem.write_step("", Sequent(others, part), keyword="SUFFICES"))
-
-
-def _pick_step(formula: Term, problem: Subgoal) -> StepsProof:
-    assert isinstance(formula, Bind)
+def _pick_step(formula: Bind, problem: Subgoal) -> StepsProof:
     return add_qed(problem.pick(formula, [problem.pick_name(b.symbol.name) for b in formula.bounds]))

@@ -10,6 +10,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence, Set
+from functools import cached_property
 from itertools import filterfalse
 from math import log
 from typing import Final
@@ -17,11 +18,26 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.check.proofs.spelling import assumption_text
+from tlaverify.induction.problem.formulas import is_universal
 from tlaverify.kernel import mentions
+from tlaverify.kernel.binders import open_bind, placeholder
 from tlaverify.kernel.operators import RELATIONS
+from tlaverify.kernel.rewrite import conjuncts, replace_symbols
 from tlaverify.kernel.sequent import Hypothesis, New, Sequent
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term, is_builtin, is_builtin_of
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Bound,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
@@ -45,7 +61,15 @@ _CONVERGENCE: Final = 2.4
 """The parameters p and c that Meng and Paulson (2009) recommend for their relevance filter."""
 
 
-class Citable(Struct, frozen=True):
+class HornClause(Struct, frozen=True):
+    """A lemma: for all values of ``variables``, ``premises`` give ``conclusions``."""
+
+    variables: frozenset[Symbol]
+    premises: tuple[Term, ...]
+    conclusions: tuple[Term, ...]
+
+
+class Citable(Struct, frozen=True, dict=True):
     """A theorem or assumption that BY can name.
 
     symbols  the symbols in its statement (``collect_symbols``).
@@ -66,6 +90,10 @@ class Citable(Struct, frozen=True):
     rule: bool = False
     heads: frozenset[str] = frozenset()
     bound_names: frozenset[str] = frozenset()
+
+    @cached_property
+    def lemma(self) -> HornClause | None:
+        return _read_lemma(self.hypothesis.statement)
 
 
 def list_citable_facts(context: Context, assumes: Sequence[FactEntry] = ()) -> tuple[Citable, ...]:
@@ -110,6 +138,38 @@ def _make_citable(name: str, fact: Hypothesis, assumed: bool, context: Context) 
     )
 
 
+def _read_lemma(statement: Term | Sequent) -> HornClause | None:
+    """The theorem as a lemma; None if it declares operators or has a nested ASSUME/PROVE as an assumption."""
+    sequent = statement if isinstance(statement, Sequent) else Sequent((), statement)
+    values: dict[Symbol, Term] = {}
+    variables: list[Bound] = []
+    premises: list[Term] = []
+
+    def declare(*bounds: Bound) -> None:
+        variables.extend(bounds)
+        premises.extend(builtin("\\in", ref(b.symbol), b.domain) for b in bounds if b.domain is not None)
+
+    for element in sequent.context:
+        if isinstance(element, Term):
+            premises += conjuncts(replace_symbols(element, values))
+        elif isinstance(element, Sequent) or element.symbol.arity:
+            return None
+        else:
+            variable = placeholder(f"?{element.symbol.name}")
+            declare(Bound(variable, element.domain and replace_symbols(element.domain, values)))
+            values[element.symbol] = ref(variable)
+    goal = replace_symbols(sequent.goal, values)
+    while True:
+        if is_builtin(goal, "=>"):
+            premises += conjuncts(goal.args[0])
+            goal = goal.args[1]
+        elif is_universal(goal):
+            bounds, goal = open_bind(goal)
+            declare(*bounds)
+        else:
+            return HornClause(frozenset(b.symbol for b in variables), tuple(premises), tuple(conjuncts(goal)))
+
+
 def find_heads(goal: Term) -> frozenset[str]:
     r"""Return the built-in relations, such as ``<`` or ``\in``, in the conclusion of a formula."""
     if is_builtin(goal := _find_conclusion(goal), "/\\"):
@@ -119,7 +179,7 @@ def find_heads(goal: Term) -> frozenset[str]:
 
 def _find_conclusion(goal: Term) -> Term:
     """The formula below the universal quantifiers and the premises."""
-    while (isinstance(goal, Bind) and goal.binder is Binder.FORALL) or is_builtin(goal, "=>"):
+    while is_universal(goal) or is_builtin(goal, "=>"):
         goal = goal.body if isinstance(goal, Bind) else goal.args[-1]
     return goal
 

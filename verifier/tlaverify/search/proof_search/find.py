@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence, Set
+from collections.abc import Callable, Mapping, Sequence, Set
 from contextlib import AbstractContextManager, nullcontext, suppress
 from functools import cached_property
-from typing import Final
+from typing import Final, TypeAlias
 
 from msgspec import Struct
 
@@ -64,35 +64,41 @@ from tlaverify.search.proof_search.strategies.step_lemma import prove_by_step_le
 from tlaverify.search.proof_search.strategies.witnesses import try_witnesses
 from tlaverify.search.proof_search.unused_steps import drop_unused_steps
 
-STRATEGIES: Final[tuple[Strategy, ...]] = (
-    prove_by_step_lemma,
-    spell_out_fairness,
-    prove_invariance,
-    split_properties,
-    propose_bridges,
-    prove_liveness,
-    prove_by_ranking_function,
-    prove_by_premises,
-    split_into_actions,
-    add_frames,
-    split_into_disjuncts,
-    split_primed_conjunction,
-    use_in_next_state,
-    add_instances,
-    prove_finiteness,
-    try_witnesses,
-    try_constructions,
-    pick_smallest,
-    apply_lemmas,
-    prove_by_inner_recursion,
-    prove_by_induction,
-    split_into_parts,
-    induct_over_sequences,
-    try_picks,
-)
-"""The strategies, in the order in which they are tried."""
+_Strategies: TypeAlias = Mapping[Strategy, Set[Level]]
+_ANY: Final = frozenset(Level)
+_NOT_TEMPORAL: Final = _ANY - {Level.TEMPORAL}
 
-_CONSTRUCTIVE: Final[tuple[Strategy, ...]] = (split_into_parts, try_picks, try_compositions)
+STRATEGIES: Final[_Strategies] = {
+    prove_by_step_lemma: {Level.TEMPORAL},
+    spell_out_fairness: {Level.TEMPORAL},
+    prove_invariance: {Level.TEMPORAL},
+    split_properties: {Level.TEMPORAL},
+    propose_bridges: {Level.TEMPORAL},
+    prove_liveness: {Level.TEMPORAL},
+    prove_by_ranking_function: {Level.TEMPORAL},
+    prove_by_premises: _ANY,
+    split_into_actions: _ANY,
+    add_frames: _ANY,
+    split_into_disjuncts: _ANY,
+    split_primed_conjunction: {Level.ACTION},
+    use_in_next_state: {Level.ACTION},
+    add_instances: _ANY,
+    prove_finiteness: _NOT_TEMPORAL,
+    try_witnesses: _NOT_TEMPORAL,
+    try_constructions: _NOT_TEMPORAL,
+    pick_smallest: {Level.CONSTANT},
+    apply_lemmas: {Level.CONSTANT},
+    prove_by_inner_recursion: {Level.CONSTANT},
+    prove_by_induction: {Level.CONSTANT, Level.STATE},
+    split_into_parts: _NOT_TEMPORAL,
+    induct_over_sequences: {Level.CONSTANT},
+    try_picks: _NOT_TEMPORAL,
+}
+"""The strategies in the order in which they are tried, each with the levels of the goals that it gets."""
+
+_CONSTRUCTIVE: Final[_Strategies] = dict.fromkeys(
+    (split_into_parts, try_picks, try_compositions), _NOT_TEMPORAL
+)
 """For a goal that combines witnesses, these come before any long query."""
 
 _SPECULATIVE: Final[tuple[Strategy, ...]] = (prove_by_induction, induct_over_sequences)
@@ -262,7 +268,7 @@ class _ProofSearch(Struct, dict=True):
             # Instances of lemmas need no case split, so they may go one level beyond the limit.
             is_deepest = obligation.step != self.root and level == level_below(obligation.step)
             is_due = is_deepest and is_builtin(obligation.goal, "'")
-            if is_due and self._reduce(obligation.step, obligation, level, (), [add_instances]) == 0:
+            if is_due and self._reduce(obligation.step, obligation, level, (), {add_instances: _ANY}) == 0:
                 return True
             return self._mark_open(obligation, "no citations were found that prove it")
         if self._reduce(obligation.step, obligation, level) == 0:
@@ -312,7 +318,7 @@ class _ProofSearch(Struct, dict=True):
         obligation: Obligation,
         level: int,
         before: tuple[DraftStep, ...] = (),
-        strategies: Sequence[Strategy] = STRATEGIES,
+        strategies: _Strategies = STRATEGIES,
     ) -> int | None:
         """Try the strategies until one proves the goal; otherwise keep the one with the fewest open leaves.
 
@@ -324,7 +330,7 @@ class _ProofSearch(Struct, dict=True):
         fewest: int | None = None
         tried: list[StepsProof] = []
         problem = Subgoal(self.theorem, obligation, self.facts, self.prover, level, inferred=self._inferred)
-        for strategy in strategies:
+        for strategy in (s for s, levels in strategies.items() if problem.goal_level in levels):
             try:
                 for steps in strategy(problem):
                     if steps in tried:
@@ -352,9 +358,7 @@ class _ProofSearch(Struct, dict=True):
         left = self.prover.budget - self.prover.kept - self.prover.spent
         return self.prover.limit_share(max(0.0, _SPECULATIVE_SHARE * left / self.prover.budget))
 
-    def _try(
-        self, at: str, steps: StepsProof, level: int, since: int, strategies: Sequence[Strategy]
-    ) -> int | None:
+    def _try(self, at: str, steps: StepsProof, level: int, since: int, strategies: _Strategies) -> int | None:
         """Prove the steps of a reduction.
 
         Returns the number of open leaves, or None if the steps do not imply the goal.
@@ -395,7 +399,7 @@ class _ProofSearch(Struct, dict=True):
 
     def _mark_open(self, obligation: Obligation, why: str, refuted: Refutation | None = None) -> bool:
         """Mark a leaf as open, with the reason; a leaf that was replaced by steps keeps them."""
-        if dict(leaves(self.draft, self.root)).get(obligation.step) is not None:
+        if obligation.step in dict(leaves(self.draft, self.root)):
             self._put(obligation.step, OpenLeaf(why, refuted=refuted))
         return False
 

@@ -40,15 +40,16 @@ def insert_proof(
 
     Raises UsageProblem if the file cannot be written, or changes during the check.
     """
-    names = step.removeprefix(theorem.id).split("!")[1:]
+    below = step.removeprefix(theorem.id)  # the id of an unnamed theorem changes with its line
     workspace, before = Workspace(), module.path.read_bytes()
     source = source_of(module.path, before.decode("utf-8-sig", "replace"))
     now = workspace.change(module.path, source.text, module.roots)
     found = None if module.snapshot is None else _find_counterpart(theorem, module.snapshot, now)
     if now.program is None or found is None:
         return "the theorem was changed in the meantime"
-    node = node_of(found.context, "!".join((found.id, *names)))
-    old = [o for o in found.obligations if covers("!".join((found.id, *names)), o.step) and not o.omitted]
+    at = found.id + below
+    node = node_of(found.context, at)
+    old = [o for o in found.obligations if covers(at, o.step) and not o.omitted]
     if node is None or isinstance(node.proof, ast.Unreadable) or (has_proof(node) and proved(old)):
         return "it already has a proof"
     editor = ModuleEditor(source.text, now.program.main.node)
@@ -60,8 +61,7 @@ def insert_proof(
     text = extending(now.program.main.node, editor.apply([edit]), extends)
     then = workspace.change(module.path, text, module.roots)
     stands = _find_counterpart(found.context, now, then)
-    at = "!".join((stands.id, *names)) if stands is not None else ""
-    own = [o for o in stands.obligations if f"{o.step}!".startswith(f"{at}!")] if stands is not None else []
+    own = [o for o in stands.obligations if covers(stands.id + below, o.step)] if stands else []
     if not own or len(then.diagnostics) > len(now.diagnostics) or not proved(own):
         return "the proof fails when put in the file"
     replace_file(module.path, before, edited(before, text))

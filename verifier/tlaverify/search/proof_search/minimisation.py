@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
 from typing import Final
 
-from tlaverify.explain.citations.additions import Addition, definitions_around, with_additions
+from tlaverify.explain.citations.additions import Addition, with_additions
 from tlaverify.induction.engine.effort import Effort
 from tlaverify.induction.graph.minimise import ShrinkingLeaf, minimise
 from tlaverify.kernel.mentions import symbols_in
@@ -17,6 +17,7 @@ from tlaverify.kernel.term import Level, Symbol, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.obligations.replace import terms_of
 from tlaverify.search.proof_search.citations import SufficientPremises
+from tlaverify.search.proof_search.premise_selection import list_folded
 from tlaverify.search.proof_search.prover import MIN_FACTOR, BudgetedProver, OutOfBudget
 from tlaverify.search.proof_search.shapes import list_assumed_terms
 from tlaverify.solvers.minimal import bisect
@@ -109,6 +110,5 @@ def _find_assumed_actions(bare: Obligation, selection: Sequence[Addition]) -> se
 
 def _drop_unused_definitions(bare: Obligation, selection: Sequence[Addition]) -> list[Addition]:
     """Drop the definitions that neither the obligation nor the selected facts use."""
-    facts = [a for a in selection if isinstance(a, Hypothesis)]
-    near, far, _ = definitions_around(with_additions(bare, facts))
-    return [a for a in selection if isinstance(a, Hypothesis) or a in near or a in far]
+    used = list_folded(bare, (a for a in selection if isinstance(a, Hypothesis)))
+    return [a for a in selection if isinstance(a, Hypothesis) or a in used]

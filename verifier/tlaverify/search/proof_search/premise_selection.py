@@ -6,23 +6,13 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 from typing import Final, TypeAlias
 
 from tlaverify.explain.citations.additions import Addition, definitions_around, worth_expanding
+from tlaverify.induction.problem.formulas import is_call, is_choose, is_declared
 from tlaverify.kernel import mentions
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Kind,
-    Level,
-    Symbol,
-    Term,
-    builtin,
-    conjunction,
-    is_builtin,
-)
+from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, conjunction, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.obligations.replace import terms_of
@@ -43,6 +33,12 @@ def drop_repeated(selections: Iterable[Selection]) -> list[Selection]:
     for selection in selections:
         found.setdefault(frozenset(selection), selection)
     return list(found.values())
+
+
+def list_folded(obligation: Obligation, cited: Iterable[Hypothesis] = ()) -> list[Symbol]:
+    """The definitions that could be expanded, also in the ``cited`` facts; the nearest first."""
+    near, far, _ = definitions_around(replace(obligation, hypotheses=(*cited, *obligation.hypotheses)))
+    return [*near, *far]
 
 
 def select_helpful_steps(obligation: Obligation) -> list[Hypothesis]:
@@ -116,8 +112,7 @@ def list_temporal_selections(
     """Selections for propositional temporal logic, where only definitions of temporal formulas matter."""
     temporal = tuple(f.hypothesis for f in facts if f.level is Level.TEMPORAL)
     others = [f for f in facts if f.level in (Level.STATE, Level.ACTION) and not f.schema]
-    near, far, _ = definitions_around(obligation)
-    bodies = [obligation.definitions[d].body for d in (*near, *far) if d.level is Level.TEMPORAL]
+    bodies = [obligation.definitions[d].body for d in list_folded(obligation) if d.level is Level.TEMPORAL]
     mentioned = collect_symbols([obligation.goal, *bodies])
     same = tuple(  # temporal facts whose temporal symbols all occur in the goal or the nearby definitions
         f.hypothesis
@@ -126,9 +121,11 @@ def list_temporal_selections(
     )
     lemmas = tuple(f.hypothesis for f in select_relevant(others, mentioned, _LARGE_SELECTION))
     for cited in dict.fromkeys(((), same, temporal, (*temporal, *lemmas))):
-        whole = replace(obligation, hypotheses=(*own, *cited, *obligation.hypotheses))
-        near, far, _ = definitions_around(whole)
-        yield (*own, *cited, *(d for d in (*near, *far) if d.level is Level.TEMPORAL))
+        yield (
+            *own,
+            *cited,
+            *(d for d in list_folded(obligation, (*own, *cited)) if d.level is Level.TEMPORAL),
+        )
 
 
 def list_selections(
@@ -236,14 +233,12 @@ def _find_domains(obligation: Obligation) -> frozenset[Symbol]:
     Example: ``Procs``, after ``NEW i \in Procs``.
     """
     members = (t.args for t in list_assumed_terms(obligation) if is_builtin(t, "\\in"))
-    domains = (whole for x, whole in members if isinstance(x, Apply) and x.op.kind is Kind.CONSTANT)
-    return frozenset(
-        s.op for s in domains if isinstance(s, Apply) and s.op.kind is Kind.DEFINED and not s.args
-    )
+    domains = (whole for x, whole in members if is_declared(x))
+    return frozenset(s.op for s in domains if is_call(s) and not s.args)
 
 
 def _contains_choose(body: Term) -> bool:
-    return any(isinstance(t, Bind) and t.binder is Binder.CHOOSE for t in subterms(body))
+    return any(map(is_choose, subterms(body)))
 
 
 def _find_opaque_symbols(facts: Sequence[Citable], obligation: Obligation) -> frozenset[Symbol]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import cached_property
 from itertools import count
 from typing import Final, TypeAlias
 
@@ -53,7 +54,7 @@ from tlaverify.search.proof_search.shapes import (
 OPEN: Final = OpenLeaf()
 
 
-class Subgoal(Struct, frozen=True):
+class Subgoal(Struct, frozen=True, dict=True):
     """An open leaf; ``obligation`` is marked as omitted.
 
     level     the level of the steps in its proof.
@@ -76,15 +77,39 @@ class Subgoal(Struct, frozen=True):
     def definitions(self) -> Definitions:
         return self.obligation.definitions
 
-    @property
+    @cached_property
     def goal_level(self) -> Level:
         return level_of(self.goal, self.definitions)
 
-    def read_claim(self) -> TemporalGoal | None:
-        """The goal taken apart, if it is temporal."""
-        if self.goal_level is not Level.TEMPORAL:
-            return None
+    @cached_property
+    def claim(self) -> TemporalGoal:
+        """A temporal goal, taken apart."""
         return claim_of(self.goal, list_assumed_terms(self.obligation), self.definitions)
+
+    @property
+    def initially(self) -> tuple[Term, ...]:
+        """The claim's premises that are state predicates: they hold in the initial state."""
+        return tuple(t for t in self.claim.given if level_of(t, self.definitions) is Level.STATE)
+
+    @property
+    def states(self) -> list[Term]:
+        """The state predicates that are claimed to hold always."""
+        return self.select_states(self.claim.always)
+
+    @cached_property
+    def proved_claims(self) -> list[TemporalGoal]:
+        """The temporal theorems, taken apart."""
+        stated = (fact.hypothesis.statement for fact in self.facts if fact.level is Level.TEMPORAL)
+        return [claim_of(t, (), self.definitions) for t in stated if isinstance(t, Term)]
+
+    @cached_property
+    def invariants(self) -> tuple[Term, ...]:
+        """The state predicates P for which a theorem proves ``[]P`` under assumptions that the claim has."""
+        always = (p for proved in self.claim.select_usable(self.proved_claims) for p in proved.always)
+        return tuple(dict.fromkeys(self.select_states(always)))
+
+    def can_cite(self, name: str) -> bool:
+        return any(fact.name == name for fact in self.facts)
 
     def select_states(self, formulas: Iterable[Term]) -> list[Term]:
         """Those that are state predicates or constant."""
@@ -143,7 +168,7 @@ class Subgoal(Struct, frozen=True):
         formula = build_implication((*more, *given), goal)
         return replace(self.write_step("", formula, proof), given=more, formula=formula)
 
-    @property
+    @cached_property
     def known(self) -> tuple[Term, ...]:
         """The formulas assumed at this leaf: usable facts, earlier steps, and the module's assumptions."""
         every = (*list_given(self.obligation), *(fact.statement for fact in self._assumed))
@@ -206,6 +231,10 @@ class Subgoal(Struct, frozen=True):
         """A numbered open step for each goal."""
         return [self.write_step(number, goal, keyword=keyword) for number, goal in enumerate(goals, 1)]
 
+    def reduce_to(self, sequent: Sequent) -> StepsProof:
+        """A proof that begins with SUFFICES."""
+        return add_qed(self.write_step("", sequent, keyword="SUFFICES"))
+
     def _respell(self, formula: Term) -> str:
         """The formula with the user's text for its atoms, as tlapm needs it; empty if nothing differs."""
         unit, write = self.theorem.unit, Writer(self.obligation.names, ONE_LINE).formula
@@ -256,4 +285,4 @@ def number_steps(steps: Iterable[DraftStep]) -> StepsProof:
 
 def add_qed(*steps: DraftStep) -> StepsProof:
     """The steps followed by an open QED."""
-    return StepsProof((*steps, DraftStep("", "QED", OpenLeaf())))
+    return StepsProof((*steps, DraftStep("", "QED", OPEN)))

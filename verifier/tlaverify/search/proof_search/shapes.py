@@ -7,11 +7,18 @@ divisible goal therefore gets only a few short queries; the thorough search for 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import partial
 
 from msgspec import Struct
 
+from tlaverify.induction.problem.formulas import (
+    is_call,
+    is_existential,
+    is_image,
+    is_quantified,
+    is_universal,
+)
 from tlaverify.kernel.binders import map_body, open_bind
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.operators import CONNECTIVES
@@ -53,9 +60,14 @@ class TemporalGoal(Struct, frozen=True):
     always: tuple[Term, ...]
     other: tuple[Term, ...]
 
-    def list_initial_premises(self, definitions: Definitions) -> tuple[Term, ...]:
-        """The premises that are state predicates: they hold in the initial state."""
-        return tuple(t for t in self.given if level_of(t, definitions) is Level.STATE)
+    @property
+    def is_liveness(self) -> bool:
+        """Whether it claims a single property of a specification, other than an invariant."""
+        return not self.always and len(self.other) == 1 and bool(self.steps)
+
+    def select_usable(self, claims: Iterable[TemporalGoal]) -> list[TemporalGoal]:
+        """Those that assume no more than this one."""
+        return [claim for claim in claims if {*claim.given} <= {*self.given}]
 
     @property
     def steps(self) -> tuple[Term, ...]:
@@ -119,7 +131,7 @@ def expose_head(term: Term, definitions: Definitions) -> Term:
     inner = unfold_head(term.args[0], definitions)
     if is_builtin_of(inner, CONNECTIVES | {"IF"}):
         return builtin(inner.op.name, *(builtin("'", a) for a in inner.args))
-    if isinstance(inner, Bind) and inner.binder in (Binder.FORALL, Binder.EXISTS):
+    if is_quantified(inner):
         # the prime would also apply to a non-constant domain, so leave this goal unchanged
         domains = [b.domain for b in inner.bounds if b.domain is not None]
         if all(level_of(d, definitions) is Level.CONSTANT for d in domains):
@@ -131,11 +143,9 @@ def match_existential(formula: Term, definitions: Definitions) -> Bind | None:
     r"""Rewrite an existential or ``v \in {e : x \in S}`` as ``\E x \in S : P``; else None."""
     shown = expose_head(formula, definitions)
     image = unfold_head(shown.args[1], definitions) if is_builtin(shown, "\\in") else None
-    if is_builtin(shown, "\\in") and isinstance(image, Bind) and image.binder is Binder.MAP:
+    if is_builtin(shown, "\\in") and is_image(image):
         shown = map_body(image, partial(builtin, "=", shown.args[0]), Binder.EXISTS)
-    if isinstance(shown, Bind) and shown.binder is Binder.EXISTS and len(shown.bounds) == 1:
-        return shown
-    return None
+    return shown if is_existential(shown) and len(shown.bounds) == 1 else None
 
 
 def open_goal(
@@ -152,7 +162,7 @@ def open_goal(
     used: set[str] = set()
     while True:
         shown = expose_head(goal, definitions) if primed or not is_builtin(goal, "'") else goal
-        if isinstance(shown, Bind) and shown.binder is Binder.FORALL:
+        if is_universal(shown):
             new, goal = open_bind(shown, lambda s: declare_constant(s, taken, used))
             context.extend(New(b.symbol, b.domain) for b in new)
         elif is_builtin(shown, "=>"):
@@ -160,7 +170,7 @@ def open_goal(
             goal = shown.args[1]
         elif is_builtin(shown, "~"):
             denied = expose_head(shown.args[0], definitions)
-            if not isinstance(denied, Bind) or denied.binder is not Binder.EXISTS:
+            if not is_existential(denied):
                 context.extend(conjuncts(shown.args[0]))
                 return Sequent(tuple(context), builtin("FALSE"))
             goal = map_body(denied, partial(builtin, "~"), Binder.FORALL)
@@ -191,6 +201,11 @@ def list_given(obligation: Obligation) -> list[Term]:
     return [*list_assumed_terms(obligation), *(step for step in steps if isinstance(step, Term))]
 
 
+def list_members(facts: Iterable[Term], domain: Term | None) -> list[Term]:
+    r"""Each term t for which a fact states ``t \in domain``."""
+    return [fact.args[0] for fact in facts if is_builtin(fact, "\\in") and fact.args[1] == domain]
+
+
 def strip_context(obligation: Obligation) -> Obligation:
     """An open leaf as a query: without the facts that its proof could cite."""
     return replace(obligation, omitted=False, hidden=(), around=())
@@ -204,8 +219,7 @@ def list_enclosing_assumptions(obligation: Obligation) -> list[Hypothesis]:
 def find_assumed_action(obligation: Obligation) -> Apply | None:
     """The action that the innermost enclosing case assumes."""
     for t in (h.statement for h in reversed(list_enclosing_assumptions(obligation))):
-        is_call = isinstance(t, Apply) and t.op.kind is Kind.DEFINED
-        if is_call and isinstance(t, Apply) and level_of(t, obligation.definitions) is Level.ACTION:
+        if is_call(t) and level_of(t, obligation.definitions) is Level.ACTION:
             return t
     return None
 

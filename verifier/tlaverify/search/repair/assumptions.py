@@ -8,8 +8,7 @@ from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.term import free_name
 from tlaverify.language.syntax import ast
-from tlaverify.search.repair.protected import digest
-from tlaverify.search.repair.statements import collect_names, index_units, reach_names
+from tlaverify.search.repair.protected import digest_assumptions
 from tlaverify.search.repair.workbench import Version, Workbench
 
 
@@ -22,19 +21,16 @@ def insert_assumptions(
     Raises UsageProblem if a formula is not TLA+.
     """
     names = []
-    if version.module.theorems:
-        for formula in formulas:
-            taken = {"Assumption", *version.module.scope.names}
-            name, first = free_name("Assumption", taken.__contains__), version.module.theorems[0].node
-            origin = f"\\* {Comment.ASKED}\n" if version.generated else ""
-            trial = bench.edit(
-                version, [version.editor.before(first, f"{origin}ASSUME {name} == {formula}\n")]
-            )
-            if not trial.readable and any(error.code == "syntax" for error in trial.errors):
-                raise UsageProblem(f"--assume {formula}: {trial.errors[0].message}")
-            if trial.readable and len(_digest_assumptions(trial)) > len(_digest_assumptions(version)):
-                version = trial
-                names.append(name)
+    for formula in formulas if version.module.theorems else ():
+        taken = {"Assumption", *version.module.scope.names}
+        name, first = free_name("Assumption", taken.__contains__), version.module.theorems[0].node
+        origin = f"\\* {Comment.ASKED}\n" if version.generated else ""
+        trial = bench.edit(version, [version.editor.before(first, f"{origin}ASSUME {name} == {formula}\n")])
+        if not trial.readable and any(error.code == "syntax" for error in trial.errors):
+            raise UsageProblem(f"--assume {formula}: {trial.errors[0].message}")
+        if trial.readable and len(digest_assumptions(trial.module)) > len(digest_assumptions(version.module)):
+            version = trial
+            names.append(name)
     return version, names
 
 
@@ -42,14 +38,8 @@ def remove_unused(bench: Workbench, version: Version, names: Sequence[str]) -> V
     """Remove those of the named assumptions that nothing cites, and list the others."""
     if not names:
         return version
-    units = index_units(version.editor.tree)
-    cited = reach_names(
-        collect_names(*(u for u in version.editor.tree.units if isinstance(u, ast.Theorem))), units
-    )
+    units = version.units
+    cited = version.reach(*(u for u in version.editor.tree.units if isinstance(u, ast.Theorem)))
     edits = (version.editor.remove(units[name]) for name in names if name not in cited)
     added = (f"added {version.editor.source(units[name])}, as asked" for name in names if name in cited)
     return bench.edit(version, edits, *added)
-
-
-def _digest_assumptions(version: Version) -> set[str]:
-    return {digest(a.statement, version.module) for a in version.module.assumes}

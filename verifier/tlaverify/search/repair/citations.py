@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from typing import Final
 
@@ -14,6 +15,7 @@ from tlaverify.explain.citations.additions import (
     with_additions,
     worth_expanding,
 )
+from tlaverify.explain.citations.missing import MissingCitations
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Hypothesis, Obligation
 from tlaverify.kernel.term import Level, Symbol
@@ -21,6 +23,7 @@ from tlaverify.kernel.verdict import Refuted
 from tlaverify.language.semantics.printing import called
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import nodes
+from tlaverify.obligations.step_outline import theorem_id
 from tlaverify.search.repair.statements import collect_names, list_substeps
 from tlaverify.search.repair.workbench import Version, Workbench
 
@@ -41,24 +44,24 @@ def expand_new_definitions(bench: Workbench, version: Version, new: Collection[s
     """
     citations = (n for n in nodes(version.editor.tree) if isinstance(n, ast.By | ast.UseHide))
     known = collect_names(*(d for c in citations for d in c.defs)).difference(new)
-    found: dict[str, Sequence[Addition]] = {}
+    found: defaultdict[str, list[Addition]] = defaultdict(list)
     for obligation in _select_leaves(version, bench.list_suspects(version)):
         near = [s for s in worth_expanding(definitions_around(obligation)[0]) if s.name not in known]
         stepwise = [s for s in near if s.level is Level.ACTION or s.name in new]
         lots = (list[Addition](list_hidden_below(obligation, lot)) for lot in (stepwise, near) if lot)
         if lot := next((x for x in lots if bench.prove_quickly([with_additions(obligation, x)])[0]), None):
-            found[obligation.step] = [*found.get(obligation.step, ()), *lot]
+            found[obligation.step] += lot
     return _cite_additions(bench, version, found)
 
 
 def add_citations(bench: Workbench, version: Version) -> Version:
     """Cite a small set of definitions, assumptions, theorems and earlier steps where that mends a step."""
     suspects = bench.list_suspects(version)
-    found: dict[str, Sequence[Addition]] = {}
+    found: defaultdict[str, list[Addition]] = defaultdict(list)
     for obligation in _select_leaves(version, suspects):
         earlier = [lot for lot in found.values() if all(_can_cite(obligation, a) for a in lot)][-1:]
         if earlier and bench.prove_quickly([with_additions(obligation, earlier[0])])[0]:
-            found[obligation.step] = [*found.get(obligation.step, ()), *earlier[0]]  # it has the same cause
+            found[obligation.step] += earlier[0]  # it has the same cause
             continue
         if (result := bench.get_result(obligation)).proved:
             continue
@@ -66,7 +69,7 @@ def add_citations(bench: Workbench, version: Version) -> Version:
         facts = [h for h in reversed(obligation.unused) if _holds(version, obligation, h, unproved)]
         refuted = isinstance(result.verdict, Refuted)
         if needed := find_additions(obligation, facts, bench.prove_quickly, refuted):
-            found[obligation.step] = [*found.get(obligation.step, ()), *needed]
+            found[obligation.step] += needed
     return _cite_additions(bench, version, found)
 
 
@@ -109,29 +112,24 @@ def _cite_additions(bench: Workbench, version: Version, found: _Additions) -> Ve
     """The version with the additions: by one USE for each theorem if that works, else in each step."""
     if not found:
         return version
+    groups: dict[tuple[str, MissingCitations], list[str]] = {}
+    for step, additions in found.items():
+        names = next(o.names for o in version.obligations if o.step == step)
+        facts = dict.fromkeys(a.name for a in additions if isinstance(a, Hypothesis))
+        definitions = dict.fromkeys(called(a, names) for a in additions if isinstance(a, Symbol))
+        groups.setdefault((theorem_id(step), MissingCitations((*facts,), (*definitions,))), []).append(step)
     for shared in (True, False):
-        edits, changes = list[Edit](), list[str]()
-        groups: dict[tuple[str, tuple[str, ...], tuple[str, ...]], list[str]] = {}
-        for step, additions in found.items():
-            names = next(o.names for o in version.obligations if o.step == step)
-            facts = dict.fromkeys(a.name for a in additions if isinstance(a, Hypothesis))
-            definitions = dict.fromkeys(called(a, names) for a in additions if isinstance(a, Symbol))
-            groups.setdefault(("!".join(step.split("!")[:2]), (*facts,), (*definitions,)), []).append(step)
-        used = False
-        for (theorem, new_facts, new_definitions), steps in groups.items():
-            if shared and len(steps) >= _SHARED and not new_facts:
-                edits += _use(version, steps, new_definitions)
+        edits, changes, used = list[Edit](), list[str](), False
+        for (theorem, missing), steps in groups.items():
+            if shared and len(steps) >= _SHARED and not missing.facts:
+                edits += _use(version, steps, missing.definitions)
                 used = True
             else:
-                for step in steps:
-                    proof = version.nodes[step].proof
+                for proof in (version.nodes[step].proof for step in steps):
                     assert isinstance(proof, ast.By | ast.Obvious)
-                    edits += version.editor.cite(proof, new_facts, new_definitions)
-            what = ", ".join(new_facts)
-            if new_definitions:
-                what += " DEF " + ", ".join(new_definitions)
+                    edits += version.editor.cite(proof, missing.facts, missing.definitions)
             where = steps[0] if len(steps) == 1 else f"{theorem}, {len(steps)} steps"
-            changes.append(f"{where}: cited {what.strip()}")
+            changes.append(f"{where}: cited {missing.text()}")
         trial = bench.edit(version, edits, *changes)
         expected = sum(o.step not in found for o in bench.list_suspects(version))
         if bench.improves(version, trial) and (not used or len(bench.list_suspects(trial)) <= expected):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence, Set
+from collections.abc import Callable, Sequence, Set
 from typing import Final, TypeAlias
 
 from msgspec import Struct
@@ -15,15 +15,15 @@ from tlaverify.language.syntax import ast
 from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.results import Check, CheckKind, Status
 from tlaverify.models.systems.read import claims, read_system
+from tlaverify.obligations.step_outline import theorem_id
 from tlaverify.search.repair.citations import add_citations, expand_new_definitions
-from tlaverify.search.repair.merge import Donor, append_conjuncts, strengthen_invariant, weaken_invariant
+from tlaverify.search.repair.merge import Donor, append_conjuncts, weaken_invariant
+from tlaverify.search.repair.removal import remove_theorems
 from tlaverify.search.repair.statements import (
     Induction,
     collect_names,
     get_statement,
-    index_units,
     list_conjuncts,
-    list_inductions,
     list_operands,
     list_premises,
     list_substeps,
@@ -46,7 +46,7 @@ the theorem is more than a generated lemma.  Returns the text of a module that p
 
 def repair_invariants(bench: Workbench, version: Version, protected: Set[str], search: Search) -> Version:
     """Repair each inductive invariant whose proof fails.  A version that is no better is discarded."""
-    for number in range(len(list_inductions(version.editor.tree))):
+    for number in range(len(version.inductions)):
         trial = _InvariantRepair(bench, number, protected, search).run(version)
         if len(bench.list_failures(trial)) < len(bench.list_failures(version)):
             version = trial
@@ -61,31 +61,26 @@ class _InvariantRepair(Struct, frozen=True):
     protected: Set[str]
     search: Search
 
-    def _find_induction(self, version: Version) -> Induction:
-        return list_inductions(version.editor.tree)[self.number]
-
     def _fails(self, version: Version, node: ast.Theorem | ast.Step) -> bool:
         return self.bench.has_failure(version, version.find_id(node))
 
     def run(self, version: Version) -> Version:
-        induction = self._find_induction(version)
+        induction = version.inductions[self.number]
         if not any(self._fails(version, side) for side in induction.sides):
             return version
         if induction.name in self.protected or not induction.can_grow:
             return self._add_support(version, induction)
         if not induction.has_steps_for_conjuncts:
             return self._repair_as_a_whole(version, induction)
-        for number in range(len(list(self._list_theorems(version, induction)))):
+        for number in range(len(self._list_theorems(version))):
             version = self._repair_for_theorem(version, number)
         return self._drop_lost(version)
 
-    def _list_theorems(self, version: Version, induction: Induction) -> Iterator[TheoremUnit]:
+    def _list_theorems(self, version: Version) -> list[TheoremUnit]:
         """The theorems ``Spec => []P`` that contain or cite the induction."""
-        units = index_units(version.editor.tree)
-        home = version.find_id(induction.consecution).split("!")[1]
-        for claim in claims(version.module):
-            if claim.theorem.id == home or home in reach_names(collect_names(claim.theorem.node), units):
-                yield claim.theorem
+        home = version.find_id(version.inductions[self.number].consecution).split("!")[1]
+        theorems = (claim.theorem for claim in claims(version.module))
+        return [theorem for theorem in theorems if theorem.id == home or home in version.reach(theorem.node)]
 
     def _find_lost(self, version: Version, induction: Induction) -> set[str]:
         """The conjuncts with a failing step, and those whose steps assume them, directly or not."""
@@ -101,26 +96,22 @@ class _InvariantRepair(Struct, frozen=True):
 
     def _find_required(self, version: Version, induction: Induction, theorem: TheoremUnit) -> set[str]:
         """The conjuncts from which the theorem's property follows: itself, or else all of them."""
-        units, every = index_units(version.editor.tree), set(map(name_of, induction.conjuncts))
-        named = collect_names(theorem.node.statement)
-        return every & named or every & reach_names(named, units) or every
+        every, statement = set(induction.names), theorem.node.statement
+        return every & collect_names(statement) or every & version.reach(statement) or every
 
     def _repair_for_theorem(self, version: Version, number: int) -> Version:
         """Search for the lemmas of one theorem, unless those that it needs still hold."""
-        induction = self._find_induction(version)
-        theorem = list(self._list_theorems(version, induction))[number]
+        induction = version.inductions[self.number]
+        theorem = self._list_theorems(version)[number]
         lost = self._find_lost(version, induction)
         if not lost & self._find_required(version, induction, theorem):
             return version
-        if (text := self._find_proof(version, induction, theorem)) is None:
-            return version
         steps = induction.list_steps()
         failing = {n for n, step in steps if self._fails(version, step)}
-        retyped = name_of(induction.conjuncts[0]) in failing
-        donor = Donor(version, text, induction, protected=self.protected, retyped=retyped)
-        if donor.induction is None:
+        donor = self._find_donor(version, induction, theorem, retyped=induction.names[0] in failing)
+        if donor is None:
             return version
-        wanted = set(map(name_of, donor.induction.conjuncts))
+        wanted = set(donor.induction.names)
         doomed = lost - wanted
         stale = failing | {n for n, step in steps if collect_names(*list_premises(step)) & doomed}
         stale |= {donor.types.name} if donor.types is not None else set()
@@ -132,7 +123,7 @@ class _InvariantRepair(Struct, frozen=True):
 
         A search states only the types that its own theorem needs, but all theorems share the definition.
         """
-        new = index_units(version.editor.tree)[old.name]
+        new = version.units[old.name]
         assert isinstance(new, ast.OpDef)
         omitted = {variable.name for variable in version.module.variables} - collect_names(new.body)
         parts = list_conjuncts(old.body)
@@ -147,7 +138,7 @@ class _InvariantRepair(Struct, frozen=True):
     def _strengthen(
         self, version: Version, induction: Induction, donor: Donor, wanted: Set[str], stale: Set[str]
     ) -> Version:
-        edits, added = strengthen_invariant(version, induction, donor, wanted, stale)
+        edits, added = donor.strengthen(induction, wanted, stale)
         changes = [f"auxiliary invariant: added {name} to {induction.name}" for name in added]
         retyped = [donor.types.name] if donor.types is not None and donor.types.name in wanted else []
         changes += (f"auxiliary invariant: changed the types in {name}" for name in retyped)
@@ -158,12 +149,12 @@ class _InvariantRepair(Struct, frozen=True):
 
     def _drop_lost(self, version: Version) -> Version:
         """Drop the conjuncts that are still not proved, unless a theorem needs one of them."""
-        induction = self._find_induction(version)
+        induction = version.inductions[self.number]
         lost = self._find_lost(version, induction)
-        stated = collect_names(*(t.node.statement for t in self._list_theorems(version, induction)))
+        stated = collect_names(*(t.node.statement for t in self._list_theorems(version)))
         if lost & stated:
             return add_citations(self.bench, version)
-        gone = {i for i, c in enumerate(induction.conjuncts) if name_of(c) in lost}
+        gone = {i for i, name in enumerate(induction.names) if name in lost}
         return add_citations(self.bench, self._weaken(version, induction, gone))
 
     def _weaken(self, version: Version, induction: Induction, gone: Set[int]) -> Version:
@@ -174,13 +165,13 @@ class _InvariantRepair(Struct, frozen=True):
         weaker = self.bench.edit(version, weaken_invariant(version, induction, gone), *changes)
         if not weaker.generated or not weaker.succeeds(version):
             return weaker if weaker.succeeds(version) else version
-        units, used = index_units(weaker.editor.tree), collect_names(weaker.editor.tree) | self.protected
+        units, used = weaker.units, collect_names(weaker.editor.tree) | self.protected
         unused = (units[name] for name in texts if name in units and name not in used)
         return self.bench.edit(weaker, map(weaker.editor.remove, unused))
 
     def _repair_as_a_whole(self, version: Version, induction: Induction) -> Version:
         """Add the lemmas that a search finds, drop the conjuncts that are false, and mend the citations."""
-        theorems = list(self._list_theorems(version, induction))
+        theorems = self._list_theorems(version)
         entry = version.module.scope.lookup(induction.name)
         terms = list(conjuncts_of_term(entry.definition.body)) if isinstance(entry, Defined) else []
         if not theorems or len(terms) != len(induction.conjuncts):
@@ -192,27 +183,23 @@ class _InvariantRepair(Struct, frozen=True):
         for number in range(len(theorems)):
             if not self.bench.has_failure(version):
                 break
-            induction = self._find_induction(version)
-            text = self._find_proof(version, induction, list(self._list_theorems(version, induction))[number])
-            donor = None if text is None else Donor(version, text, induction, protected=self.protected)
-            if donor is not None and donor.induction is not None:
+            induction = version.inductions[self.number]
+            if donor := self._find_donor(version, induction, self._list_theorems(version)[number]):
                 inline = [c for c in induction.conjuncts if not name_of(c)]
                 known = {n for n, u in donor.new.items() if isinstance(u, ast.OpDef) and u.body in inline}
-                wanted = set(map(name_of, donor.induction.conjuncts)) - known
+                wanted = set(donor.induction.names) - known
                 version = self._strengthen(version, induction, donor, wanted, set())
         return add_citations(self.bench, version)
 
     def _add_support(self, version: Version, induction: Induction) -> Version:
         """Leave the invariant alone.  Prove a stronger one above the theorem, and let the step assume it."""
-        home = version.nodes["!".join(version.find_id(induction.consecution).split("!")[:2])]
-        theorem = next((t for t in self._list_theorems(version, induction) if t.node is home), None)
+        home = version.nodes[theorem_id(version.find_id(induction.consecution))]
+        theorem = next((t for t in self._list_theorems(version) if t.node is home), None)
         step, editor = induction.consecution, version.editor
         last, statement = list_substeps(home)[-1].proof if list_substeps(home) else None, get_statement(step)
         if theorem is None or not isinstance(step, ast.Step) or not step.id.label or statement is None:
             return version
-        text = self._find_proof(version, None, theorem) if isinstance(last, ast.By) else None
-        donor = None if text is None else Donor(version, text)
-        if donor is None or donor.induction is None or not isinstance(last, ast.By):
+        if not isinstance(last, ast.By) or (donor := self._find_donor(version, None, theorem)) is None:
             return version
         stronger = donor.induction
         lemmas = [side.name or "" for side in stronger.sides if isinstance(side, ast.Theorem)]
@@ -230,19 +217,17 @@ class _InvariantRepair(Struct, frozen=True):
         trial = self.bench.read(donor.apply_edits(edits), (*version.changes, change))
         return add_citations(self.bench, trial) if trial.succeeds(version) else version
 
-    def _find_proof(self, version: Version, induction: Induction | None, theorem: TheoremUnit) -> str | None:
+    def _find_donor(
+        self, version: Version, into: Induction | None, theorem: TheoremUnit, retyped: bool = False
+    ) -> Donor | None:
         """A proof of the theorem.  The search starts from the module's predicates, without the invariant."""
-        editor, tree = version.editor, version.editor.tree
-        units = index_units(tree)
-        hidden = {n for n in units if induction is not None and induction.name in reach_names([n], units)}
-        edits = []
-        for unit in tree.units:
-            if unit is theorem.node:
-                statement = theorem.node.statement
-                stated = editor.text[editor.start(statement) : editor.end(statement)]
-                pad = " " * (statement.span.column - 1)
-                edits.append(Edit(editor.start(unit), editor.end(unit), f"THEOREM {_GOAL} ==\n{pad}{stated}"))
-            elif isinstance(unit, ast.Theorem | ast.UseHide) or getattr(unit, "name", None) in hidden:
-                edits.append(Edit(editor.start(unit), editor.end(unit)))
-        hints = [editor.source(c) for c in (induction.conjuncts if induction else ()) if not name_of(c)]
-        return self.search(editor.apply(edits), _GOAL, hints, theorem.id not in version.auxiliary)
+        editor, units, node = version.editor, version.units, theorem.node
+        hidden = {name for name in units if into is not None and into.name in reach_names([name], units)}
+        pad = " " * (node.statement.span.column - 1)
+        head = Edit(editor.start(node), editor.start(node.statement), f"THEOREM {_GOAL} ==\n{pad}")
+        bare = editor.apply([head, *remove_theorems(editor, node, hidden)])
+        hints = [editor.source(c) for c in (into.conjuncts if into else ()) if not name_of(c)]
+        if (text := self.search(bare, _GOAL, hints, theorem.id not in version.auxiliary)) is None:
+            return None
+        donor = Donor(version, text, into, protected=self.protected, retyped=retyped)
+        return donor if donor.inductions else None

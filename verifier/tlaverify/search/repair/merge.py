@@ -25,7 +25,6 @@ from tlaverify.search.repair.statements import (
     list_inductions,
     list_operands,
     list_substeps,
-    name_of,
     reach_names,
     relabel_steps,
     rename_symbols,
@@ -54,21 +53,17 @@ class Donor:
         retyped: bool = False,
     ) -> None:
         self._version: Final = version
-        found, own = ModuleEditor(text), index_units(version.editor.tree)
+        found, own = ModuleEditor(text), version.units
         units, names = index_units(found.tree), dict[str, str]()
         self.types: ast.OpDef | None = None
         """The module's type invariant, if the donor's definition of it is to replace it."""
         if into is not None and (theirs := list_inductions(found.tree)):
             names[theirs[-1].name] = into.name
             for one, other in zip(theirs[-1].sides, into.sides, strict=False):
-                if (
-                    isinstance(one, ast.Theorem)
-                    and isinstance(other, ast.Theorem)
-                    and one.name
-                    and other.name
-                ):
-                    names[one.name] = other.name
-            new, old = units.get(name_of(theirs[-1].conjuncts[0])), own.get(name_of(into.conjuncts[0]))
+                theorems = [side.name for side in (one, other) if isinstance(side, ast.Theorem) and side.name]
+                if len(theorems) == 2:
+                    names[theorems[0]] = theorems[1]
+            new, old = units.get(theirs[-1].names[0]), own.get(into.names[0])
             if isinstance(new, ast.OpDef) and isinstance(old, ast.OpDef) and _are_types(new, old):
                 found_types, own_types = set(list_conjuncts(new.body)), set(list_conjuncts(old.body))
                 more, fewer = found_types >= own_types, found_types <= own_types
@@ -88,11 +83,12 @@ class Donor:
         self.editor: Final = ModuleEditor(found.apply([*rename_symbols(found, names), *local]))
         self.units: Final = index_units(self.editor.tree)
         self.new: Final = {name: unit for name, unit in self.units.items() if name not in shared}
-        self.induction: Final = next(reversed(list_inductions(self.editor.tree)), None)
+        self.result: Final = [*self.units.values()][-1]
+        self.inductions: Final = list_inductions(self.editor.tree)
 
     @property
-    def result(self) -> NamedUnit:
-        return [*self.units.values()][-1]
+    def induction(self) -> Induction:
+        return self.inductions[-1]
 
     def list_missing_units(self, names: Iterable[str]) -> list[NamedUnit]:
         """The units that the module lacks, among those of the names and those that they use."""
@@ -106,10 +102,67 @@ class Donor:
     def apply_edits(self, edits: Iterable[Edit]) -> str:
         """The module's text after the edits, with the library modules that the donor extends."""
         text = self._version.editor.apply(edits)
-        wanted = (name for name, _ in self.editor.tree.extends[1:])
-        return extending(
-            ModuleEditor(text).tree, text, [n for n in wanted if n not in self._version.module.all_extends]
-        )
+        wanted = [n for n, _ in self.editor.tree.extends[1:] if n not in self._version.module.all_extends]
+        return extending(ModuleEditor(text).tree, text, wanted)
+
+    def append_result(self, inserted: Container[NamedUnit] = ()) -> list[Edit]:
+        """The edits that append the last theorem, with all units that are neither there nor inserted."""
+        editor = self._version.editor
+        units = [u for u in self.list_missing_units([self.result.name or ""]) if u not in inserted]
+        return [editor.after(editor.tree.units[-1], "\n" + self.copy_text(units))] if units else []
+
+    def strengthen(self, into: Induction, wanted: Set[str], stale: Set[str]) -> tuple[list[Edit], list[str]]:
+        """The edits that add the donor's conjuncts ``wanted`` to the invariant, and the new names.
+
+        stale  the conjuncts whose steps the donor's replace.
+        """
+        editor, theirs = self._version.editor, self.induction
+        assert into.definition is not None
+        added = [name for name in theirs.names if name in wanted and name not in into.names]
+        edits, used = [], set(added)
+        for side, other in zip(reversed(into.sides), reversed(theirs.sides), strict=False):
+            own, given = into.find_steps(side), theirs.find_steps(other)
+            last = list_substeps(side)[-1].proof if own else None
+            if not isinstance(last, ast.By):
+                continue
+            fresh, anchor = generate_new_labels(list_substeps(side)), find_last_named(own.values())
+            labels = {name: step.id.label for name, step in own.items()}
+            labels |= {name: next(fresh) for name in given if name in wanted and name not in own}
+            mapping = {step.id.label or "": labels.get(name) or "" for name, step in given.items()}
+            cited = collect_names(*(s.proof for s in given.values() if isinstance(s.proof, ast.By)))
+            for name, step in given.items():
+                if name not in wanted or (name in own and name not in stale):
+                    continue
+                text = relabel_steps(self.editor.source(step), 1, mapping, anchor.id.level - 1)
+                used |= collect_names(step)
+                if name in own:
+                    text = text.replace("\n", "\n" + " " * (own[name].span.column - 1))
+                    edits.append(editor.replace(editor.start(own[name]), editor.end(own[name]), text))
+                elif step.id.text in cited:
+                    edits.append(editor.before(next(iter(own.values())), text))
+                else:
+                    edits.append(editor.after(anchor, text))
+            edits += editor.cite(last, [f"<{anchor.id.level}>{labels[n]}" for n in added if n in given], [])
+        if units := self.list_missing_units(used):
+            edits += self._insert_units(units, into.definition)
+        if self.types is not None and self.types.name in wanted:
+            text = self.copy_text([self.units[self.types.name]])
+            edits.append(editor.replace(editor.start_with_comment(self.types), editor.end(self.types), text))
+        if added:
+            edits.append(append_conjuncts(editor, into.definition, added))
+        return edits, added
+
+    def _insert_units(self, units: list[NamedUnit], above: ast.Node) -> Iterator[Edit]:
+        """Put assumptions that use no new definition below the module's last one; the rest above a unit."""
+        editor, own = self._version.editor, self._version.units.keys() | self.new.keys()
+        earlier = [u for u in editor.tree.units if isinstance(u, ast.Assumption) and u.span < above.span]
+        assumed = [
+            u for u in units if isinstance(u, ast.Assumption) and earlier and own.isdisjoint(collect_names(u))
+        ]
+        if assumed:
+            yield editor.after(earlier[-1], "\n" + self.copy_text(assumed))
+        if rest := [u for u in units if u not in assumed]:
+            yield editor.before(above, self.copy_text(rest) + "\n")
 
 
 def _rename_locals(editor: ModuleEditor, taken: Set[str]) -> Iterator[Edit]:
@@ -138,55 +191,6 @@ def _normalise(unit: NamedUnit, names: Mapping[str, str]) -> str:
     return re.sub(r"(?<=Name\(name=')\w+", lambda found: names.get(found[0], found[0]), text)
 
 
-def strengthen_invariant(
-    version: Version, into: Induction, donor: Donor, wanted: Set[str], stale: Set[str] = frozenset()
-) -> tuple[list[Edit], list[str]]:
-    """The edits that add the donor's conjuncts ``wanted`` to the invariant, and the names of the new ones.
-
-    stale  the conjuncts whose steps the donor's replace.
-    """
-    editor, theirs = version.editor, donor.induction
-    assert theirs is not None and into.definition is not None
-    present = set(map(name_of, into.conjuncts))
-    added = [name for name in map(name_of, theirs.conjuncts) if name in wanted and name not in present]
-    edits, used = [], set(added)
-    for side, other in zip(reversed(into.sides), reversed(theirs.sides), strict=False):
-        own, given = into.find_steps(side), theirs.find_steps(other)
-        last = list_substeps(side)[-1].proof if own else None
-        if not isinstance(last, ast.By):
-            continue
-        fresh, anchor = generate_new_labels(list_substeps(side)), find_last_named(own.values())
-        labels = {
-            name: own[name].id.label if name in own else next(fresh) for name in given if name in wanted
-        }
-        labels |= {name: step.id.label for name, step in own.items()}
-        mapping = {step.id.label or "": labels.get(name) or "" for name, step in given.items()}
-        cited = collect_names(*(s.proof for s in given.values() if isinstance(s.proof, ast.By)))
-        for name, step in given.items():
-            if name not in wanted or (name in own and name not in stale):
-                continue
-            text = relabel_steps(donor.editor.source(step), 1, mapping, anchor.id.level - 1)
-            used |= collect_names(step)
-            if name in own:
-                pad = "\n" + " " * (own[name].span.column - 1)
-                edits.append(
-                    editor.replace(editor.start(own[name]), editor.end(own[name]), text.replace("\n", pad))
-                )
-            elif step.id.text in cited:
-                edits.append(editor.before(next(iter(own.values())), text))
-            else:
-                edits.append(editor.after(anchor, text))
-        edits += editor.cite(last, [f"<{anchor.id.level}>{labels[n]}" for n in added if n in given], [])
-    if units := donor.list_missing_units(used):
-        edits += _insert_units(version, donor, units, into.definition)
-    if donor.types is not None and donor.types.name in wanted:
-        text = donor.copy_text([donor.units[donor.types.name]])
-        edits.append(editor.replace(editor.start_with_comment(donor.types), editor.end(donor.types), text))
-    if added:
-        edits.append(append_conjuncts(editor, into.definition, added))
-    return edits, added
-
-
 def append_conjuncts(editor: ModuleEditor, definition: ast.OpDef, texts: Iterable[str]) -> Edit:
     """The edit that adds conjuncts to a definition, as bullets if it has bullets.
 
@@ -202,22 +206,9 @@ def append_conjuncts(editor: ModuleEditor, definition: ast.OpDef, texts: Iterabl
     return Edit(at, at, "".join(f"{separator}/\\ {text}" for text in indented))
 
 
-def _insert_units(version: Version, donor: Donor, units: list[NamedUnit], above: ast.Node) -> Iterator[Edit]:
-    """Put assumptions below the module's last one, if they use no new definition; the rest above a unit."""
-    earlier = [u for u in version.editor.tree.units if isinstance(u, ast.Assumption) and u.span < above.span]
-    own = index_units(version.editor.tree).keys() | donor.new.keys()
-    assumed = [
-        u for u in units if isinstance(u, ast.Assumption) and earlier and own.isdisjoint(collect_names(u))
-    ]
-    if assumed:
-        yield version.editor.after(earlier[-1], "\n" + donor.copy_text(assumed))
-    if rest := [u for u in units if u not in assumed]:
-        yield version.editor.before(above, donor.copy_text(rest) + "\n")
-
-
 def weaken_invariant(version: Version, induction: Induction, gone: Set[int]) -> list[Edit]:
     """The edits that remove the conjuncts with these indices from the invariant and from its proof."""
-    names = {name_of(induction.conjuncts[i]) for i in gone} - {""}
+    names = {induction.names[i] for i in gone} - {""}
     inside = (remove_lemmas(version.editor, side, names) for side in induction.sides if names)
     return [*remove_conjuncts(version.editor, induction.conjuncts, gone), *chain.from_iterable(inside)]
 
@@ -231,36 +222,28 @@ def merge_theorem(
     unless an assumption fixes the value of a constant: it would then restrict them all.
     """
     editor, found = version.editor, ModuleEditor(text).tree
-    into = next((i for i in list_inductions(editor.tree) if i.has_steps_for_conjuncts and i.can_grow), None)
+    into = next((i for i in version.inductions if i.has_steps_for_conjuncts and i.can_grow), None)
     theirs = list_inductions(found)
     shares = into is not None and into.name not in protected and isinstance(into.consecution, ast.Theorem)
     shares = shares and len(theirs) == 1 and theirs[0].has_steps_for_conjuncts and theirs[0].can_grow
     if into is None or not shares or _fixes_constants(found) or _fixes_constants(editor.tree, *into.sides):
         return append_units(version, text, name), []
     donor = Donor(version, text, into, name, protected)
-    assert donor.induction is not None
     if donor.result.name not in donor.new:
         return version.text, []
-    wanted = set(map(name_of, donor.induction.conjuncts))
+    wanted = set(donor.induction.names)
     if (goals := wanted & collect_names(donor.result)) and goals <= into.find_steps(into.consecution).keys():
         wanted = set()  # the property is a conjunct already
     retyped = {donor.types.name} & wanted if donor.types is not None else set()
-    edits, added = strengthen_invariant(version, into, donor, wanted, retyped)
-    earlier = {
-        u.name for u in donor.list_missing_units(collect_names(*donor.induction.sides) | wanted) if wanted
-    }
-    rest = [u for u in donor.list_missing_units([donor.result.name or ""]) if u.name not in earlier]
-    edits.append(editor.after(editor.tree.units[-1], "\n" + donor.copy_text(rest)))
-    return donor.apply_edits(edits), [*added, *retyped]
+    edits, added = donor.strengthen(into, wanted, retyped)
+    earlier = donor.list_missing_units(collect_names(*donor.induction.sides) | wanted) if wanted else []
+    return donor.apply_edits([*edits, *donor.append_result(earlier)]), [*added, *retyped]
 
 
 def append_units(version: Version, text: str, name: str) -> str:
     """Append the last theorem of a found proof, under this name, with all units that the module lacks."""
     donor = Donor(version, text, result=name)
-    units = donor.copy_text(donor.list_missing_units([donor.result.name or ""]))
-    return donor.apply_edits(
-        [version.editor.after(version.editor.tree.units[-1], f"\n{units}")] if units else []
-    )
+    return donor.apply_edits(donor.append_result())
 
 
 def _fixes_constants(module: ast.Module, *citing: Provable) -> bool:

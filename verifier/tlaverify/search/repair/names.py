@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Set
 from difflib import SequenceMatcher
 from itertools import islice
 from typing import Final
-
-from msgspec import Struct, field
 
 from tlaverify.check.proofs.edit import Edit
 from tlaverify.kernel.diagnostic import Diagnostic
@@ -24,12 +22,12 @@ from tlaverify.search.repair.protected import (
     list_cited_names,
     list_final_theorems,
     list_protected_names,
+    read_code,
 )
 from tlaverify.search.repair.removal import remove_citations, remove_conjuncts, remove_lemmas, remove_steps
 from tlaverify.search.repair.scopes import list_occurrences
 from tlaverify.search.repair.statements import (
     collect_names,
-    index_units,
     list_conjuncts,
     list_premises,
     name_of,
@@ -43,31 +41,6 @@ _MAX_CANDIDATES: Final = 4
 _SIMILAR: Final = 0.6
 """The least similarity (``difflib``) of two names that suggests a renaming.  It is that library's default."""
 _IDENTIFIER: Final = re.compile(r"\w+")
-
-
-class Evidence(Struct, frozen=True):
-    """What is known of renamings.
-
-    stated   the renamings that the user has named, from old to new names.
-    digests  the digests of the definitions in the ledgers, by name.
-    checked  the names in the TLC configurations.
-    outside  the words in other files that can name the module's definitions.
-    imported  the names that the module gets from those that it extends.
-    """
-
-    stated: Mapping[str, str] = field(default_factory=dict)
-    digests: Mapping[str, str] = field(default_factory=dict)
-    checked: frozenset[str] = frozenset()
-    outside: frozenset[str] = frozenset()
-    imported: frozenset[str] = frozenset()
-
-
-def follow_names(bench: Workbench, version: Version, evidence: Evidence, remove: bool = True) -> Version:
-    """Rename or remove each unknown name, and rename what clashes with a new name of the specification.
-
-    remove  whether steps, citations and auxiliary invariants may be removed.
-    """
-    return _Follower(bench, version, evidence, remove).follow(version, compare=True)
 
 
 def find_unknown_name(version: Version, error: Diagnostic) -> str:
@@ -90,13 +63,37 @@ def _find_unknown_symbol(version: Version, error: Diagnostic) -> str:
     return next((o.qualifier for o in later), "") + name
 
 
-class _Follower:
-    def __init__(self, bench: Workbench, version: Version, evidence: Evidence, remove: bool) -> None:
-        self._bench, self._evidence, self._remove = bench, evidence, remove
-        self._own = set(index_units(version.editor.tree))
+class NameFollower:
+    """Renames or removes each unknown name, and renames what clashes with a new name of the specification.
+
+    stated   the renamings that the user has named, from old to new names.
+    digests  the digests of the definitions in the ledgers, by ``Module!Name``.
+    outside  the words in other files that can name the module's definitions.
+    remove   whether steps, citations and auxiliary invariants may be removed.
+    """
+
+    def __init__(
+        self,
+        bench: Workbench,
+        version: Version,
+        stated: Mapping[str, str],
+        digests: Mapping[str, str],
+        *,
+        outside: Set[str],
+        remove: bool,
+    ) -> None:
+        self._bench, self._stated, self._outside, self._remove = bench, stated, outside, remove
+        head = bench.read_head(version)
+        extended = {head.module.name, *head.module.all_extends} if head.readable else set()
+        pairs = ((name.partition("!"), value) for name, value in digests.items())
+        self._digests = {name: value for (module, _, name), value in pairs if module in extended}
+        self._imported = frozenset(head.module.scope.names if head.readable else ())
+        configurations = " ".join(map(read_code, bench.path.parent.glob("*.cfg")))
+        self._checked = frozenset(configurations.replace(",", " ").split())
+        self._own = set(version.units)
         """The module's own names.  If one is unknown, its unit was removed or cannot be read."""
 
-    def follow(self, version: Version, compare: bool, tried: frozenset[str] = frozenset()) -> Version:
+    def follow(self, version: Version, compare: bool = True, tried: frozenset[str] = frozenset()) -> Version:
         """compare: whether the prover chooses among candidates; otherwise the likeliest is taken."""
         while error := next(
             (e for e in version.errors if _find_unknown_symbol(version, e) not in ("", *tried)), None
@@ -106,23 +103,19 @@ class _Follower:
             if error.code == "redefinition":
                 paths = {annotation.place.path for annotation in error.annotations}
                 version = self._make_room(version, name, imported=len(paths) > 1) or version
-            else:
+            elif name not in version.units:  # else its own error comes first
                 version = self._follow_best(version, name, error, compare, tried) or version
         return version
 
     def _follow_best(
         self, version: Version, name: str, error: Diagnostic, compare: bool, tried: frozenset[str]
     ) -> Version | None:
-        usage, evidence = _Usage(version, name, self._evidence), self._evidence
-        if name in index_units(version.editor.tree):  # its own error comes first
-            return None
         qualifier = _find_unknown_symbol(version, error).removesuffix(name)
-        if name in evidence.stated:
+        if name in self._stated:
             return self._follow_stated(version, name, qualifier)
+        usage = _Usage(version, name, self._outside)
         pool = self._list_candidates(version, usage, error) if name not in self._own else {}
-        same = [
-            n for n, e in pool.items() if name in evidence.digests and _digest(e) == evidence.digests[name]
-        ]
+        same = [n for n, e in pool.items() if name in self._digests and _digest(e) == self._digests[name]]
         if len(same) == 1:
             return self._apply_renamings(version, {name: same[0]}, qualifier)
         if usage.outside_proofs:  # nothing can confirm a candidate; this may be a typing error
@@ -157,10 +150,8 @@ class _Follower:
         editor, line = version.editor, error.annotations[0].place.line
         if not (earlier := [u for u in editor.tree.units if u.span.line <= line]):
             return {}  # the error is in a PlusCal algorithm, above its translation
-        unit = earlier[-1]
-        before = (
-            version if version.readable else self._bench.read(f"{editor.text[: editor.start(unit)]}\n====")
-        )
+        above = editor.text[: editor.start(earlier[-1])]
+        before = version if version.readable else self._bench.read(f"{above}\n====")
         if not before.readable:
             return {}
         scope, library = before.module.scope, library_modules()
@@ -175,12 +166,10 @@ class _Follower:
             entries, exposed = instance.members, set(instance.members)
         found: dict[str, Entry] = {}
         for name, entry in entries.items():
-            if name in usage.mentioned or name in self._evidence.digests or not _IDENTIFIER.fullmatch(name):
+            if name in usage.mentioned or name in self._digests or not _IDENTIFIER.fullmatch(name):
                 continue
             if isinstance(entry, Defined) and entry.definition.symbol.scope not in library:
-                unguarded = (
-                    usage.frozen or not usage.personal or _measure_similarity(usage.name, name) >= _SIMILAR
-                )
+                unguarded = usage.frozen or not usage.personal or _is_similar(usage.name, name)
                 fits = name in exposed or (usage.declared_with and unguarded)
                 fits = fits and usage.arity in (None, len(entry.arities))
             elif isinstance(entry, FactEntry):
@@ -188,7 +177,7 @@ class _Follower:
             else:
                 fits = isinstance(entry, Declared | InstanceEntry) and not (usage.expanded or usage.cited)
                 if isinstance(entry, Declared) and (usage.frozen or usage.personal):
-                    fits = fits and (name in used or _measure_similarity(usage.name, name) >= _SIMILAR)
+                    fits = fits and (name in used or _is_similar(usage.name, name))
             found |= {name: entry} if fits else {}
 
         def rank(name: str) -> tuple[bool, float]:
@@ -203,17 +192,17 @@ class _Follower:
         if usage.in_specification and place is not None and place.path == str(version.snapshot.path):
             return False  # the specification itself is wrong, for example by a typing error
         if isinstance(entry, Declared):
-            return usage.name not in self._evidence.digests
-        known = usage.name in self._evidence.digests  # then its meaning has changed, too
-        checked = new in self._evidence.checked and not (usage.personal or usage.in_specification)
-        return not known and (checked or _measure_similarity(usage.name, new) >= _SIMILAR)
+            return usage.name not in self._digests
+        known = usage.name in self._digests  # then its meaning has changed, too
+        checked = new in self._checked and not (usage.personal or usage.in_specification)
+        return not known and (checked or _is_similar(usage.name, new))
 
     def _follow_stated(self, version: Version, name: str, qualifier: str) -> Version | None:
         """Follow the user's renaming of ``name``, together with those of the names that it takes over.
 
         After ``A=B`` and ``B=C``, the old B is still defined, so no error would lead to its renaming.
         """
-        stated, names = self._evidence.stated, dict[str, str]()
+        stated, names = self._stated, dict[str, str]()
         while name in stated and name not in names:
             names[name] = stated[name]
             name = stated[name]
@@ -225,7 +214,7 @@ class _Follower:
         """The module after the renamings.  What would capture a new name gets another name first."""
         roomy = version
         for new in names.values():
-            imported = new in self._evidence.imported
+            imported = new in self._imported
             roomy = self._make_room(roomy, new, imported) or roomy
             if imported and new in _list_declared(roomy):
                 return version
@@ -240,7 +229,7 @@ class _Follower:
         """
         editor = version.editor
         defined = imported and name in _list_declared(version)
-        if defined and name in list_protected_names(version, self._evidence.outside):
+        if defined and name in list_protected_names(version, self._outside):
             return None
         plain = (o for o in list_occurrences(editor) if o.name == name and not o.qualifier)
         own = [o for o in plain if defined or o.binder is not None]
@@ -249,7 +238,7 @@ class _Follower:
             own = [o for o in own if any(editor.start(t) <= o.start < editor.end(t) for t in theorems)]
         if not own:
             return None
-        taken = {*_IDENTIFIER.findall(editor.text), *self._evidence.imported, *self._evidence.stated}
+        taken = {*_IDENTIFIER.findall(editor.text), *self._imported, *self._stated}
         new = free_name(name, taken.__contains__, "")
         change = f"renamed {name} to {new}, because the specification now uses that name"
         after = self._bench.edit(version, (o.rename(new) for o in own), change)
@@ -307,7 +296,7 @@ class _Usage:
     qualifier         ``I`` for ``I!name``.
     """
 
-    def __init__(self, version: Version, name: str, evidence: Evidence) -> None:
+    def __init__(self, version: Version, name: str, outside: Set[str]) -> None:
         tree = version.editor.tree
         every, cited = list(nodes(tree)), list_cited_names(tree)
         citations = [n for n in every if isinstance(n, ast.By | ast.UseHide)]
@@ -319,7 +308,7 @@ class _Usage:
         holders = [
             u for head, u in heads.items() if not isinstance(u, ast.UseHide) and name in collect_names(head)
         ]
-        self.name, self.protected = name, list_protected_names(version, evidence.outside)
+        self.name, self.protected = name, list_protected_names(version, outside)
         self.expanded, self.stated = len(applied) < len(uses), bool(applied)
         self.declared_with = bool(holders)
         self.cited = not self.expanded and all(id(n) in facts for n in uses)
@@ -332,7 +321,7 @@ class _Usage:
         )
         self.frozen = self.in_specification or any(u in holders for u in list_final_theorems(version))
         self.personal = any(isinstance(u, ast.Theorem) and u.name not in version.written for u in holders)
-        own = {n: u for n, u in index_units(tree).items() if isinstance(u, ast.OpDef)}
+        own = {n: u for n, u in version.units.items() if isinstance(u, ast.OpDef)}
         self.auxiliary = (set(own) if version.generated else reach_names(cited, own)) - self.protected
         idle = [u for n, u in own.items() if n not in self.auxiliary and n not in self.protected]
         self.outside_proofs = name not in cited and all(u in idle for u in holders)
@@ -363,9 +352,10 @@ def _is_generated_for(version: Version, unit: ast.Theorem | ast.Assumption, name
 
 def _list_declared(version: Version) -> set[str]:
     """The names that the module itself declares or defines."""
-    tree = version.editor.tree
-    declarations = (u for u in tree.units if isinstance(u, ast.ConstantDecl | ast.VariableDecl))
-    return {*index_units(tree), *(n.name for u in declarations for n in nodes(u) if isinstance(n, ast.Arity))}
+    declarations = (
+        u for u in version.editor.tree.units if isinstance(u, ast.ConstantDecl | ast.VariableDecl)
+    )
+    return {*version.units, *(n.name for u in declarations for n in nodes(u) if isinstance(n, ast.Arity))}
 
 
 def _list_error_kinds(version: Version) -> set[str]:
@@ -381,3 +371,7 @@ def _measure_similarity(old: str, new: str) -> float:
     one, other = old.lower(), new.lower()
     ratio = SequenceMatcher(None, one, other).ratio()
     return max(ratio, _SIMILAR) if len(one) > 2 and (one in other or other in one) else ratio
+
+
+def _is_similar(old: str, new: str) -> bool:
+    return _measure_similarity(old, new) >= _SIMILAR

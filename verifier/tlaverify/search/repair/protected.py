@@ -22,7 +22,7 @@ from tlaverify.language.syntax.source import source_of
 from tlaverify.language.syntax.walk import nodes
 from tlaverify.models.states.tlc.find import module_for
 from tlaverify.search.repair.scopes import resolve_bindings
-from tlaverify.search.repair.statements import collect_names, index_units, reach_names
+from tlaverify.search.repair.statements import collect_names, reach_names
 from tlaverify.search.repair.workbench import Version
 
 _TEMPORAL: Final = frozenset(("[]", "<>", "~>", "-+->"))
@@ -96,11 +96,15 @@ def list_protected_names(version: Version, outside: Iterable[str]) -> set[str]:
             roots |= {unit.name} if stepwise and not version.generated else set()
         elif not isinstance(unit, ast.Theorem | ast.UseHide):
             roots |= collect_names(unit)
-    return reach_names(roots, {n: u for n, u in index_units(tree).items() if not isinstance(u, ast.Theorem)})
+    return reach_names(roots, {n: u for n, u in version.units.items() if not isinstance(u, ast.Theorem)})
 
 
 def digest(statement: Term | Sequent, module: ModuleInfo) -> str:
     return statement_digest(statement, module.definitions.get)
+
+
+def digest_assumptions(module: ModuleInfo) -> set[str]:
+    return {digest(assumption.statement, module) for assumption in module.assumes}
 
 
 def find_objection(
@@ -122,9 +126,8 @@ def find_objection(
         return "it changes the assumptions"
     if len(version.omitted) > len(baseline.omitted):
         return "it omits a proof"
-    units = index_units(after.node)
-    for name, unit in index_units(before.node).items():
-        if name in names and not isinstance(unit, ast.Theorem) and units.get(name) != unit:
+    for name, unit in baseline.units.items():
+        if name in names and not isinstance(unit, ast.Theorem) and version.units.get(name) != unit:
             return f"it changes {name}"
     stated = Counter((t.name, t.node.statement) for t in after.theorems)
     for theorem in before.theorems:

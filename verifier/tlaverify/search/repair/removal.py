@@ -65,5 +65,14 @@ def remove_conjuncts(editor: ModuleEditor, items: Sequence[ast.Expr], gone: Coll
     return [editor.replace(at, editor.end(items[i])) for i, at in bullets.items() if at is not None]
 
 
+def remove_theorems(editor: ModuleEditor, kept: ast.Theorem | None, definitions: Set[str]) -> Iterator[Edit]:
+    """Remove all proofs, all theorems but one, and these definitions."""
+    for unit in editor.tree.units:
+        if unit is kept:
+            yield Edit(editor.end(kept.statement), editor.end(kept))
+        elif isinstance(unit, ast.Theorem | ast.UseHide) or getattr(unit, "name", None) in definitions:
+            yield editor.remove(unit)
+
+
 def _find_citations(proof: ast.By | ast.UseHide, names: Set[str]) -> set[int]:
     return {id(x) for x in (*proof.facts, *proof.defs) if collect_names(x) & names}

@@ -19,7 +19,7 @@ from tlaverify.check.ledger.violations import (
     is_refutation,
     models_of,
 )
-from tlaverify.check.proofs.edit import Edit, ModuleEditor
+from tlaverify.check.proofs.edit import ModuleEditor
 from tlaverify.check.proofs.recipe import Recipe, recipe_of
 from tlaverify.check.session.caching import Caches
 from tlaverify.check.session.modules.find_model import resources_of
@@ -46,17 +46,18 @@ from tlaverify.search.repair.assumptions import insert_assumptions, remove_unuse
 from tlaverify.search.repair.cases import add_cases
 from tlaverify.search.repair.citations import add_citations, expand_new_definitions
 from tlaverify.search.repair.generate import add_theorem, name_theorem, prove_without, write_single_proof
-from tlaverify.search.repair.names import Evidence, find_unknown_name, follow_names
+from tlaverify.search.repair.names import NameFollower, find_unknown_name
 from tlaverify.search.repair.protected import (
     digest,
+    digest_assumptions,
     find_objection,
     list_dependents,
     list_protected_names,
     loses_comment,
-    read_code,
     read_words_outside,
 )
 from tlaverify.search.repair.regenerate import list_doubtful_theorems, regenerate
+from tlaverify.search.repair.removal import remove_theorems
 from tlaverify.search.repair.statements import list_premises, name_of
 from tlaverify.search.repair.table import fill_table_again, take_proof
 from tlaverify.search.repair.workbench import Version, Workbench
@@ -208,8 +209,13 @@ class _ModuleRepairer:
         )
 
     def _find_best_version(self, original: Version, remove: bool) -> Version | None:
-        """The best version; None if the module stays unreadable.  For ``remove`` see ``follow_names``."""
-        version = self._follow_names(original, remove) if original.errors else original
+        """The best version; None if the module stays unreadable.  For ``remove`` see ``NameFollower``."""
+        version, options = original, self._options
+        if original.errors:
+            follower = NameFollower(
+                self._bench, original, options.renamed, options.digests, outside=self._outside, remove=remove
+            )
+            version = follower.follow(original)
         if not version.readable or any(find_unknown_name(version, e) for e in version.snapshot.refused):
             return None
         if version.text not in self._mended_texts:
@@ -224,26 +230,6 @@ class _ModuleRepairer:
         """Whether the error is in this module, and is not one of syntax."""
         here = bool(error.annotations) and error.annotations[0].place.path == str(version.snapshot.path)
         return here and error.code not in _SYNTAX
-
-    def _follow_names(self, version: Version, remove: bool) -> Version:
-        folder = self._bench.path.parent
-        checked = (
-            word for file in folder.glob("*.cfg") for word in read_code(file).replace(",", " ").split()
-        )
-        options = self._options
-        head = self._read_head(version)
-        extended = {head.module.name, *head.module.all_extends} if head.readable else set()
-        pairs = ((name.partition("!"), value) for name, value in options.digests.items())
-        digests = {name: value for (module, _, name), value in pairs if module in extended}
-        imported = frozenset(head.module.scope.names if head.readable else ())
-        evidence = Evidence(options.renamed, digests, frozenset(checked), self._outside, imported)
-        return follow_names(self._bench, version, evidence, remove)
-
-    def _read_head(self, version: Version) -> Version:
-        """The module with nothing but its EXTENDS, which can be read even if the rest cannot."""
-        names = ", ".join(name for name, _ in version.editor.tree.extends)
-        extends = f"EXTENDS {names}" if names else ""
-        return self._bench.read(f"---- MODULE {self._bench.path.stem} ----\n{extends}\n====")
 
     def _apply_repairs(self, version: Version) -> Version:
         """Apply the repairs in order, each only while steps fail.  Raises FalseProperty."""
@@ -282,7 +268,7 @@ class _ModuleRepairer:
             version = run_guarded(repair) if bench.list_suspects(version) else version
         asked = self._options.assumed if bench.list_suspects(version) or version.generated else ()
         version, assumptions = insert_assumptions(bench, version, asked)
-        self._allowed |= {digest(a.statement, version.module) for a in version.module.assumes}
+        self._allowed |= digest_assumptions(version.module)
         if bench.list_suspects(version):
             self._refute(version, FIRST_STATES, [o.step for o in bench.list_suspects(version)])
             if false := describe_false_lemmas(version.module, self._models.values()):
@@ -297,8 +283,7 @@ class _ModuleRepairer:
             from tlaverify.search.repair.steps import prove_open_steps, remove_needless_steps
 
             failing = [o.step for o in bench.list_failures(version)]
-            module = version.module
-            doubtful = {f"{module.name}!{name}" for name in list_doubtful_theorems(module, failing)}
+            doubtful = {f"{version.module.name}!{name}" for name in list_doubtful_theorems(version, failing)}
             is_refuted = self._repairer.has_counterexample(version.snapshot, doubtful) or is_refuted
             self._refute(version, self._options.max_states, failing)
             version = version if is_refuted else run_guarded(remove_needless_steps)
@@ -325,7 +310,7 @@ class _ModuleRepairer:
         return trial if all(theorem.verdict == "proved" for theorem in run.theorems) else version
 
     def _open_models(self, version: Version) -> dict[Path, ConfiguredModel]:
-        if (program := version.snapshot.program or self._read_head(version).snapshot.program) is None:
+        if (program := version.snapshot.program or self._bench.read_head(version).snapshot.program) is None:
             return {}
         self._bench.read(version.text)
         bench, options = self._bench, self._options
@@ -342,7 +327,7 @@ class _ModuleRepairer:
 
     def _refute(self, version: Version, states: int, failing: Sequence[str]) -> None:
         """Raise FalseProperty if a check of a model, or a theorem with a failing step, is violated."""
-        module, names = version.module, list_doubtful_theorems(version.module, failing)
+        module, names = version.module, list_doubtful_theorems(version, failing)
         doubtful = [t for t in module.theorems if t.id in names]
         if false := find_violations(self._models.values(), module, doubtful, states, self._bench.status):
             raise FalseProperty(false)
@@ -440,7 +425,7 @@ class _ModuleRepairer:
         if answer is None or attempt is None or not attempt.proved or not attempt.problem:
             return None
         module = attempt.problem.system.module
-        present = {digest(a.statement, program.main) for a in program.main.assumes}
+        present = digest_assumptions(program.main)
         unasked = [f for _, f in attempt.assumptions if digest(f, module) not in present]
         if (proof := prove_without(attempt, unasked, workspace, bench.prover)) is None:
             self._note(
@@ -500,15 +485,8 @@ def _strip_proofs(version: Version, kept: str = "") -> str:
     editor, stated = version.editor, [t.node for t in version.module.theorems if t.id in version.auxiliary]
     steps = (given for given in map(list_premises, stated) if any(isinstance(p, ast.Box) for p in given))
     whole = {name_of(given[0]) for given in steps}
-    edits = []
-    for unit in editor.tree.units:
-        if isinstance(unit, ast.Theorem) and unit.name == kept:
-            edits += [Edit(editor.end(unit.statement), editor.end(unit))]
-        elif isinstance(unit, ast.Theorem | ast.UseHide) or (
-            isinstance(unit, ast.OpDef) and unit.name in whole
-        ):
-            edits.append(editor.remove(unit))
-    return editor.apply(edits)
+    unit = version.units.get(kept)
+    return editor.apply(remove_theorems(editor, unit if isinstance(unit, ast.Theorem) else None, whole))
 
 
 def _suggest_command(formulas: Sequence[Term]) -> str:

@@ -150,6 +150,11 @@ class Induction(Struct, frozen=True):
         return [] if self.definition is None else list_conjuncts(self.definition.body)
 
     @property
+    def names(self) -> list[str]:
+        """The name of each conjunct; empty for one that is written out."""
+        return [name_of(conjunct) for conjunct in self.conjuncts]
+
+    @property
     def sides(self) -> tuple[Provable, ...]:
         return (self.consecution,) if self.initiation is None else (self.initiation, self.consecution)
 
@@ -164,7 +169,7 @@ class Induction(Struct, frozen=True):
 
     def find_steps(self, side: Provable) -> dict[str, ast.Step]:
         """The steps of the initiation or the consecution that prove one conjunct each, by its name."""
-        names = set(map(name_of, self.conjuncts)) - {""}
+        names = set(self.names) - {""}
         return {get_predicate(s): s for s in list_substeps(side) if s.id.label and get_predicate(s) in names}
 
     def list_steps(self) -> list[tuple[str, ast.Step]]:
@@ -174,18 +179,18 @@ class Induction(Struct, frozen=True):
 
 def list_inductions(module: ast.Module) -> list[Induction]:
     """The inductive invariants that the module's proofs establish, in the order of the text."""
-    theorems = [u for u in module.units if isinstance(u, ast.Theorem)]
-    every: list[Provable] = [node for t in theorems for node in list[Provable]((t, *list_substeps(t)))]
-    stated = [node for node in every if get_predicate(node)]
+    theorems = (u for u in module.units if isinstance(u, ast.Theorem))
+    stated = [
+        node for t in theorems for node in list[Provable]((t, *list_substeps(t))) if get_predicate(node)
+    ]
     units, found = index_units(module), []
     for node in stated:
         name, given, goal = get_predicate(node), list_premises(node), get_goal(node)
-        if goal and list_operands(goal, "'") and any(isinstance(p, ast.Box) for p in given):
+        is_about_steps = goal and list_operands(goal, "'") and any(isinstance(p, ast.Box) for p in given)
+        if is_about_steps and name in map(name_of, given):
             concluding = [n for n in stated if name_of(get_goal(n)) == name]
             initial = (n for n in concluding if any("Init" in x for x in collect_names(*list_premises(n))))
             other = (n for n in concluding if len(list_premises(n)) == 1)
-            unit = units.get(name)
-            if name in map(name_of, given):
-                definition = unit if isinstance(unit, ast.OpDef) else None
-                found.append(Induction(name, next(initial, None) or next(other, None), node, definition))
+            definition = unit if isinstance(unit := units.get(name), ast.OpDef) else None
+            found.append(Induction(name, next(initial, None) or next(other, None), node, definition))
     return found

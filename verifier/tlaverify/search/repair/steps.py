@@ -86,23 +86,18 @@ def _prove_without(bench: Workbench, version: Version, name: str) -> Version | N
 
 
 def _prove_anew(bench: Workbench, version: Version, name: str, change: str = "new proof") -> Version | None:
-    assert version.snapshot.program is not None
+    program = version.snapshot.program
+    assert program is not None
     theorem = next(t for t in proof_contexts(version.module) if covers(t.id, name))
-    prover = bench.prover
-    searcher = BudgetedProver(
-        prover.options, prover.pool, _STEP_SECONDS * prover.options.budget, prover.cache
-    )
+    options = bench.prover.options
+    searcher = BudgetedProver(options, bench.prover.pool, _STEP_SECONDS * options.budget, bench.prover.cache)
+    unproved = {o.step.split("!")[1] for o in (*bench.list_failures(version), *version.omitted)}
+
+    def watch(step: str) -> None:
+        bench.status(f"looking for a proof of {step}")
+
     with suppress(DiagnosticError, StopIteration):  # the step's statement cannot be read
-        found = prove_step(
-            version.snapshot.program,
-            theorem,
-            name,
-            searcher,
-            _DEPTH,
-            unproved=_list_unproved_theorems(bench, version),
-            watch=lambda step: bench.status(f"looking for a proof of {step}"),
-        )
-        if found is not None:
+        if found := prove_step(program, theorem, name, searcher, _DEPTH, unproved=unproved, watch=watch):
             trial = bench.edit(
                 version, [version.editor.prove(version.nodes[name], found)], f"{name}: {change}"
             )
@@ -113,8 +108,3 @@ def _prove_anew(bench: Workbench, version: Version, name: str, change: str = "ne
 
 def _list_failing_steps(bench: Workbench, version: Version) -> list[str]:
     return list(dict.fromkeys(o.step for o in bench.list_failures(version)))
-
-
-def _list_unproved_theorems(bench: Workbench, version: Version) -> set[str]:
-    """The names of the theorems with a step that fails or has no proof."""
-    return {o.step.split("!")[1] for o in (*bench.list_failures(version), *version.omitted)}

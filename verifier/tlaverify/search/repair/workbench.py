@@ -25,9 +25,18 @@ from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.source import source_of
 from tlaverify.obligations.outline import walk_steps
-from tlaverify.search.repair.statements import Provable
+from tlaverify.search.repair.statements import (
+    Induction,
+    NamedUnit,
+    Provable,
+    collect_names,
+    index_units,
+    list_inductions,
+    reach_names,
+)
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.options import REFUTER
 from tlaverify.solvers.schedule.result import Result
@@ -94,6 +103,18 @@ class Version(Struct, frozen=True, dict=True):
         return ModuleEditor(self.text, self.module.node if self.readable else None)
 
     @cached_property
+    def units(self) -> dict[str, NamedUnit]:
+        return index_units(self.editor.tree)
+
+    @cached_property
+    def inductions(self) -> list[Induction]:
+        return list_inductions(self.editor.tree)
+
+    def reach(self, *nodes: ast.Node) -> set[str]:
+        """The names that the nodes use, directly or through the module's units."""
+        return reach_names(collect_names(*nodes), self.units)
+
+    @cached_property
     def obligations(self) -> list[Obligation]:
         """The obligations that have a proof."""
         return [o for t in self.snapshot.theorems.values() for o in t.obligations if not o.omitted]
@@ -143,12 +164,17 @@ class Workbench:
         self.trials: Final = CellTrials(self._checker, workspace, path, self.roots, status)
 
     def read(self, text: str, changes: Iterable[str] = ()) -> Version:
-        return Version(
-            text, self.workspace.change(self.path, text, self.roots), tuple(changes), self._original
-        )
+        snapshot = self.workspace.change(self.path, text, self.roots)
+        return Version(text, snapshot, tuple(changes), self._original)
 
     def edit(self, version: Version, edits: Iterable[Edit], *changes: str) -> Version:
         return self.read(version.editor.apply(edits), (*version.changes, *changes))
+
+    def read_head(self, version: Version) -> Version:
+        """The module with nothing but its EXTENDS, which can be read even if the rest cannot."""
+        names = ", ".join(name for name, _ in version.editor.tree.extends)
+        extends = f"EXTENDS {names}" if names else ""
+        return self.read(f"---- MODULE {self.path.stem} ----\n{extends}\n====")
 
     def learn(self, obligations: Sequence[Obligation], results: Sequence[Result]) -> None:
         """Take over the caller's proofs of these obligations, if ``verify check`` repeats them."""

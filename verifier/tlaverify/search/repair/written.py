@@ -11,13 +11,11 @@ from tlaverify.induction.graph.graph import Role
 from tlaverify.induction.graph.written import WrittenGraph
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
-from tlaverify.language.syntax import ast
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.answers.answer import InferReport, ProvedAttempt
 from tlaverify.search.invariance.outcome import ProofSummary, Synthesised, UsedLemma
 from tlaverify.search.repair.generate import GeneratedModule, find_theorem
 from tlaverify.search.repair.protected import digest
-from tlaverify.search.repair.statements import collect_names, index_units, reach_names
 from tlaverify.search.repair.workbench import Version, Workbench
 
 
@@ -33,7 +31,7 @@ def describe_written(
     def describe(name: str, attempt: ProvedAttempt) -> ProvedAttempt:
         theorem = find_theorem(version, report, name)
         assert theorem is not None  # the certificate has found it
-        support = _find_support(version, theorem)
+        support = {theorem.name or "", *(version.reach(theorem) & version.units.keys())}
         assumptions = _list_assumptions(report, attempt, version, support)
         checked = replace(attempt.checked, text=text, module=version.snapshot, results=results)
         outcome, temporal = attempt.outcome, attempt.temporal
@@ -54,12 +52,6 @@ def describe_written(
         for a in report.answers
     )
     return replace(report, answers=tuple(answers))
-
-
-def _find_support(version: Version, theorem: ast.Theorem) -> set[str]:
-    """The names of the theorem and of the module's units on which it rests."""
-    units = index_units(version.editor.tree)
-    return {theorem.name or "", *(reach_names(collect_names(theorem), units) & units.keys())}
 
 
 def _list_assumptions(

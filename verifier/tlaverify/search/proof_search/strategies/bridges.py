@@ -17,25 +17,17 @@ from typing import Final
 
 from tlaverify.check.proofs.draft import StepsProof
 from tlaverify.kernel.hypotheses import theorem
-from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Level, Term, builtin, is_builtin, is_builtin_of, negation
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.proof_search.inferred import InferredInvariants
 from tlaverify.search.proof_search.problem import Subgoal, number_steps
 from tlaverify.search.proof_search.shapes import (
     Definitions,
-    TemporalGoal,
     build_implication,
     list_assumed_terms,
     state_fair_step,
 )
-from tlaverify.search.proof_search.strategies.invariance import list_proved_claims
-from tlaverify.search.proof_search.strategies.liveness import (
-    leads_to_operands,
-    list_invariants,
-    read_liveness_claim,
-)
+from tlaverify.search.proof_search.strategies.liveness import leads_to_operands, list_invariants
 
 _MAX_THEOREMS: Final = 4
 """Maximum number of theorems to chain. The latest theorems are preferred.  Each pair costs a query."""
@@ -45,8 +37,8 @@ _MAX_PAIRS: Final = 16
 
 def propose_bridges(problem: Subgoal) -> Iterator[StepsProof]:
     """Propose implications that link the goal and the proved leads-to properties into a chain."""
-    claim, stated = read_liveness_claim(problem), list(islice(_list_proved_leads_to(problem), _MAX_THEOREMS))
-    if claim is None or not stated:
+    claim, stated = problem.claim, list(islice(_list_proved_leads_to(problem), _MAX_THEOREMS))
+    if not claim.is_liveness or not stated:
         return
     starts, ends = ([pair[side] for pair in stated] for side in (0, 1))
     if (enabled := _find_enabling_condition(goal := claim.other[0])) is not None:
@@ -56,15 +48,12 @@ def propose_bridges(problem: Subgoal) -> Iterator[StepsProof]:
         pairs = [(a, b) for a, b in product((own[0], *ends), (*starts, own[1])) if a != b and (a, b) != own]
     else:
         return
-    yield from _prove_by_implications(problem, claim, pairs)
+    yield from _prove_by_implications(problem, pairs)
 
 
-def _prove_by_implications(
-    problem: Subgoal, claim: TemporalGoal, pairs: Sequence[tuple[Term, Term]]
-) -> Iterator[StepsProof]:
+def _prove_by_implications(problem: Subgoal, pairs: Sequence[tuple[Term, Term]]) -> Iterator[StepsProof]:
     """Prove a temporal goal from those implications ``a => b`` in ``pairs`` that hold in all states."""
-    # no step proves inferred types
-    known = list_invariants(replace(problem, inferred=InferredInvariants()), claim)
+    known = list_invariants(problem)  # without inferred types, because no step proves those
     holds = problem.hold(known, [builtin("=>", *pair) for pair in pairs], quickly=True)
     true = {
         theorem(build_implication((*known, a), b), f"<0>{n}"): (a, b)
@@ -86,22 +75,20 @@ def _find_enabling_condition(goal: Term) -> Term | None:
 
 def _list_proved_leads_to(problem: Subgoal) -> Iterator[tuple[Term, Term]]:
     """P and Q of each ``P ~> Q`` that a theorem concludes, the last theorem first."""
-    for claim in reversed(list_proved_claims(problem)):
+    for claim in reversed(problem.proved_claims):
         found = (leads_to_operands(part, "<>") for part in claim.other)
         yield from (ends for ends in found if ends and problem.are_states(ends))
 
 
 def spell_out_fairness(problem: Subgoal) -> Iterator[StepsProof]:
     """Compare the goal's predicates with ENABLED of each fair action that also occurs as ``<<A>>_v``."""
-    if (claim := problem.read_claim()) is None:
-        return
     stated, definitions = (problem.goal, *list_assumed_terms(problem.obligation)), problem.definitions
     atoms = dict.fromkeys(atom for t in stated for atom in _list_atoms(t, definitions))
     steps = (state_fair_step(atom) for atom in atoms if is_builtin_of(atom, ("WF_", "SF_")))
     enabled = [builtin("ENABLED", step) for step in steps if step in atoms]
     guards = [atom for atom in atoms if level_of(atom, definitions) is Level.STATE]
     if pairs := list(islice(product([*guards, *map(negation, guards)], enabled), _MAX_PAIRS)):
-        yield from _prove_by_implications(problem, claim, [*pairs, *((b, a) for a, b in pairs)])
+        yield from _prove_by_implications(problem, [*pairs, *((b, a) for a, b in pairs)])
 
 
 def _list_atoms(formula: Term, definitions: Definitions, is_eventual: bool = False) -> Iterator[Term]:

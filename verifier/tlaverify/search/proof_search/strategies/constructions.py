@@ -18,6 +18,7 @@ from msgspec import Struct
 
 from tlaverify.check.proofs.draft import DraftStep, StepsProof
 from tlaverify.encodings.matching import match
+from tlaverify.induction.problem.formulas import is_existential, is_filter, is_universal
 from tlaverify.kernel.binders import bind, fresh, instantiate, open_bind
 from tlaverify.kernel.rewrite import conjuncts, substitute, subterms
 from tlaverify.kernel.sequent import Definition, Obligation
@@ -36,6 +37,7 @@ from tlaverify.kernel.term import (
     builtin,
     conjunction,
     is_builtin,
+    is_builtin_of,
     ref,
 )
 from tlaverify.kernel.work import OutOfWork
@@ -43,10 +45,13 @@ from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.obligations.prepare import prepare
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
 from tlaverify.search.proof_search.prover import LONG
-from tlaverify.search.proof_search.shapes import expose_head, match_existential, open_goal
+from tlaverify.search.proof_search.shapes import expose_head, list_members, match_existential, open_goal
 
 _MAX_PARTS: Final = 3
 """Maximum number of functions, images and existential facts to build from.  Their combinations multiply."""
+
+_SPACES: Final = {"SUBSET": "D", "Seq": "s", "[->]": "h"}
+"""The operators of the sets whose members are constructed, each with the name for such a member."""
 
 _X: Final = fresh("x")
 _Y: Final = fresh("y")
@@ -55,14 +60,6 @@ _MAX_CANDIDATES: Final = 8
 
 Each costs an attempt at the goal.
 """
-
-
-class SearchSpace(Struct, frozen=True):
-    """The set ``SUBSET over``, or ``[over -> to]`` if ``to`` is given, or ``Seq(over)``."""
-
-    over: Term
-    to: Term | None = None
-    sequences: bool = False
 
 
 class BuildingBlocks(Struct, frozen=True):
@@ -76,18 +73,18 @@ class BuildingBlocks(Struct, frozen=True):
     """
 
     functions: tuple[Term, ...]
-    images: tuple[Bind, ...]
-    exist: tuple[Bind, ...]
+    images: tuple[Bind, ...] = ()
+    exist: tuple[Bind, ...] = ()
     sequences: tuple[Term, ...] = ()
     elements: tuple[Term, ...] = ()
 
-    def construct_members(self, space: SearchSpace) -> Iterator[Term]:
+    def construct_members(self, space: Apply) -> Iterator[Term]:
         """Constructed elements of the space, the likeliest first."""
-        if space.sequences:
+        if is_builtin(space, "Seq"):
             return self._construct_sequences()
-        if space.to is None:
-            return self._construct_sets(space.over)
-        return self._construct_functions(space.over, space.to)
+        if is_builtin(space, "SUBSET"):
+            return self._construct_sets(*space.args)
+        return self._construct_functions(*space.args)
 
     def _construct_sequences(self) -> Iterator[Term]:
         r"""Yield the split of t at ``Len(s)`` and ``s \o t`` for each pair s, t; then short sequences."""
@@ -137,24 +134,19 @@ def collect_building_blocks(obligation: Obligation) -> BuildingBlocks:
     try:
         whole = prepare(replace(obligation, visible=frozenset(obligation.definitions), omitted=False))
     except OutOfWork:
-        return BuildingBlocks((), (), ())
+        return BuildingBlocks(())
     terms = (whole.goal, *whole.hypotheses)
     parts = [t for term in terms for t in subterms(term)]
     applied = (t.args[0] for t in parts if is_builtin(t, "APPLY") and not isinstance(t.args[1], Str))
     members = [t.args for t in parts if is_builtin(t, "\\in")]
     mapped = (element for element, whole in members if _is_function_space(whole, obligation.definitions))
-    named = [
-        f for f in dict.fromkeys((*applied, *mapped)) if isinstance(f, Apply) and not f.args and not f.free
-    ]
-    sequences = (
-        t.args[0]
-        for t in parts
-        if is_builtin(t, "Len") or (is_builtin(t, "\\in") and is_builtin(t.args[1], "Seq"))
-    )
+    named = [f for f in dict.fromkeys((*applied, *mapped)) if isinstance(f, Apply) and not f.args]
+    measured = (t for t in parts if is_builtin_of(t, ("Len", "\\in")))
+    sequences = (t.args[0] for t in measured if t.op.name == "Len" or is_builtin(t.args[1], "Seq"))
     closed = [t for t in dict.fromkeys(parts) if isinstance(t, Bind) and not t.free]
-    functions = [term for term in named if term.op.kind is not Kind.BUILTIN]
+    functions = [term for term in named if term.op.kind is not Kind.BUILTIN and not term.free]
     images = [term for term in closed if term.binder is Binder.MAP]
-    existences = [term for term in closed if _states_existence(term)]
+    existences = [term for term in closed if is_universal(term) and is_existential(term.body)]
     closed_sequences = [t for t in dict.fromkeys(sequences) if isinstance(t, Apply) and not t.free]
     elements = [fact.args[0] for fact in reversed(whole.hypotheses) if is_builtin(fact, "\\in")]
     return BuildingBlocks(
@@ -167,33 +159,22 @@ def collect_building_blocks(obligation: Obligation) -> BuildingBlocks:
 
 
 def _is_function_space(domain: Term | None, definitions: Mapping[Symbol, Definition]) -> bool:
-    space = find_space(domain, definitions)
-    return space is not None and space.to is not None
+    return is_builtin(find_space(domain, definitions), "[->]")
 
 
-def _states_existence(t: Bind) -> bool:
-    return t.binder is Binder.FORALL and isinstance(t.body, Bind) and t.body.binder is Binder.EXISTS
-
-
-def find_space(domain: Term | None, definitions: Mapping[Symbol, Definition]) -> SearchSpace | None:
+def find_space(domain: Term | None, definitions: Mapping[Symbol, Definition]) -> Apply | None:
     """The powerset or function space that ``domain`` is a subset of, after expanding definitions.
 
-    {f \\in [S -> T] : P(f)}   gives   SearchSpace(S, T)
+    {f \\in [S -> T] : P(f)}   gives   [S -> T]
     """
     if domain is None:
         return None
     shown = unfold_head(domain, definitions)
-    if isinstance(shown, Bind) and shown.binder is Binder.FILTER:
+    if is_filter(shown):
         return find_space(shown.bounds[0].domain, definitions)
-    if is_builtin(shown, "SUBSET"):
-        return SearchSpace(shown.args[0])
-    if is_builtin(shown, "Seq"):
-        return SearchSpace(shown.args[0], sequences=True)
-    if is_builtin(shown, "[->]"):
-        return SearchSpace(shown.args[0], shown.args[1])
     if is_builtin(shown, "\\cap"):
         return next(filter(None, (find_space(part, definitions) for part in shown.args)), None)
-    return None
+    return shown if is_builtin_of(shown, _SPACES) else None
 
 
 class WitnessPlace(Struct, frozen=True):
@@ -204,15 +185,13 @@ class WitnessPlace(Struct, frozen=True):
     """
 
     variable: Symbol
-    space: SearchSpace
+    space: Apply
     formula: Term
     goal: bool
 
 
 def try_constructions(problem: Subgoal) -> Iterator[StepsProof]:
     """Construct a witness for an existential goal, or an instance of a universal fact."""
-    if problem.goal_level is Level.TEMPORAL:
-        return
     if not (places := [*_find_in_goal(problem, problem.goal), *_find_in_facts(problem)]):
         return
     material = collect_building_blocks(problem.obligation)
@@ -244,7 +223,7 @@ def try_compositions(problem: Subgoal) -> Iterator[StepsProof]:
     for place in _find_in_goal(problem, problem.goal):
         _, *body = conjuncts(place.formula)
         if body and len(peers := _list_known_members(problem, place)) > 1:
-            compositions = BuildingBlocks(peers, (), ()).construct_members(place.space)
+            compositions = BuildingBlocks(peers).construct_members(place.space)
             for value in islice(compositions, _MAX_CANDIDATES):
                 if all(problem.follow([substitute(conjunction(body), {place.variable: value})])):
                     yield _write_witness(problem, place, value)
@@ -253,10 +232,9 @@ def try_compositions(problem: Subgoal) -> Iterator[StepsProof]:
 def _list_known_members(problem: Subgoal, place: WitnessPlace) -> tuple[Term, ...]:
     """Return the functions that are known to be in the domain of the existential goal."""
     wanted, *_ = conjuncts(place.formula)
-    if not place.goal or place.space.to is None or not is_builtin(wanted, "\\in"):
+    if not place.goal or not is_builtin(place.space, "[->]") or not is_builtin(wanted, "\\in"):
         return ()
-    members = (t.args[0] for t in problem.known if is_builtin(t, "\\in") and t.args[1] == wanted.args[1])
-    return tuple(dict.fromkeys(members))
+    return tuple(dict.fromkeys(list_members(problem.known, wanted.args[1])))
 
 
 def define_witness(problem: Subgoal, place: WitnessPlace, material: BuildingBlocks) -> Iterator[StepsProof]:
@@ -264,18 +242,19 @@ def define_witness(problem: Subgoal, place: WitnessPlace, material: BuildingBloc
     formulas = [substitute(place.formula, {place.variable: value}) for value in values]
     queries = formulas if place.goal else [builtin("=>", s, problem.goal) for s in formulas]
     found = next((v for v, ok in zip(values, problem.follow(queries), strict=True) if ok), None)
-    is_set = place.space.to is None and not place.space.sequences
-    if found is None and is_set and place.goal and all(problem.follow(queries[:1], LONG)):
+    if (
+        found is None
+        and is_builtin(place.space, "SUBSET")
+        and place.goal
+        and all(problem.follow(queries[:1], LONG))
+    ):
         found = values[0]
     if found is not None:
         yield _write_witness(problem, place, found)
 
 
 def _write_witness(problem: Subgoal, place: WitnessPlace, found: Term) -> StepsProof:
-    if place.space.to is not None:
-        name = problem.declare("h")
-    else:
-        name = problem.declare("s" if place.space.sequences else "D")
+    name = problem.declare(_SPACES[place.space.op.name])
     named = substitute(place.formula, {place.variable: ref(name)})
     return add_qed(problem.define(name.name, found), *problem.write_steps(conjuncts(named)))
 
@@ -288,7 +267,7 @@ def _find_in_goal(problem: Subgoal, goal: Term) -> Iterator[WitnessPlace]:
     definitions = problem.definitions
     if (shown := match_existential(goal, definitions)) is None:
         whole = unfold_head(goal.args[1], definitions) if is_builtin(goal, "\\in") else None
-        if is_builtin(goal, "\\in") and isinstance(whole, Bind) and whole.binder is Binder.FILTER:
+        if is_builtin(goal, "\\in") and is_filter(whole):
             yield from _find_in_goal(problem, instantiate(whole, goal.args[:1]))
         return
     (bound,), body = open_bind(shown)
@@ -296,10 +275,8 @@ def _find_in_goal(problem: Subgoal, goal: Term) -> Iterator[WitnessPlace]:
         inside = () if bound.domain is None else (builtin("\\in", ref(bound.symbol), bound.domain),)
         holds = () if is_builtin(body, "TRUE") else (body,)
         yield WitnessPlace(bound.symbol, space, conjunction((*inside, *holds)), True)
-        return
-    known = (t.args[0] for t in problem.known if is_builtin(t, "\\in") and t.args[1] == bound.domain)
-    for element in islice(known, 1):
-        yield from _find_in_goal(problem, instantiate(shown, (element,)))
+    elif known := list_members(problem.known, bound.domain):
+        yield from _find_in_goal(problem, instantiate(shown, known[:1]))
 
 
 def _find_in_facts(problem: Subgoal) -> Iterator[WitnessPlace]:
@@ -311,13 +288,13 @@ def _find_in_facts(problem: Subgoal) -> Iterator[WitnessPlace]:
             if (space := find_space(shown.args[0], definitions)) is not None:
                 variable = fresh("A")
                 yield WitnessPlace(variable, space, builtin("\\in", ref(variable), shown.args[1]), False)
-        elif isinstance(shown, Bind) and shown.binder is Binder.FORALL and len(shown.bounds) == 1:
+        elif is_universal(shown) and len(shown.bounds) == 1:
             (bound,), body = open_bind(shown)
             if (space := _find_space(bound, body, definitions)) is not None:
                 yield WitnessPlace(bound.symbol, space, body, False)
 
 
-def _find_space(bound: Bound, body: Term, definitions: Mapping[Symbol, Definition]) -> SearchSpace | None:
+def _find_space(bound: Bound, body: Term, definitions: Mapping[Symbol, Definition]) -> Apply | None:
     """The space of a bound variable; without a domain, that of a condition ``x \\in [S -> T]`` or test."""
     if bound.domain is not None:
         return find_space(bound.domain, definitions)
@@ -326,13 +303,11 @@ def _find_space(bound: Bound, body: Term, definitions: Mapping[Symbol, Definitio
         if is_builtin(part, "\\in") and part.args[0] == own:
             return find_space(part.args[1], definitions)
     inside = (t.args[1] for t in subterms(body) if is_builtin(t, "\\in") and t.args[0] == own)
-    return next((SearchSpace(whole) for whole in inside if not whole.free), None)
+    return next((builtin("SUBSET", whole) for whole in inside if not whole.free), None)
 
 
 def try_picks(problem: Subgoal) -> Iterator[StepsProof]:
     """PICK the sets and functions that the facts say exist, as material for further constructions."""
-    if problem.goal_level is Level.TEMPORAL:
-        return
     steps: list[DraftStep] = []
     names: list[str] = []
     for fact in problem.known:

@@ -17,7 +17,7 @@ from typing import Final
 from tlaverify.check.proofs.draft import StepsProof
 from tlaverify.induction.problem.finiteness import list_finiteness_premises
 from tlaverify.kernel.rewrite import expand_call
-from tlaverify.kernel.term import Apply, Kind, Level, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin, ref
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
 from tlaverify.search.proof_search.shapes import Definitions
@@ -32,10 +32,7 @@ Each pair costs a query.
 def prove_finiteness(problem: Subgoal) -> Iterator[StepsProof]:
     """Try as a superset: a set known to be finite, the union of two, or one with an additional element."""
     definitions = problem.definitions
-    if (
-        problem.goal_level is Level.TEMPORAL
-        or (wanted := match_finite_set(problem.goal, definitions)) is None
-    ):
+    if (wanted := match_finite_set(problem.goal, definitions)) is None:
         return
     known = (match_finite_set(fact, definitions) for fact in problem.known)
     finite = list(islice(dict.fromkeys(s for s in known if s is not None), _MAX_PARTS))

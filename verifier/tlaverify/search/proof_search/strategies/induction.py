@@ -13,6 +13,7 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.check.proofs.draft import ByProof, StepsProof
+from tlaverify.induction.problem.formulas import is_call, is_declared, is_universal
 from tlaverify.kernel.binders import bind, forall, fresh, open_bind
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import replace_symbols, substitute, subterms
@@ -20,7 +21,6 @@ from tlaverify.kernel.sequent import New, Sequent
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
-    Bind,
     Binder,
     Bound,
     Kind,
@@ -88,13 +88,12 @@ def induct_over_sequences(problem: Subgoal) -> Iterator[StepsProof]:
 
 
 def _list_inductions(problem: Subgoal, late: bool) -> Iterator[StepsProof]:
-    names = {f.name for f in problem.facts}
     definitions, level = problem.definitions, problem.goal_level
-    if level is Level.STATE and not late and _STRONG in names and problem.level == 1:
+    if level is Level.STATE and problem.can_cite(_STRONG) and problem.level == 1:
         # a property of a ballot may depend on any smaller ballot, so use strong induction
         numbers = (c for c in _list_claims(problem) if is_builtin(c.whole, "Nat"))
         for claim in islice((c for c in numbers if _refers_to_smaller(c, definitions)), 2):
-            yield _Induction(problem, claim).write_steps(_STRONG)
+            yield _write_induction(problem, claim, _STRONG)
     if level is not Level.CONSTANT:
         return
     every = [(c, _descends(c, definitions)) for c in _list_claims(problem)]
@@ -103,8 +102,8 @@ def _list_inductions(problem: Subgoal, late: bool) -> Iterator[StepsProof]:
     for number in range(max(map(len, _RULES.values()))):
         for claim in claims:
             for rule in _RULES[claim.whole.op.name][number : number + 1]:
-                if rule in names:
-                    yield _Induction(problem, claim).write_steps(rule)
+                if problem.can_cite(rule):
+                    yield _write_induction(problem, claim, rule)
 
 
 def _list_claims(problem: Subgoal) -> Iterator[_Claim]:
@@ -113,7 +112,7 @@ def _list_claims(problem: Subgoal) -> Iterator[_Claim]:
     shown, premises = expose_head(goal, definitions), list[Term]()
     if is_builtin(shown, "=>") and level_of(shown.args[0], definitions) is Level.STATE:
         premises, shown = [shown.args[0]], expose_head(shown.args[1], definitions)
-    if isinstance(shown, Bind) and shown.binder is Binder.FORALL:
+    if is_universal(shown):
         bounds, inside = open_bind(shown)
         for bound in bounds:
             body = forall((b for b in bounds if b is not bound), inside)
@@ -121,7 +120,7 @@ def _list_claims(problem: Subgoal) -> Iterator[_Claim]:
                 domain = unfold_head(bound.domain, definitions)
                 yield from _claim_over(bound.symbol, domain, build_implication(premises, body))
     given = list_assumed_terms(problem.obligation)
-    if isinstance(goal, Apply) and goal.args and goal.op.kind is Kind.DEFINED:
+    if is_call(goal) and goal.args:
         is_local = goal.op not in problem.theorem.context.definitions
         if is_local and any(isinstance(fact, Apply) and fact.op == goal.op for fact in problem.known):
             return  # this goal is the step of an induction, and the proof defines this predicate for it
@@ -131,28 +130,23 @@ def _list_claims(problem: Subgoal) -> Iterator[_Claim]:
         if not isinstance(fact, Apply) or not fact.args:
             continue
         subject = fact.args[0]
-        if not isinstance(subject, Apply) or subject.args or subject.op.kind is not Kind.CONSTANT:
-            continue
-        if subject.op not in symbols_of(goal):
+        if not is_declared(subject) or subject.args or subject.op not in symbols_of(goal):
             continue
         others = [t for t in given if t is not fact and subject.op in symbols_of(t)]
         part = _is_subset(fact) and _is_folded_over(problem, subject)
         finite = part or (fact.op.kind is Kind.DEFINED and fact.op.name == "IsFiniteSet")
-        if not finite and not is_builtin(fact, "\\in"):
-            continue
+        claimed = build_implication(others, goal)
         if finite:
             variable = fresh("T")
-        else:
+            # assumptions about the whole set are usually useful for its subsets unchanged
+            for formula in (goal, claimed) if others else (goal,):
+                holds = replace_symbols(formula, {subject.op: ref(variable)})
+                yield _Claim(variable, holds, builtin("SUBSET", subject), part)
+        elif is_builtin(fact, "\\in"):
             variable = fresh("s" if is_builtin(fact.args[1], "Seq") else "k")
-        own = {subject.op: ref(variable)}
-        holds = replace_symbols(build_implication(others, goal), own)
-        if not finite:
+            holds = replace_symbols(claimed, {subject.op: ref(variable)})
             for claim in _claim_over(variable, unfold_head(fact.args[1], definitions), holds):
                 yield from dict.fromkeys((_generalise_claim(claim, problem), claim))
-            continue
-        if others:  # assumptions about the whole set are usually useful for its subsets unchanged
-            yield _Claim(variable, replace_symbols(goal, own), builtin("SUBSET", subject), part)
-        yield _Claim(variable, holds, builtin("SUBSET", subject), part)
 
 
 def _is_subset(fact: Apply) -> bool:
@@ -164,7 +158,7 @@ def _is_folded_over(problem: Subgoal, subject: Term) -> bool:
     calls = (t for t in subterms(problem.goal) if isinstance(t, Apply) and subject in t.args)
     if not any(t.op.kind is not Kind.BUILTIN and t.op.scope != "FiniteSets" for t in calls):
         return False
-    has_rule = any(f.name == _FINITE_SETS for f in problem.facts)
+    has_rule = problem.can_cite(_FINITE_SETS)
     return has_rule and problem.follows((), state_finite(problem, subject), _FINITENESS_SHARE)
 
 
@@ -176,15 +170,13 @@ def _generalise_claim(claim: _Claim, problem: Subgoal) -> _Claim:
     """
     definitions, given = problem.definitions, list_assumed_terms(problem.obligation)
     of_state = level_of(claim.holds, definitions) is Level.STATE
-    for fact in reversed(given):
-        own = fact.args[0] if is_builtin(fact, "\\in") else None
-        if not isinstance(own, Apply) or own.op.kind is not Kind.CONSTANT or "!" not in own.op.scope:
+    for own, domain in (fact.args for fact in reversed(given) if is_builtin(fact, "\\in")):
+        if not is_declared(own) or "!" not in own.op.scope:
             continue
-        assert isinstance(fact, Apply)
         value = fresh(problem.pick_name(own.op.name))
         body = replace_symbols(claim.holds, {own.op: ref(value)})
         if value in body.free and (of_state or _descends(_Claim(value, body, claim.whole), definitions)):
-            claim = replace(claim, holds=bind(Binder.FORALL, (Bound(value, fact.args[1]),), body))
+            claim = replace(claim, holds=bind(Binder.FORALL, (Bound(value, domain),), body))
     return claim
 
 
@@ -220,56 +212,48 @@ def _claim_over(variable: Symbol, domain: Term, holds: Term) -> Iterator[_Claim]
         yield _Claim(variable, builtin("=>", inside, holds), builtin("Nat"))
 
 
-class _Induction:
-    """Writes the steps of one proof by induction; ``P`` is the predicate that is proved for all elements."""
+def _write_induction(problem: Subgoal, claim: _Claim, rule: str) -> StepsProof:
+    """The definition of the predicate P, the premises of the rule, its conclusion, and QED."""
+    predicate, variable = problem.declare("P", 1), problem.declare(claim.variable.name)
+    own, whole, new = ref(variable), claim.whole, New(variable, claim.whole)
 
-    def __init__(self, problem: Subgoal, claim: _Claim) -> None:
-        self._problem, self._claim = problem, claim
-        self._predicate, self._variable = problem.declare("P", 1), problem.declare(claim.variable.name)
+    def holds(value: Term) -> Term:
+        return Apply(predicate, (value,))
 
-    def write_steps(self, rule: str) -> StepsProof:
-        """The definition of P, the premises of the rule, its conclusion, and QED."""
-        problem, claim, own = self._problem, self._claim, self._variable
-        holds = substitute(claim.holds, {claim.variable: ref(own)})
-        define = problem.define(f"{self._predicate.name}({own.name})", holds)
-        finite = [state_finite(problem, *claim.whole.args)] if claim.must_prove_finite else []
-        premises = problem.write_steps((*finite, *self._list_premises(rule)))
-        cited = ByProof((*(f"<{problem.level}>{step.label}" for step in premises), rule))
-        return number_steps([define, *premises, problem.write_step("", self._state_conclusion(), cited)])
+    def quantify(name: str, domain: Term) -> Term:
+        bound = fresh(name)
+        return forall([Bound(bound, domain)], holds(ref(bound)))
 
-    def _list_premises(self, rule: str) -> Iterator[Term | Sequent]:
-        own, whole = ref(self._variable), self._claim.whole
-        new = New(self._variable, whole)
+    def list_premises() -> Iterator[Term | Sequent]:
+        if claim.must_prove_finite:
+            yield state_finite(problem, *whole.args)
         match rule:
             case "NatInduction":
-                yield self._holds(Num(0))
-                yield Sequent((new, self._holds(own)), self._holds(builtin("+", own, Num(1))))
+                yield holds(Num(0))
+                yield Sequent((new, holds(own)), holds(builtin("+", own, Num(1))))
             case "GeneralNatInduction":
                 smaller = builtin("..", Num(0), builtin("-", own, Num(1)))
-                yield Sequent((new, self._quantify(smaller, "m")), self._holds(own))
+                yield Sequent((new, quantify(problem.pick_name("m"), smaller)), holds(own))
             case "SequencesInductionTail":
-                yield self._holds(builtin("<<>>"))
+                yield holds(builtin("<<>>"))
                 some = builtin("~", builtin("=", own, builtin("<<>>")))
-                yield Sequent((new, some, self._holds(builtin("Tail", own))), self._holds(own))
+                yield Sequent((new, some, holds(builtin("Tail", own))), holds(own))
             case "SequencesInductionAppend":
-                yield self._holds(builtin("<<>>"))
-                more = self._problem.declare("e")
+                yield holds(builtin("<<>>"))
+                more = problem.declare("e")
                 longer = builtin("Append", own, ref(more))
-                yield Sequent((new, New(more, whole.args[0]), self._holds(own)), self._holds(longer))
+                yield Sequent((new, New(more, whole.args[0]), holds(own)), holds(longer))
             case _:
-                yield self._holds(builtin("{}"))
-                more = self._problem.declare("x")
+                yield holds(builtin("{}"))
+                more = problem.declare("x")
                 added = New(more, builtin("\\", whole.args[0], own))
-                context = (new, state_finite(self._problem, own), self._holds(own), added)
-                yield Sequent(context, self._holds(builtin("\\cup", own, builtin("{}", ref(more)))))
+                context = (new, state_finite(problem, own), holds(own), added)
+                yield Sequent(context, holds(builtin("\\cup", own, builtin("{}", ref(more)))))
 
-    def _state_conclusion(self) -> Term:
-        whole = self._claim.whole
-        return self._holds(whole.args[0]) if is_builtin(whole, "SUBSET") else self._quantify(whole)
-
-    def _holds(self, value: Term) -> Term:
-        return Apply(self._predicate, (value,))
-
-    def _quantify(self, domain: Term, name: str = "") -> Term:
-        bound = fresh(self._problem.pick_name(name) if name else self._variable.name)
-        return forall([Bound(bound, domain)], self._holds(ref(bound)))
+    define = problem.define(
+        f"{predicate.name}({variable.name})", substitute(claim.holds, {claim.variable: own})
+    )
+    premises = problem.write_steps(list_premises())
+    conclusion = holds(whole.args[0]) if is_builtin(whole, "SUBSET") else quantify(variable.name, whole)
+    cited = ByProof((*(f"<{problem.level}>{step.label}" for step in premises), rule))
+    return number_steps([define, *premises, problem.write_step("", conclusion, cited)])

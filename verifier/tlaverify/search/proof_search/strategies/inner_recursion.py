@@ -12,6 +12,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, StepsProof
+from tlaverify.induction.problem.formulas import is_choose
 from tlaverify.kernel.binders import bind, fresh, instantiate, open_bind
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import children, conjuncts, replace_symbols, replace_terms, substitute, subterms
@@ -21,7 +22,6 @@ from tlaverify.kernel.term import (
     Bind,
     Binder,
     Bound,
-    Level,
     Symbol,
     Term,
     builtin,
@@ -40,9 +40,7 @@ _RULE: Final = "FS_WFInduction"
 def prove_by_inner_recursion(problem: Subgoal) -> Iterator[StepsProof]:
     """Try the first call of such an operator, in the goal or its assumptions, on a set assumed finite."""
     goal, definitions = problem.goal, problem.definitions
-    if problem.level > 1 or problem.goal_level is not Level.CONSTANT:
-        return
-    if not any(f.name == _RULE for f in problem.facts):
+    if problem.level > 1 or not problem.can_cite(_RULE):
         return
     given = [part for t in list_assumed_terms(problem.obligation) for part in conjuncts(t)]
     finite = [t.args[0] for t in given if isinstance(t, Apply) and t.op.name == "IsFiniteSet"]
@@ -58,7 +56,7 @@ def prove_by_inner_recursion(problem: Subgoal) -> Iterator[StepsProof]:
 
 def _match_subset_recursion(function: Term, whole: Term) -> tuple[Symbol, Bind] | None:
     r"""f and the right-hand side in ``CHOOSE f : f = [T \in SUBSET whole |-> ... f ...]``."""
-    if isinstance(function, Bind) and function.binder is Binder.CHOOSE and is_builtin(function.body, "="):
+    if is_choose(function) and is_builtin(function.body, "="):
         (chosen,), equation = open_bind(function)
         own, (_, value) = chosen.symbol, children(equation)
         domains = [b.domain for b in value.bounds] if isinstance(value, Bind) else []

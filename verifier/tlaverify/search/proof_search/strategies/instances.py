@@ -12,7 +12,8 @@ from typing import Final
 
 from tlaverify.check.proofs.draft import DraftStep, StepsProof
 from tlaverify.encodings.matching import match
-from tlaverify.explain.citations.additions import definitions_around, with_additions, worth_expanding
+from tlaverify.explain.citations.additions import with_additions, worth_expanding
+from tlaverify.induction.problem.formulas import is_call
 from tlaverify.induction.problem.sites import Site, select_needed
 from tlaverify.kernel.binders import forall, open_bind, placeholder
 from tlaverify.kernel.rewrite import substitute, subterms
@@ -21,9 +22,8 @@ from tlaverify.kernel.term import Apply, Bind, Bound, Kind, Level, Term, builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.proof_search.citations import SufficientPremises
-from tlaverify.search.proof_search.facts import Citable, collect_symbols, select_relevant
-from tlaverify.search.proof_search.lemma import HornClause, read_lemma
-from tlaverify.search.proof_search.premise_selection import Selection
+from tlaverify.search.proof_search.facts import Citable, HornClause, collect_symbols, select_relevant
+from tlaverify.search.proof_search.premise_selection import Selection, list_folded
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
 from tlaverify.search.proof_search.prover import BRIEF
 from tlaverify.search.proof_search.shapes import Definitions, find_assumed_action, strip_context
@@ -41,8 +41,7 @@ def add_instances(problem: Subgoal) -> Iterator[StepsProof]:
     if (action := find_assumed_action(obligation)) is None:
         return
     sites = dict.fromkeys(_list_sites(action, (), problem.definitions))
-    near, far, _ = definitions_around(obligation)
-    bodies = (problem.definitions[d].body for d in (*near, *far))
+    bodies = (problem.definitions[d].body for d in list_folded(obligation))
     given = (h.statement for h in obligation.hypotheses)
     known = collect_symbols((problem.goal, *given, *bodies, *(site.term for site in sites)))
 
@@ -53,8 +52,7 @@ def add_instances(problem: Subgoal) -> Iterator[StepsProof]:
 
     instances: dict[Citable, list[Term]] = {}
     for fact in problem.facts:
-        is_plain = fact.level is Level.CONSTANT and not (fact.schema or fact.assumed or fact.rule)
-        lemma = read_lemma(fact.hypothesis.statement) if is_plain else None
+        lemma = fact.lemma if fact.level is Level.CONSTANT and not fact.assumed else None
         if lemma and (new := [*filter(is_new, dict.fromkeys(_list_instances(lemma, sites, problem.goal)))]):
             instances[fact] = new
     steps: list[DraftStep] = []
@@ -70,9 +68,9 @@ def add_instances(problem: Subgoal) -> Iterator[StepsProof]:
 def _prove_by_theorem(problem: Subgoal, goal: Term, theorem: Citable) -> SufficientPremises | None:
     """Try to prove the goal from one theorem, in one query.  The theorem's operators are not expanded."""
     bare = replace(strip_context(problem.obligation), goal=goal)
-    near, far, _ = definitions_around(replace(bare, hypotheses=()))
+    folded = worth_expanding(list_folded(replace(bare, hypotheses=())))
     facts = (*(f.hypothesis for f in problem.facts if f.assumed), theorem.hypothesis)
-    selection: Selection = (*facts, *(d for d in worth_expanding((*near, *far)) if d not in theorem.symbols))
+    selection: Selection = (*facts, *(d for d in folded if d not in theorem.symbols))
     effort = problem.prover.prove(with_additions(bare, selection), BRIEF)
     return None if effort is None else SufficientPremises(bare, selection, effort)
 
@@ -101,8 +99,7 @@ def _list_instances(lemma: HornClause, sites: Collection[Site], goal: Term) -> I
     matches = [(match(p, site.term, lemma.variables, {}), site.scope) for p, site in product(patterns, sites)]
     # A premise ``x \in Op(S)`` may match a quantifier.  The goal then determines the other variables.
     for scope, premise in product(dict.fromkeys(site.scope for site in sites if site.scope), lemma.premises):
-        domain = scope[-1].domain
-        if not isinstance(domain, Apply) or domain.op.kind is not Kind.DEFINED:
+        if not is_call(domain := scope[-1].domain):
             continue
         first = match(premise, builtin("\\in", ref(scope[-1].symbol), domain), lemma.variables, {})
         if first is not None and domain.op in collect_symbols((premise,)):

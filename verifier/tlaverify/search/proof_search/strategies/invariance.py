@@ -10,12 +10,13 @@ D. Gries, "The Science of Programming", 1981, chapter 16: "replacing a constant 
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from itertools import islice
 from typing import Final
 
 from tlaverify.check.proofs.draft import DraftStep, OpenLeaf, StepsProof
+from tlaverify.induction.problem.formulas import is_constant, is_declared, unfold_conjuncts
 from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.rewrite import children, conjuncts, expand_call, replace_terms, subterms
 from tlaverify.kernel.structs import replace
@@ -37,11 +38,13 @@ from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.search.proof_search.inferred import GuessedInvariant
 from tlaverify.search.proof_search.problem import Subgoal, number_steps
 from tlaverify.search.proof_search.prover import OutOfBudget
-from tlaverify.search.proof_search.shapes import Definitions, TemporalGoal, build_implication, claim_of
+from tlaverify.search.proof_search.shapes import Definitions, build_implication
 from tlaverify.search.proof_search.strategies.strengthen import (
-    InvarianceGoal,
     add_primed,
+    close_under_steps,
+    find_support,
     list_predicates_in_scope,
+    select_inductive_predicates,
 )
 
 _FAILED_LEAF: Final = OpenLeaf(tried=True)
@@ -69,10 +72,7 @@ def prove_invariance(problem: Subgoal) -> Iterator[StepsProof]:
     Invariants follow from those that theorems state, or are proved by induction, if necessary together with
     other predicates of the module.  Liveness properties become open steps.
     """
-    if (claim := problem.read_claim()) is None:
-        return
-    known, states = list_known_invariants(problem, claim), problem.select_states(claim.always)
-    goal = InvarianceGoal(problem, claim, known, states)
+    claim, known, states = problem.claim, problem.invariants, problem.states
     if not claim.always and not problem.select_states(claim.other):
         return
     if len(states) < len(claim.always) and not claim.steps:
@@ -80,23 +80,23 @@ def prove_invariance(problem: Subgoal) -> Iterator[StepsProof]:
     if states and known:
         implied = problem.prove_implication((), known, conjunction(states))
         if implied.is_proved:
-            yield number_steps([implied, *_write_other_conclusions(goal, known)])
+            yield number_steps([implied, *_write_other_conclusions(problem, known)])
             return
     if not claim.steps:
         return
-    others = [*_write_other_conclusions(goal, known)]
-    own_steps = [*_write_induction(goal, states, quickly=True)]
+    others = [*_write_other_conclusions(problem, known)]
+    own_steps = [*_write_induction(problem, states, quickly=True)]
     best = plain = [*own_steps, *others]
-    extras = _list_extra_predicates(goal) if _count_failed(best) else ()
+    extras = _list_extra_predicates(problem) if _count_failed(best) else ()
     for number, (share, more) in enumerate(extras):
         stronger: list[DraftStep] = []
         if number == 1 and len(states) == len(claim.always):
-            yield from _prove_from_guesses(goal)
-        if number == 1 and (written := _prove_from_tested_predicates(goal)):
+            yield from _prove_from_guesses(problem)
+        if number == 1 and (written := _prove_from_tested_predicates(problem)):
             yield number_steps(written)
         with problem.prover.limit_share(share), suppress(OutOfBudget):
-            if own := goal.select_inductive_predicates(more, quickly=number == 0):
-                stronger = _prove_from_module_predicates(goal, own, most=_count_failed(best))
+            if own := select_inductive_predicates(problem, more, quickly=number == 0):
+                stronger = _prove_from_module_predicates(problem, own, most=_count_failed(best))
         if stronger and _count_failed(stronger) < _count_failed(best):
             best = stronger
         if not _count_failed(best):
@@ -104,42 +104,43 @@ def prove_invariance(problem: Subgoal) -> Iterator[StepsProof]:
     found = best if best is not plain else None
     if _count_failed(best) and _count_failed(own_steps) and not _has_lemmas(problem):  # now with long queries
         with suppress(OutOfBudget):
-            plain = [*_write_induction(goal, states), *others]
+            plain = [*_write_induction(problem, states), *others]
     if found is not None and (not _count_failed(found) or _count_failed(plain)):
         yield number_steps(found)
     yield number_steps(plain)
 
 
-def _prove_from_guesses(goal: InvarianceGoal) -> Iterator[StepsProof]:
+def _prove_from_guesses(problem: Subgoal) -> Iterator[StepsProof]:
     """Try cheap guesses with short queries, before any guess gets a long one."""
     whole: Sequence[Term] = ()
-    with goal.problem.prover.limit_share(_GUESSES_SHARE), suppress(OutOfBudget):
-        guesses = (g for g in _list_guesses(goal) if g.types.facts or g.lemmas)
-        whole = next(filter(None, map(goal.find_support, guesses)), ())
+    with problem.prover.limit_share(_GUESSES_SHARE), suppress(OutOfBudget):
+        guesses = (g for g in _list_guesses(problem) if g.types.facts or g.lemmas)
+        whole = next(filter(None, (find_support(problem, guess) for guess in guesses)), ())
     if whole:
-        steps = [*_write_induction(goal, whole)]
-        steps += _write_other_conclusions(goal, (*goal.known, conjunction(whole)))
+        steps = [*_write_induction(problem, whole)]
+        steps += _write_other_conclusions(problem, (*problem.invariants, conjunction(whole)))
         if not _count_failed(steps):
-            steps = _add_invariance_step(goal, steps, whole)
-            yield number_steps(name_invariant(goal.problem, steps, whole))
+            steps = _add_invariance_step(problem, steps, whole)
+            yield number_steps(name_invariant(problem, steps, whole))
 
 
-def _list_guesses(goal: InvarianceGoal) -> Iterator[GuessedInvariant]:
-    inferred, definitions, initially = goal.problem.inferred, goal.problem.definitions, goal.initially
-    yield GuessedInvariant(inferred.choose_domains(goal.states))
-    for conserved in _guess_conserved(goal.states, initially, definitions):
-        types = inferred.choose_types([*goal.states, conserved])
-        yield GuessedInvariant(types, [*_guess_shrinking(types.formulas, initially, definitions), conserved])
-    yield from inferred.guess_in_slices(goal.claim.always)
+def _list_guesses(problem: Subgoal) -> Iterator[GuessedInvariant]:
+    inferred, states = problem.inferred, problem.states
+    yield GuessedInvariant(inferred.choose_domains(states))
+    starts = _find_starts(problem.initially, problem.definitions)
+    for conserved in _guess_conserved(states, starts, problem.definitions):
+        types = inferred.choose_types([*states, conserved])
+        yield GuessedInvariant(types, [*_guess_shrinking(types.formulas, starts), conserved])
+    yield from inferred.guess_in_slices(problem.claim.always)
 
 
-def _prove_from_tested_predicates(goal: InvarianceGoal) -> list[DraftStep]:
+def _prove_from_tested_predicates(problem: Subgoal) -> list[DraftStep]:
     """Build a proof from module predicates that are inductive in small instances; empty if there are none.
 
     The steps are likely to hold, so they may stay open for other strategies.
     """
-    problem, known, states, definitions = goal.problem, goal.known, goal.states, goal.problem.definitions
-    if not (written := problem.inferred.select_written(goal.claim.always)):
+    known, states, definitions = problem.invariants, problem.states, problem.definitions
+    if not (written := problem.inferred.select_written(problem.claim.always)):
         return []
     own = [p for p in written[1:] if p not in known and p in list_predicates_in_scope(problem)]
     typed = (t for p in (*known, *own, *states) for t in all_conjuncts(p, definitions))
@@ -148,19 +149,19 @@ def _prove_from_tested_predicates(goal: InvarianceGoal) -> list[DraftStep]:
         own.insert(0, written[0])
     implied = bool(own and states) and all(problem.hold((*known, *own), [conjunction(states)]))
     whole = own if implied else [*own, *states]
-    steps = [*_write_induction(goal, whole)]
+    steps = [*_write_induction(problem, whole)]
     steps += [problem.prove_implication(whole, known, conjunction(states))] if implied else []
-    steps += _write_other_conclusions(goal, (*known, conjunction(whole)))
+    steps += _write_other_conclusions(problem, (*known, conjunction(whole)))
     return name_invariant(problem, steps, whole)
 
 
-def _list_extra_predicates(goal: InvarianceGoal) -> Iterator[tuple[float, tuple[Term, ...]]]:
+def _list_extra_predicates(problem: Subgoal) -> Iterator[tuple[float, tuple[Term, ...]]]:
     """Yield groups of extra predicates to try, each with a cumulative share of the budget."""
     yield _STRENGTHENING_SHARES[0], ()  # with short queries
     yield _STRENGTHENING_SHARES[0], ()
-    if goal.claim.always and (types := goal.problem.inferred.types):
+    if problem.claim.always and (types := problem.inferred.types):
         yield _STRENGTHENING_SHARES[1], types
-        for results in _generalise_goals(goal.states, goal.claim.steps, goal.problem.definitions):
+        for results in _generalise_goals(problem):
             yield _STRENGTHENING_SHARES[1], (*types, *results)
 
 
@@ -170,7 +171,7 @@ def _count_failed(steps: Sequence[DraftStep]) -> int:
 
 
 def _write_induction(
-    goal: InvarianceGoal, predicates: Sequence[Term], quickly: bool = False
+    problem: Subgoal, predicates: Sequence[Term], quickly: bool = False
 ) -> Iterator[DraftStep]:
     """Two steps: the conjunction of the predicates holds initially, and every step preserves it.
 
@@ -178,9 +179,9 @@ def _write_induction(
     """
     if not predicates:
         return
-    problem, whole, always = goal.problem, conjunction(predicates), add_primed(goal.known)
-    yield problem.prove_implication(goal.initially, goal.known, whole)
-    given, after = (*predicates, *goal.claim.steps), builtin("'", whole)
+    whole, always = conjunction(predicates), add_primed(problem.invariants)
+    yield problem.prove_implication(problem.initially, problem.invariants, whole)
+    given, after = (*predicates, *problem.claim.steps), builtin("'", whole)
     if not quickly or _has_lemmas(problem) or all(problem.hold((*given, *always), [after], quickly=True)):
         yield problem.prove_implication(given, always, after)
     else:
@@ -193,13 +194,13 @@ def _has_lemmas(problem: Subgoal) -> bool:
     return any(f.level is Level.ACTION and not f.assumed for f in problem.facts)
 
 
-def _write_other_conclusions(goal: InvarianceGoal, known: Sequence[Term]) -> Iterator[DraftStep]:
+def _write_other_conclusions(problem: Subgoal, known: Sequence[Term]) -> Iterator[DraftStep]:
     """Steps for the other conclusions: about the initial state, about all steps, and about liveness."""
-    problem, claim = goal.problem, goal.claim
+    claim = problem.claim
     now = problem.select_states(claim.other)
     actions = [p for p in claim.always if level_of(p, problem.definitions) > Level.STATE]
     if now:
-        yield problem.prove_implication(goal.initially, known, conjunction(now))
+        yield problem.prove_implication(problem.initially, known, conjunction(now))
     if actions:
         step = problem.prove_implication(claim.steps, add_primed(known), conjunction(actions))
         if not step.is_proved:  # leave out the primed invariants: they often follow, and make queries longer
@@ -211,13 +212,13 @@ def _write_other_conclusions(goal: InvarianceGoal, known: Sequence[Term]) -> Ite
             yield problem.write_step("", build_implication(claim.assumed, later))
 
 
-def _prove_from_module_predicates(goal: InvarianceGoal, own: Sequence[Term], most: int) -> list[DraftStep]:
+def _prove_from_module_predicates(problem: Subgoal, own: Sequence[Term], most: int) -> list[DraftStep]:
     """Build a proof from inductive predicates of the module, proving the predicates that it uses.
 
     most  return no steps unless the proof has fewer open steps than this.
     """
-    problem, states, every = goal.problem, goal.states, (*goal.known, *own)
-    steps = list(_write_other_conclusions(goal, every))
+    states, every = problem.states, (*problem.invariants, *own)
+    steps = list(_write_other_conclusions(problem, every))
     wanted: list[Term] = []
     if states:  # simplest if the other predicates imply the goal
         others, inductive = tuple(p for p in every if p not in states), any(p in own for p in states)
@@ -235,17 +236,15 @@ def _prove_from_module_predicates(goal: InvarianceGoal, own: Sequence[Term], mos
     wanted += [p for p in own if p not in wanted and (p in used or builtin("'", p) in used)]
     if not wanted:
         return steps
-    closed_ = goal.close_under_steps(own, wanted)
-    return name_invariant(problem, [*_write_induction(goal, closed_), *steps], closed_)
+    closed_ = close_under_steps(problem, own, wanted)
+    return name_invariant(problem, [*_write_induction(problem, closed_), *steps], closed_)
 
 
-def _add_invariance_step(
-    goal: InvarianceGoal, steps: list[DraftStep], whole: Sequence[Term]
-) -> list[DraftStep]:
+def _add_invariance_step(problem: Subgoal, steps: list[DraftStep], whole: Sequence[Term]) -> list[DraftStep]:
     """Insert ``Spec => []Inv`` before the liveness steps, whose proofs may need it."""
     later = [s for s in steps if not s.is_proved]
-    always = build_implication(goal.claim.assumed, builtin("[]", conjunction(whole)))
-    first = [replace(goal.problem.write_step("", always), formula=always)] if later else []
+    always = build_implication(problem.claim.assumed, builtin("[]", conjunction(whole)))
+    first = [replace(problem.write_step("", always), formula=always)] if later else []
     return [*(s for s in steps if s.is_proved), *first, *later]
 
 
@@ -280,27 +279,10 @@ def name_invariant(
     return [DraftStep("", head + body), *map(rename, steps)]
 
 
-def list_proved_claims(problem: Subgoal, under: TemporalGoal | None = None) -> list[TemporalGoal]:
-    """The temporal theorems, taken apart.  With ``under``, only those that assume no more than that claim."""
-    stated = (fact.hypothesis.statement for fact in problem.facts if fact.level is Level.TEMPORAL)
-    claims = (claim_of(t, (), problem.definitions) for t in stated if isinstance(t, Term))
-    return [claim for claim in claims if under is None or {*claim.given} <= {*under.given}]
-
-
-def list_known_invariants(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
-    """The state predicates P for which a theorem proves ``[]P`` under assumptions that ``claim`` also has."""
-    always = (p for proved in list_proved_claims(problem, claim) for p in proved.always)
-    return tuple(dict.fromkeys(problem.select_states(always)))
-
-
-def _generalise_goals(
-    goals: Iterable[Term], steps: Sequence[Term], definitions: Definitions
-) -> Iterator[tuple[Term, ...]]:
-    """Derive groups of candidate invariants from the conclusions of ``goals``. Candidates may be false.
-
-    steps  the formulas that all steps satisfy, such as ``[Next]_vars``.
-    """
-    results = [unfold_head(part, definitions) for goal in goals for part in all_conjuncts(goal, definitions)]
+def _generalise_goals(problem: Subgoal) -> Iterator[tuple[Term, ...]]:
+    """Derive groups of candidate invariants from the claimed conclusions. Candidates may be false."""
+    definitions, steps = problem.definitions, problem.claim.steps
+    results = [part for goal in problem.states for part in unfold_conjuncts(goal, definitions)]
     implied = [t for t in results if is_builtin(t, "=>")]
     pairs = dict.fromkeys(_find_compared_variables((*(t.args[0] for t in implied), *steps), definitions))
     one = Num(1)
@@ -321,16 +303,15 @@ def _generalise_goals(
 
 
 def _guess_conserved(
-    goals: Iterable[Term], initially: Iterable[Term], definitions: Definitions
+    goals: Iterable[Term], starts: Mapping[Term, Term], definitions: Definitions
 ) -> Iterator[Term]:
     """``F(x, y) = F(A, B)``, if a goal compares something with F(A, B), and x and y start at A and B.
 
     If F is defined as ``G(H(A, B))``, the equation for H comes first: it needs no reasoning about G.
     """
-    starts = _find_starts(initially, definitions)
-    parts = (unfold_head(part, definitions) for goal in goals for part in all_conjuncts(goal, definitions))
+    parts = (part for goal in goals for part in unfold_conjuncts(goal, definitions))
     sides = (side for part in parts for t in subterms(part) if is_builtin(t, "=") for side in t.args)
-    for result in dict.fromkeys(s for s in sides if not s.free and not variables_in(s, definitions)):
+    for result in dict.fromkeys(s for s in sides if is_constant(s, definitions)):
         inner: Sequence[Term] = ()
         if isinstance(result, Apply) and result.op in definitions and not definitions[result.op].recursive:
             inner = [t for t in children(expand_call(definitions[result.op], result.args)) if not t.free]
@@ -339,12 +320,10 @@ def _guess_conserved(
                 yield builtin("=", now, value)
 
 
-def _guess_shrinking(
-    types: Iterable[Term], initially: Iterable[Term], definitions: Definitions
-) -> Iterator[Term]:
+def _guess_shrinking(types: Iterable[Term], starts: Mapping[Term, Term]) -> Iterator[Term]:
     r"""``x \in SUBSET A`` for each set x that starts at A.  In a sample, another constant may equal A."""
     sets = {t.args[0] for t in types if is_builtin(t, "\\in") and is_builtin(t.args[1], "SUBSET")}
-    for start, variable in _find_starts(initially, definitions).items():
+    for start, variable in starts.items():
         if variable in sets:
             yield builtin("\\in", variable, builtin("SUBSET", start))
 
@@ -355,7 +334,7 @@ def _find_starts(initially: Iterable[Term], definitions: Definitions) -> dict[Te
     return {
         value: variable
         for variable, value in (equation.args for equation in equations)
-        if isinstance(value, Apply) and value.op.kind is Kind.CONSTANT and variables_in(variable, {})
+        if is_declared(value) and variables_in(variable, {})
     }
 
 
@@ -366,5 +345,5 @@ def _find_compared_variables(
     for term in reached_subterms(formulas, definitions):
         for own, end in (term.args, term.args[::-1]) if is_builtin_of(term, ("=", "<", "<=")) else ():
             is_variable = isinstance(own, Apply) and own.op.kind is Kind.VARIABLE
-            if is_variable and isinstance(end, Apply) and not end.free and not variables_in(end, definitions):
+            if is_variable and isinstance(end, Apply) and is_constant(end, definitions):
                 yield own, end

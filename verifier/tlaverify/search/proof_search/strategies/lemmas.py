@@ -17,8 +17,7 @@ from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Level, Symbol, Term, builtin, is_builtin
 from tlaverify.language.semantics.levels import level_of
-from tlaverify.search.proof_search.facts import collect_symbols, select_relevant
-from tlaverify.search.proof_search.lemma import HornClause, read_lemma
+from tlaverify.search.proof_search.facts import HornClause, collect_symbols, select_relevant
 from tlaverify.search.proof_search.problem import Subgoal, add_qed, number_steps
 from tlaverify.search.proof_search.shapes import expose_head
 from tlaverify.search.proof_search.strategies.constructions import (
@@ -39,13 +38,10 @@ These limits are small, because most theorems that match do not help.
 
 def apply_lemmas(problem: Subgoal) -> Iterator[StepsProof]:
     """For each lemma that concludes the goal, construct a set or function that satisfies its premises."""
-    if problem.goal_level is not Level.CONSTANT:
-        return
     goals = dict.fromkeys((problem.goal, expose_head(problem.goal, problem.definitions)))
-    facts = [f for f in problem.facts if not f.schema and f.level is Level.CONSTANT and not f.assumed]
-    for fact in reversed(facts):  # lemmas just before the theorem are most likely about the same subject
-        if (lemma := read_lemma(fact.hypothesis.statement)) is None:
-            continue
+    # lemmas just before the theorem are most likely about the same subject
+    facts = (f for f in reversed(problem.facts) if f.level is Level.CONSTANT and not f.assumed)
+    for lemma in (fact.lemma for fact in facts if fact.lemma):
         for conclusion, goal in product(lemma.conclusions, goals):
             if (values := match(conclusion, goal, lemma.variables, {})) is not None:
                 for place in _find_undetermined(problem, lemma, values):
@@ -54,12 +50,11 @@ def apply_lemmas(problem: Subgoal) -> Iterator[StepsProof]:
 
 def prove_by_premises(problem: Subgoal) -> Iterator[StepsProof]:
     """Prove the premises of a theorem that concludes the goal itself, such as the ASSUMEs of an instance."""
-    goal = problem.goal
-    for fact in reversed(problem.facts):
-        lemma = None if fact.schema or fact.assumed else read_lemma(fact.hypothesis.statement)
-        if lemma is None or fact.level is Level.TEMPORAL or any(p.free for p in lemma.premises):
+    facts = (f for f in reversed(problem.facts) if f.level is not Level.TEMPORAL and not f.assumed)
+    for lemma in (fact.lemma for fact in facts if fact.lemma):
+        if problem.goal not in lemma.conclusions or any(p.free for p in lemma.premises):
             continue
-        missing = [p for p in lemma.premises if p not in problem.known] if goal in lemma.conclusions else []
+        missing = [p for p in lemma.premises if p not in problem.known]
         if missing and all(level_of(p, problem.definitions) is Level.CONSTANT for p in missing):
             yield add_qed(*problem.write_steps(missing))
 
@@ -84,8 +79,6 @@ def _find_undetermined(
 
 def use_in_next_state(problem: Subgoal) -> Iterator[StepsProof]:
     """Use theorems about a state in the next state: ``<1>1. Lemma'  BY Lemma, PTL``."""
-    if problem.goal_level is not Level.ACTION:
-        return
     named = (f for f in problem.facts if f.level is Level.STATE and f.name.isidentifier())
     facts = [f for f in named if isinstance(f.hypothesis.statement, Term)]
     primed = {

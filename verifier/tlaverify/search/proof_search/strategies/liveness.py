@@ -16,14 +16,12 @@ from typing import Final, NamedTuple
 from msgspec import Struct
 
 from tlaverify.check.proofs.draft import ByProof, DraftStep, StepsProof
+from tlaverify.induction.problem.formulas import is_universal
 from tlaverify.kernel.binders import forall, fresh, instantiate, map_body, open_bind
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import New, Sequent
-from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
-    Bind,
-    Binder,
     Bound,
     Kind,
     Num,
@@ -38,8 +36,7 @@ from tlaverify.kernel.term import (
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.temporal.distribute import unbounded
 from tlaverify.search.proof_search.problem import Subgoal, add_qed, number_steps
-from tlaverify.search.proof_search.shapes import TemporalGoal, build_implication, claim_of, state_fair_step
-from tlaverify.search.proof_search.strategies.invariance import list_known_invariants, list_proved_claims
+from tlaverify.search.proof_search.shapes import build_implication, claim_of, state_fair_step
 from tlaverify.search.proof_search.strategies.strengthen import add_primed
 
 _FAIRNESS: Final = ("WF_", "SF_")
@@ -48,7 +45,7 @@ _FAIRNESS: Final = ("WF_", "SF_")
 class _LeadsTo(Struct, frozen=True):
     """The goal ``given => (before ~> after)``; ``known`` are state predicates that always hold."""
 
-    claim: TemporalGoal
+    problem: Subgoal
     known: tuple[Term, ...]
     before: Term
     after: Term
@@ -58,42 +55,31 @@ class _LeadsTo(Struct, frozen=True):
         """``~Q`` as an additional assumption, unless P is ``~Q``: where Q holds there is nothing to prove."""
         return () if self.before == negation(self.after) else (negation(self.after),)
 
-    def prove_effect(self, problem: Subgoal, given: Sequence[Term], effect: Term) -> DraftStep:
+    def prove_effect(self, given: Sequence[Term], effect: Term) -> DraftStep:
         """A premise of rule WF1 about steps.  It assumes ``~Q`` and the invariants only if it needs them."""
-        return problem.prove_implication(given, (*self.not_yet, *add_primed(self.known)), effect)
+        return self.problem.prove_implication(given, (*self.not_yet, *add_primed(self.known)), effect)
 
-    def prove_enabled(self, problem: Subgoal, step: Term, offered: Sequence[Term] = ()) -> DraftStep:
+    def prove_enabled(self, step: Term, offered: Sequence[Term] = ()) -> DraftStep:
         """The last premise of rule WF1: P enables the step.  It may also assume the ``offered`` formulas."""
         optional = (*self.not_yet, *self.known, *offered)
-        return problem.prove_implication((self.before,), optional, builtin("ENABLED", step))
-
-
-class _FairnessCondition(Struct, frozen=True):
-    """``WF_v(A)`` or ``SF_v(A)``.
-
-    follows  the step that derives it, if fairness is assumed for all processes and A is an action of one.
-    """
-
-    formula: Apply
-    follows: DraftStep | None = None
+        return self.problem.prove_implication((self.before,), optional, builtin("ENABLED", step))
 
 
 def prove_liveness(problem: Subgoal) -> Iterator[StepsProof]:
     r"""Apply the rules.  If their steps use inferred types, ``Spec => [](x \in S)`` becomes an open step."""
-    if (claim := read_liveness_claim(problem)) is None:
+    if not problem.claim.is_liveness:
         return
-    stated = list_known_invariants(problem, claim)
-    for proof in _apply_rules(problem, claim):
+    for proof in _apply_rules(problem):
         *steps, qed = proof.steps
         used = {formula for step in steps for formula in step.given}
         types = [type_ for type_ in problem.inferred.offered if used.intersection(add_primed([type_]))]
-        if not set(types).issubset(stated):
-            always = build_implication(claim.assumed, builtin("[]", conjunction(types)))
+        if not set(types).issubset(problem.invariants):
+            always = build_implication(problem.claim.assumed, builtin("[]", conjunction(types)))
             steps.append(problem.write_step(len(steps) + 1, always))
         yield StepsProof((*steps, qed))
 
 
-def _apply_rules(problem: Subgoal, claim: TemporalGoal) -> Iterator[StepsProof]:
+def _apply_rules(problem: Subgoal) -> Iterator[StepsProof]:
     """Prove ``P ~> Q`` by rule WF1 or SF1.
 
     The premises are: every step keeps P or reaches Q, a fair step reaches Q, and P enables this step.  For
@@ -102,94 +88,87 @@ def _apply_rules(problem: Subgoal, claim: TemporalGoal) -> Iterator[StepsProof]:
     A property of all processes is proved for an arbitrary one.  For ``[](P => []Q)``, prove that every step
     keeps P, and that P implies Q.
     """
+    claim = problem.claim
     every = _lift_quantifier(unfold_head(claim.other[0], problem.definitions))
-    if isinstance(every, Bind) and every.binder is Binder.FORALL:
+    if is_universal(every):
         new, body = open_bind(every, lambda symbol: problem.declare(symbol.name))
         for_one = Sequent(tuple(New(b.symbol, b.domain) for b in new), build_implication(claim.assumed, body))
-        yield add_qed(problem.write_step("", for_one, keyword="SUFFICES"))
-        return
-    stays = leads_to_operands(claim.other[0], "[]")
-    if goal := _read_leads_to(problem, claim):
+        yield problem.reduce_to(for_one)
+    elif goal := _read_leads_to(problem):
         yield from _prove_by_fairness(problem, goal)
-    elif stays is not None and problem.are_states(stays):
-        before, after = stays
-        known = list_invariants(problem, claim)
+    elif goal := _read_leads_to(problem, "[]"):
+        known, before, after = goal.known, goal.before, goal.after
         steps = [problem.prove_implication((before, *claim.steps), add_primed(known), builtin("'", before))]
         if before != after:
             steps.append(problem.prove_implication((before,), known, after))
         yield number_steps(steps)
 
 
-def read_liveness_claim(problem: Subgoal) -> TemporalGoal | None:
-    """Decompose the goal if it claims a single property of a specification, other than an invariant."""
-    claim = problem.read_claim()
-    return claim if claim and not claim.always and len(claim.other) == 1 and claim.steps else None
-
-
-def _read_leads_to(problem: Subgoal, claim: TemporalGoal) -> _LeadsTo | None:
-    """The claim as ``P ~> Q``, if P and Q are state predicates."""
-    ends = leads_to_operands(claim.other[0], "<>")
+def _read_leads_to(problem: Subgoal, later: str = "<>") -> _LeadsTo | None:
+    """The claim as ``P ~> Q``, if P and Q are state predicates.  For ``later`` see ``leads_to_operands``."""
+    ends = leads_to_operands(problem.claim.other[0], later)
     if ends is None or not problem.are_states(ends):
         return None
-    return _LeadsTo(claim, list_invariants(problem, claim), *ends)
+    known = list_invariants(problem) or problem.inferred.offer_types(problem.claim.other)
+    return _LeadsTo(problem, known, *ends)
 
 
-def list_invariants(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
-    """Return the invariants from theorems, steps and assumptions, or else the inferred types."""
-    boxed = (t.args[0] for t in claim.given if is_builtin(t, "[]"))
+def list_invariants(problem: Subgoal) -> tuple[Term, ...]:
+    """Return the invariants from theorems, steps and assumptions."""
+    boxed = (t.args[0] for t in problem.claim.given if is_builtin(t, "[]"))
     steps = (h.statement for h in problem.obligation.hidden if h.name.startswith("<"))
     claims = (claim_of(s, (), problem.definitions) for s in steps if isinstance(s, Term))
-    earlier = (p for c in claims if {*c.given} <= {*claim.given} for p in c.always)
-    known = (*list_known_invariants(problem, claim), *problem.select_states((*boxed, *earlier)))
-    return tuple(dict.fromkeys(known)) or problem.inferred.offer_types(claim.other)
+    earlier = (p for c in problem.claim.select_usable(claims) for p in c.always)
+    return tuple(dict.fromkeys((*problem.invariants, *problem.select_states((*boxed, *earlier)))))
 
 
 def _prove_by_fairness(problem: Subgoal, goal: _LeadsTo) -> Iterator[StepsProof]:
     """The premises of rules WF1 and SF1, for each fair action whose steps lead from P to Q."""
-    claim, before, after = goal.claim, goal.before, goal.after
+    claim, before, after = problem.claim, goal.before, goal.after
     now = builtin("'", after)
     not_yet = goal.not_yet
-    stays = goal.prove_effect(problem, (before, *claim.steps), builtin("\\/", builtin("'", before), now))
+    stays = goal.prove_effect((before, *claim.steps), builtin("\\/", builtin("'", before), now))
     if stays.is_proved:
-        for fair in _list_fairness(problem, claim):
-            step = state_fair_step(fair.formula)
-            taken = goal.prove_effect(problem, (before, *claim.steps, step), now)
+        for fair, derivation in _list_fairness(problem):
+            step = state_fair_step(fair)
+            taken = goal.prove_effect((before, *claim.steps, step), now)
             if taken.is_proved:
-                strong = is_builtin(fair.formula, "SF_")
-                again = _list_recurrent(problem, claim) if strong else ()
-                enabled = goal.prove_enabled(problem, step, again)
+                strong = is_builtin(fair, "SF_")
+                again = _list_recurrent(problem) if strong else ()
+                enabled = goal.prove_enabled(step, again)
                 if strong and not enabled.is_proved:
                     stay = builtin("[]", conjunction((before, *not_yet)))
                     later = builtin("<>", builtin("ENABLED", step))
                     enabled = problem.write_step("", build_implication((*claim.assumed, stay), later))
-                first = [fair.follows] if fair.follows is not None else []
-                yield number_steps([*first, *([stays] if not_yet else []), taken, enabled])
+                yield number_steps([*derivation, *([stays] if not_yet else []), taken, enabled])
 
 
 def _lift_quantifier(term: Term) -> Term:
     r"""Rewrite ``[](\A i \in S : P)`` to ``\A i : [](i \in S => P)``. Other terms are unchanged."""
     inner = term.args[0] if is_builtin(term, "[]") else None
-    if not isinstance(inner, Bind) or inner.binder is not Binder.FORALL:
-        return term
-    return map_body(unbounded(inner), partial(builtin, "[]"))
+    return map_body(unbounded(inner), partial(builtin, "[]")) if is_universal(inner) else term
 
 
-def _list_recurrent(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
+def _list_recurrent(problem: Subgoal) -> tuple[Term, ...]:
     """The state predicates Q with ``[]<>Q``, by assumption or by theorems."""
-    found = [*claim.given, *(t for proved in list_proved_claims(problem, claim) for t in proved.other)]
+    usable = problem.claim.select_usable(problem.proved_claims)
+    found = [*problem.claim.given, *(t for proved in usable for t in proved.other)]
     ends = (leads_to_operands(t, "<>") for t in found if is_builtin(t, "[]"))
     return tuple(problem.select_states(e[1] for e in ends if e is not None and e[0] == negation(e[1])))
 
 
-def _list_fairness(problem: Subgoal, claim: TemporalGoal) -> Iterator[_FairnessCondition]:
-    """Collect the fairness assumptions. Quantified assumptions are instantiated with each proof constant."""
+def _list_fairness(problem: Subgoal) -> Iterator[tuple[Apply, list[DraftStep]]]:
+    """Each assumed ``WF_v(A)`` or ``SF_v(A)``, with the steps that derive it.
+
+    Quantified assumptions are instantiated with each proof constant.
+    """
     definitions = problem.definitions
     own = (s for s in problem.obligation.declared if "!" in s.scope and not s.arity)
     constants = [s for s in own if s.kind is Kind.CONSTANT]
-    for given in claim.given:
+    for given in problem.claim.given:
         if is_builtin_of(given, _FAIRNESS):
-            yield _FairnessCondition(given)
-        if not isinstance(given, Bind) or given.binder is not Binder.FORALL or len(given.bounds) > 1:
+            yield given, []
+        if not is_universal(given) or len(given.bounds) > 1:
             continue
         (bound,) = given.bounds
         for constant in constants:
@@ -199,7 +178,7 @@ def _list_fairness(problem: Subgoal, claim: TemporalGoal) -> Iterator[_FairnessC
             instance = unfold_head(instantiate(given, (value,)), definitions)
             for part in (unfold_head(t, definitions) for t in conjuncts(instance)):
                 if is_builtin_of(part, _FAIRNESS):
-                    yield _FairnessCondition(part, problem.write_step("", builtin("=>", given, part)))
+                    yield part, [problem.write_step("", builtin("=>", given, part))]
 
 
 def leads_to_operands(goal: Term, later: str) -> tuple[Term, Term] | None:
@@ -232,12 +211,12 @@ class RankingFunction(NamedTuple):
 
 def prove_by_ranking_function(problem: Subgoal) -> Iterator[StepsProof]:
     """Try ranking functions ``x`` and ``N - x`` for variables x in an interval; NatInduction is needed."""
-    claim = read_liveness_claim(problem) if any(f.name == "NatInduction" for f in problem.facts) else None
-    if claim is None or (goal := _read_leads_to(problem, claim)) is None:
+    applies = problem.can_cite("NatInduction") and problem.claim.is_liveness
+    if not applies or (goal := _read_leads_to(problem)) is None:
         return
-    for fair in _list_fairness(problem, goal.claim):
+    for fair, _ in _list_fairness(problem):
         for ranking in _list_ranking_functions(problem, goal.known):
-            if _decreases(problem, goal, fair, ranking):
+            if _decreases(problem, goal, state_fair_step(fair), ranking):
                 yield _write_proof_by_rank(problem, goal, ranking)
                 return
 
@@ -257,9 +236,8 @@ def _list_ranking_functions(problem: Subgoal, known: tuple[Term, ...]) -> Iterat
                 yield RankingFunction(value if least == Num(0) else builtin("-", value, least), above)
 
 
-def _decreases(problem: Subgoal, goal: _LeadsTo, fair: _FairnessCondition, ranking: RankingFunction) -> bool:
+def _decreases(problem: Subgoal, goal: _LeadsTo, step: Term, ranking: RankingFunction) -> bool:
     """Whether the fair action is provably enabled and decreases the rank, and no step raises it."""
-    step = state_fair_step(fair.formula)
 
     def state_next_rank(relation: str) -> Term:
         stays = conjunction(
@@ -268,9 +246,9 @@ def _decreases(problem: Subgoal, goal: _LeadsTo, fair: _FairnessCondition, ranki
         return builtin("\\/", stays, builtin("'", goal.after))
 
     return (
-        goal.prove_effect(problem, (goal.before, *goal.claim.steps, step), state_next_rank("<")).is_proved
-        and goal.prove_effect(problem, (goal.before, *goal.claim.steps), state_next_rank("<=")).is_proved
-        and goal.prove_enabled(problem, step).is_proved
+        goal.prove_effect((goal.before, *problem.claim.steps, step), state_next_rank("<")).is_proved
+        and goal.prove_effect((goal.before, *problem.claim.steps), state_next_rank("<=")).is_proved
+        and goal.prove_enabled(step).is_proved
     )
 
 
@@ -284,9 +262,8 @@ def _write_proof_by_rank(problem: Subgoal, goal: _LeadsTo, ranking: RankingFunct
         return builtin("<", ref(rank), bound)
 
     def leads(bound: Term, to: Term) -> Term:
-        return build_implication(
-            goal.claim.assumed, builtin("~>", conjunction((goal.before, state_below(bound))), to)
-        )
+        start = conjunction((goal.before, state_below(bound)))
+        return build_implication(problem.claim.assumed, builtin("~>", start, to))
 
     def holds(value: Term) -> Term:
         return Apply(claim, (value,))
@@ -294,15 +271,14 @@ def _write_proof_by_rank(problem: Subgoal, goal: _LeadsTo, ranking: RankingFunct
     # Each inferred type must be proved, so a variable keeps only its first and narrowest one.
     types = [t for t in goal.known if is_builtin(t, "\\in") and t in problem.inferred.types]
     wider = [t for n, t in enumerate(types) if any(u.args[0] == t.args[0] for u in types[:n])]
-    goal = replace(goal, known=tuple(t for t in goal.known if t not in wider))
-    known = goal.known
+    known = [t for t in goal.known if t not in wider]
     within = conjunction((negation(state_below(Num(0))), state_below(top)))
     nearer = builtin("\\/", conjunction((goal.before, state_below(n))), goal.after)
     following = Sequent((New(number, builtin("Nat")),), builtin("=>", holds(n), holds(more)))
     at = f"<{problem.level}>"
     step = partial(problem.write_step, "")
     steps = [
-        step(build_implication(goal.claim.assumed, builtin("[]", conjunction(known)))),
+        step(build_implication(problem.claim.assumed, builtin("[]", conjunction(known)))),
         problem.define(rank.name, ranking.value),
         problem.define(f"{claim.name}({number.name})", leads(n, goal.after)),
         DraftStep("", f"HIDE DEF {claim.name}"),

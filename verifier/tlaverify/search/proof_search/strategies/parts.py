@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from tlaverify.check.proofs.draft import StepsProof
+from tlaverify.induction.problem.formulas import is_image
 from tlaverify.kernel.binders import map_body
-from tlaverify.kernel.term import Bind, Binder, Level, builtin, is_builtin
+from tlaverify.kernel.term import Binder, builtin, is_builtin
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
 from tlaverify.search.proof_search.shapes import build_implication, expose_head, is_divisible, open_goal
@@ -14,13 +15,14 @@ from tlaverify.search.proof_search.shapes import build_implication, expose_head,
 
 def split_primed_conjunction(problem: Subgoal) -> Iterator[StepsProof]:
     """Apply ``split_into_parts`` to a primed conjunction. This strategy runs before those that add facts."""
-    if problem.goal_level is Level.ACTION and is_divisible(problem.obligation):
+    if is_divisible(problem.obligation):
         yield from split_into_parts(problem)
 
 
 def split_properties(problem: Subgoal) -> Iterator[StepsProof]:
     """A step for each liveness property, if the goal says that a specification has several."""
-    if (claim := problem.read_claim()) and not claim.always and len(claim.other) > 1:
+    claim = problem.claim
+    if not claim.always and len(claim.other) > 1:
         yield add_qed(*problem.write_steps(build_implication(claim.assumed, later) for later in claim.other))
 
 
@@ -30,20 +32,17 @@ def split_into_parts(problem: Subgoal) -> Iterator[StepsProof]:
     ``A \\cup B \\subseteq C`` counts as a conjunction, and ``{F(x) : x \\in S} \\subseteq C`` as universal.
     """
     goal, definitions = problem.goal, problem.definitions
-    if problem.goal_level is Level.TEMPORAL:
-        return
     sequent = open_goal(goal, definitions, problem.is_taken)
     if sequent.context:
-        yield add_qed(problem.write_step("", sequent, keyword="SUFFICES"))
+        yield problem.reduce_to(sequent)
         return
     shown = expose_head(goal, definitions)
     goals = shown.args if is_builtin(shown, "/\\") else ()
     if is_builtin(shown, "\\subseteq"):
         part, whole = unfold_head(shown.args[0], definitions), shown.args[1]
-        if isinstance(part, Bind) and part.binder is Binder.MAP:
+        if is_image(part):
             each = map_body(part, lambda value: builtin("\\in", value, whole), Binder.FORALL)
-            element = open_goal(each, definitions, problem.is_taken)
-            yield add_qed(problem.write_step("", element, keyword="SUFFICES"))
+            yield problem.reduce_to(open_goal(each, definitions, problem.is_taken))
             return
         if is_builtin(part, "\\cup"):
             goals = tuple(builtin("\\subseteq", one, whole) for one in part.args)

@@ -7,24 +7,23 @@ After:  ``P(k) == k \in S``; ``\E n \in Nat : P(n)``; some n has P, and no small
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, StepsProof
+from tlaverify.induction.problem.formulas import is_existential
 from tlaverify.kernel.binders import bind, fresh
-from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Level, Num, Term, builtin, conjunction, ref
+from tlaverify.kernel.term import Apply, Binder, Bound, Num, Term, builtin, conjunction, ref
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
 from tlaverify.search.proof_search.shapes import expose_head
+
+_RULE: Final = "SmallestNatural"
 
 
 def pick_smallest(problem: Subgoal) -> Iterator[StepsProof]:
     """Prove an existential goal over a non-empty set of natural numbers."""
-    if problem.goal_level is not Level.CONSTANT:
-        return
     shown = expose_head(problem.goal, problem.definitions)
-    rule = next((f for f in problem.facts if f.name == "SmallestNatural"), None)
-    if rule is None or not isinstance(shown, Bind) or shown.binder is not Binder.EXISTS:
-        return
-    domain = shown.bounds[0].domain
-    if domain is None or len(shown.bounds) > 1:
+    domain = shown.bounds[0].domain if is_existential(shown) and len(shown.bounds) == 1 else None
+    if domain is None or not problem.can_cite(_RULE):
         return
     predicate = problem.declare("P", 1)
     k, m = (fresh(problem.pick_name(name)) for name in ("k", "m"))
@@ -40,4 +39,4 @@ def pick_smallest(problem: Subgoal) -> Iterator[StepsProof]:
     define = problem.define(f"{predicate.name}({k.name})", builtin("\\in", ref(k), domain))
     first = problem.write_step(1, state_existence(Apply(predicate, (ref(m),))))
     least = state_existence(conjunction((Apply(predicate, (ref(m),)), none)))
-    yield add_qed(define, first, problem.write_step(2, least, ByProof((f"<{problem.level}>1", rule.name))))
+    yield add_qed(define, first, problem.write_step(2, least, ByProof((f"<{problem.level}>1", _RULE))))

@@ -11,36 +11,31 @@ from collections.abc import Iterator
 from tlaverify.check.proofs.draft import StepsProof
 from tlaverify.kernel.term import Level, Term, builtin, conjunction, is_builtin
 from tlaverify.models.systems.unfold import components
-from tlaverify.search.proof_search.lemma import read_lemma
 from tlaverify.search.proof_search.problem import Subgoal, number_steps
-from tlaverify.search.proof_search.shapes import TemporalGoal
-from tlaverify.search.proof_search.strategies.invariance import list_known_invariants
 from tlaverify.search.proof_search.strategies.strengthen import add_primed
 
 
 def prove_by_step_lemma(problem: Subgoal) -> Iterator[StepsProof]:
     """Try each preserved predicate that implies the goal, starting from the last theorem."""
-    claim, definitions = problem.read_claim(), problem.definitions
-    if claim is None or claim.other or not claim.always or not problem.are_states(claim.always):
+    claim = problem.claim
+    if claim.other or not claim.always or not problem.are_states(claim.always):
         return
-    known, goal = list_known_invariants(problem, claim), conjunction(claim.always)
-    for invariant, bridges in _find_preserved(problem, claim, known):
+    known, goal = problem.invariants, conjunction(claim.always)
+    for invariant, bridges in _find_preserved(problem):
         if invariant == goal or not problem.hold((invariant, *known), [goal], quickly=True)[0]:
             continue
-        first = problem.prove_implication(claim.list_initial_premises(definitions), known, invariant)
+        first = problem.prove_implication(problem.initially, known, invariant)
         respelled = [problem.write_step("", bridge) for bridge in bridges]
         yield number_steps([first, *respelled, problem.prove_implication((invariant,), known, goal)])
 
 
-def _find_preserved(
-    problem: Subgoal, claim: TemporalGoal, known: tuple[Term, ...]
-) -> Iterator[tuple[Term, list[Term]]]:
-    """Find the predicates that a theorem proves to be preserved, given the invariants ``known``.
+def _find_preserved(problem: Subgoal) -> Iterator[tuple[Term, list[Term]]]:
+    """Find the predicates that a theorem proves to be preserved, given the known invariants.
 
     Each comes with ``[Next]_<<x, y>> => [Next]_vars`` if the theorem spells the subscript differently.
     """
-    for fact in reversed(problem.facts):
-        lemma = read_lemma(fact.hypothesis.statement) if fact.level is Level.ACTION else None
+    claim, known = problem.claim, problem.invariants
+    for lemma in (fact.lemma for fact in reversed(problem.facts) if fact.level is Level.ACTION):
         if lemma is None or lemma.variables:
             continue
         steps = {p: step for p in lemma.premises for step in claim.steps if _is_same_step(problem, p, step)}

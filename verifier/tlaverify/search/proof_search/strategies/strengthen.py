@@ -10,8 +10,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
-from msgspec import Struct
-
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.term import Level, Term, builtin, conjunction, ref
 from tlaverify.language.semantics.scope import Defined
@@ -20,7 +18,6 @@ from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.search.proof_search.facts import collect_symbols
 from tlaverify.search.proof_search.inferred import GuessedInvariant
 from tlaverify.search.proof_search.problem import Subgoal
-from tlaverify.search.proof_search.shapes import TemporalGoal
 from tlaverify.solvers.minimal import shrink
 
 _MAX_PREDICATES: Final = 12
@@ -38,72 +35,59 @@ def add_primed(predicates: Sequence[Term]) -> tuple[Term, ...]:
     return (*predicates, *(builtin("'", p) for p in predicates))
 
 
-class InvarianceGoal(Struct, frozen=True):
-    """The ``claim`` of a ``problem``, which is to be proved by induction.
+def select_inductive_predicates(problem: Subgoal, more: Sequence[Term], quickly: bool) -> list[Term]:
+    """The largest inductive subset of the claimed predicates, ``more`` and the module's predicates.
 
-    known   the state predicates that theorems show to hold always.
-    states  the state predicates that are claimed to hold always.
+    quickly  give each predicate one short query.
     """
+    definitions, initially = problem.definitions, (*problem.initially, *problem.invariants)
+    covered = {part for p in (*initially, *problem.states) for part in all_conjuncts(p, definitions)}
+    new = (p for p in list_predicates_in_scope(problem) if p not in covered)
+    own = [p for p in new if not covered.issuperset(all_conjuncts(p, definitions))]
+    further = [*own[-_MAX_PREDICATES:], *(predicate for predicate in more if predicate not in own)]
+    left = [*problem.states, *further] if further else []
 
-    problem: Subgoal
-    claim: TemporalGoal
-    known: tuple[Term, ...]
-    states: list[Term]
+    def find_failing(kept: list[Term]) -> set[Term]:
+        given = (*kept, *problem.claim.steps, *add_primed(problem.invariants))
+        after = {p: builtin("'", p) for p in kept}
+        return set(kept).difference(_select_preserved(problem, given, after, quickly))
 
-    @property
-    def initially(self) -> tuple[Term, ...]:
-        return self.claim.list_initial_premises(self.problem.definitions)
+    return houdini(_select_preserved(problem, initially, {p: p for p in left}, quickly), find_failing)
 
-    def select_inductive_predicates(self, more: Sequence[Term], quickly: bool) -> list[Term]:
-        """The largest inductive subset of ``states``, ``more`` and the module's predicates.
 
-        quickly  give each predicate one short query.
-        """
-        problem, definitions = self.problem, self.problem.definitions
-        initially = (*self.initially, *self.known)
-        covered = {part for p in (*initially, *self.states) for part in all_conjuncts(p, definitions)}
-        new = (p for p in list_predicates_in_scope(problem) if p not in covered)
-        own = [p for p in new if not covered.issuperset(all_conjuncts(p, definitions))]
-        further = [*own[-_MAX_PREDICATES:], *(predicate for predicate in more if predicate not in own)]
-        left = [*self.states, *further] if further else []
+def find_support(problem: Subgoal, guess: GuessedInvariant) -> list[Term]:
+    """The claimed predicates and the parts of the guess that make them inductive, by short queries; or []."""
+    goals, initially = problem.states, (*problem.initially, *problem.invariants)
+    types, lemmas = guess.types, [lemma for lemma in guess.lemmas if lemma not in goals]
 
-        def find_failing(kept: list[Term]) -> set[Term]:
-            given = (*kept, *self.claim.steps, *add_primed(self.known))
-            after = {p: builtin("'", p) for p in kept}
-            return set(kept).difference(_select_preserved(problem, given, after, quickly))
+    def is_kept(wanted: Sequence[Term], given: Sequence[Term]) -> bool:
+        before = (*given, *goals, *problem.claim.steps, *add_primed(problem.invariants))
+        return all(problem.hold(before, [builtin("'", conjunction(wanted))], quickly=True))
 
-        return houdini(_select_preserved(problem, initially, {p: p for p in left}, quickly), find_failing)
+    while is_kept(goals, kept := [*types.formulas, *lemmas]):
+        initial = _select_preserved(problem, initially, {p: p for p in kept}, quickly=True)
+        if failing := set(kept).difference(initial):
+            types.replace_false(failing)
+        elif failing := {p for p in kept if not is_kept([p], kept)}:
+            types.replace_unproved(failing)
+        else:
+            return [*shrink(kept, lambda fewer: is_kept([*fewer, *goals], fewer)), *goals]
+        lemmas = [lemma for lemma in lemmas if lemma not in failing]
+    return []
 
-    def find_support(self, guess: GuessedInvariant) -> list[Term]:
-        """``states`` with the parts of the guess that make them inductive, by short queries; else empty."""
-        problem, goals, initially = self.problem, self.states, (*self.initially, *self.known)
-        types, lemmas = guess.types, [lemma for lemma in guess.lemmas if lemma not in goals]
 
-        def is_kept(wanted: Sequence[Term], given: Sequence[Term]) -> bool:
-            before = (*given, *goals, *self.claim.steps, *add_primed(self.known))
-            return all(problem.hold(before, [builtin("'", conjunction(wanted))], quickly=True))
-
-        while is_kept(goals, kept := [*types.formulas, *lemmas]):
-            initial = _select_preserved(problem, initially, {p: p for p in kept}, quickly=True)
-            if failing := set(kept).difference(initial):
-                types.replace_false(failing)
-            elif failing := {p for p in kept if not is_kept([p], kept)}:
-                types.replace_unproved(failing)
-            else:
-                return [*shrink(kept, lambda fewer: is_kept([*fewer, *goals], fewer)), *goals]
-            lemmas = [lemma for lemma in lemmas if lemma not in failing]
-        return []
-
-    def close_under_steps(self, inductive: Sequence[Term], wanted: Sequence[Term]) -> tuple[Term, ...]:
-        """Return ``wanted`` together with the ``inductive`` predicates that are needed to preserve it."""
-        problem, out = self.problem, [*wanted]
-        for predicate in out:  # the loop appends to the list
-            offered = (*(p for p in inductive if p != predicate), *add_primed(self.known))
-            needed = problem.find_needed((predicate, *self.claim.steps), offered, builtin("'", predicate))
-            if needed is None:
-                return tuple(inductive)
-            out.extend(p for p in needed[0] if p in inductive and p not in out)
-        return tuple(out)
+def close_under_steps(
+    problem: Subgoal, inductive: Sequence[Term], wanted: Sequence[Term]
+) -> tuple[Term, ...]:
+    """Return ``wanted`` together with the ``inductive`` predicates that are needed to preserve it."""
+    out = [*wanted]
+    for predicate in out:  # the loop appends to the list
+        offered = (*(p for p in inductive if p != predicate), *add_primed(problem.invariants))
+        needed = problem.find_needed((predicate, *problem.claim.steps), offered, builtin("'", predicate))
+        if needed is None:
+            return tuple(inductive)
+        out.extend(p for p in needed[0] if p in inductive and p not in out)
+    return tuple(out)
 
 
 def _select_preserved(

@@ -12,10 +12,11 @@ from typing import Final
 
 from tlaverify.check.proofs.draft import StepsProof
 from tlaverify.encodings.matching import match
+from tlaverify.induction.problem.formulas import is_call
 from tlaverify.kernel.binders import instantiate
 from tlaverify.kernel.rewrite import substitute
-from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin
-from tlaverify.search.proof_search.lemma import HornClause, read_lemma
+from tlaverify.kernel.term import Apply, Level, Symbol, Term, builtin, is_builtin
+from tlaverify.search.proof_search.facts import HornClause
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
 from tlaverify.search.proof_search.shapes import match_existential
 
@@ -25,8 +26,6 @@ _MAX_WITNESSES: Final = 6
 
 def try_witnesses(problem: Subgoal) -> Iterator[StepsProof]:
     """Try as witnesses the terms that theorems place in the goal's domain, starting from the last theorem."""
-    if problem.goal_level is Level.TEMPORAL:
-        return
     shown = match_existential(problem.goal, problem.definitions)
     if shown is None or (domain := shown.bounds[0].domain) is None:
         return
@@ -38,22 +37,15 @@ def try_witnesses(problem: Subgoal) -> Iterator[StepsProof]:
 
 
 def _list_elements(problem: Subgoal, domain: Term) -> Iterator[Term]:
-    for fact in reversed(problem.facts):
-        lemma = read_lemma(fact.hypothesis.statement) if fact.level is Level.CONSTANT else None
-        if lemma is None:
-            continue
+    for lemma in (f.lemma for f in reversed(problem.facts) if f.level is Level.CONSTANT and f.lemma):
         for said in lemma.conclusions:
-            if not is_builtin(said, "\\in") or not _is_defined(element := said.args[0]):
+            if not is_builtin(said, "\\in") or not is_call(element := said.args[0]):
                 continue
             if (values := match(said.args[1], domain, lemma.variables, {})) is not None:
                 unknown = sorted(element.free - values.keys(), key=lambda s: s.name)
                 constants = _list_constants(problem, lemma, unknown)
                 for chosen in islice(permutations(constants, len(unknown)), _MAX_WITNESSES):
                     yield substitute(element, {**values, **dict(zip(unknown, chosen, strict=True))})
-
-
-def _is_defined(term: Term) -> bool:
-    return isinstance(term, Apply) and term.op.kind is Kind.DEFINED
 
 
 def _list_constants(problem: Subgoal, lemma: HornClause, unknown: list[Symbol]) -> list[Term]:
