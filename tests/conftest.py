@@ -18,12 +18,12 @@ from pathlib import Path
 
 os.environ["TLAVERIFY_LINT"] = "1"  # before the program is imported: check terms after each trusted pass
 
+import fixed_examples
 import preloaded
 import pytest
 import sampling
 import shared_work
 from hypothesis import HealthCheck, settings
-from hypothesis.internal.conjecture import providers
 
 from tlaverify.kernel.deep import with_room_for_frames
 from tlaverify.solvers.pool import _interrupts_blocked
@@ -50,9 +50,7 @@ settings.register_profile(
     "no clock", settings.default, deadline=None, suppress_health_check=[HealthCheck.too_slow]
 )
 settings.load_profile("no clock")
-# Hypothesis also draws the literals of all imported modules.  A seed would then give other examples after any
-# edit, and after other tests in the same process.  There is no setting for this.
-providers._get_local_constants = lambda: providers._local_constants
+fixed_examples.ignore_literals()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

@@ -99,8 +99,11 @@ def copy_with(mistake: Mistake, folder: Path) -> Path:
 def run_on(root: Path, *, shrink: bool = False) -> subprocess.CompletedProcess[str]:
     """The differential test with the encoder of ``root``."""
     check = f"checking({THEOREMS}, {SEED}, shrink={shrink})"
-    program = f"import test_differential as t; t.{check}(); print(dict(t.FOUND))"
-    paths = os.pathsep.join((str(root), str(HERE)))
+    program = (
+        "import fixed_examples; fixed_examples.ignore_literals()\n"
+        f"import test_differential as t; t.{check}(); print(dict(t.FOUND))"
+    )
+    paths = os.pathsep.join((str(root), str(HERE), str(HERE.parent / "support")))
     return subprocess.run(
         [sys.executable, "-c", program],
         capture_output=True,
