@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from itertools import combinations
+from itertools import combinations, product
 
 import pytest
 
@@ -69,3 +69,12 @@ def test_a_renaming_keeps_the_structure_of_lists_and_spares_fields_and_comments(
     after = ModuleEditor(editor.apply(rename_symbols(editor, {"old": new})))
     assert after.comments == editor.comments
     assert repr(after.tree) == repr(editor.tree).replace("Name(name='old'", f"Name(name='{new}'")
+
+
+@pytest.mark.parametrize("comment", ["", " \\* why", "\n  \\* why", " (* why *)"])
+def test_removing_a_unit_keeps_its_neighbours_and_its_comments(comment: str) -> None:
+    for above, below in product([" ", "\n", "\n\n"], repeat=2):
+        editor = module(f"THEOREM A{above}LEMMA B{comment}\n  OBVIOUS{below}THEOREM C")
+        first, lemma, last = editor.tree.units
+        after = ModuleEditor(editor.apply([editor.remove(lemma)]))
+        assert after.tree.units == (first, last) and after.comments == editor.comments

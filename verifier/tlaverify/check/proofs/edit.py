@@ -138,8 +138,10 @@ class ModuleEditor:
     def remove(self, node: ast.Node) -> Edit:
         """Remove a step or a unit. If it stood between two blank lines, remove one of them, too."""
         edit = self.replace(self.start_with_comment(node), self.end(node))
+        if edit.text:  # a kept comment needs its line end, or it would swallow the next line
+            return edit
         spare = self.text.endswith("\n\n", 0, edit.start) and self.text.startswith("\n", edit.end)
-        return Edit(edit.start, edit.end + spare, edit.text)
+        return Edit(edit.start, edit.end + spare)
 
     def rename_in_comments(self, names: Mapping[str, str]) -> Iterator[Edit]:
         """Keep the generated comments true after a renaming."""
