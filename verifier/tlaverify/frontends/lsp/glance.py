@@ -63,12 +63,13 @@ def _with_cited(theorem: str, found: Mapping[str, StepState], cited: Mapping[str
 
     Those of other modules count as pending.  Unchecked ones of this module have their own mark.
     """
-    step, reached, states = found[theorem], [theorem], set[EditorStatus]()
-    for name in reached:  # grows during the iteration
-        if name not in found:
+    step, todo, seen, states = found[theorem], [theorem], {theorem}, set[EditorStatus]()
+    while todo:
+        if (name := todo.pop()) not in found:
             states.add(EditorStatus.PENDING)
         elif (status := found[name].status) is not EditorStatus.PENDING:
             states.add(EditorStatus.OMITTED if status is EditorStatus.MISSING else status)
-            reached += cited[name].difference(reached)
+            todo += cited[name] - seen
+            seen |= cited[name]
     worst = (s for s in (EditorStatus.FAILED, EditorStatus.OMITTED, EditorStatus.PENDING) if s in states)
     return replace(step, status=next(worst, step.status)) if step.status is EditorStatus.PROVED else step

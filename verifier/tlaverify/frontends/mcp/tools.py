@@ -14,7 +14,7 @@ import anyio
 from mcp.server import MCPServer
 from mcp.server.mcpserver import Context
 from mcp.server.mcpserver.tools import Tool
-from mcp.server.mcpserver.utilities.func_metadata import ArgModelBase, FuncMetadata, UntitledJsonSchema
+from mcp.server.mcpserver.utilities.func_metadata import ArgModelBase, FuncMetadata
 from mcp.types import CallToolResult, TextContent, ToolAnnotations
 from pydantic import Field, create_model
 
@@ -219,8 +219,9 @@ def make_server(folders: Sequence[ServedFolder], jobs: int | None) -> MCPServer:
 def _declare_tool(schema: str, answer: Callable[..., Awaitable[CallToolResult]]) -> Tool:
     name, own = name_tool(schema), _ARGUMENTS[schema]
     arguments = create_model(f"{name}Arguments", __base__=(_LastArguments, own))
-    parameters = arguments.model_json_schema(schema_generator=UntitledJsonSchema)
-    del parameters["title"]  # it only repeats the name
+    parameters = arguments.model_json_schema()
+    for described in (parameters, *parameters["properties"].values()):
+        del described["title"]  # it only repeats the name
     return Tool(
         fn=answer,
         name=name,
