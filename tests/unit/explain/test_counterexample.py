@@ -237,11 +237,12 @@ def test_a_constant_without_a_type_can_be_compared_with_a_record(naturals: int, 
     assert found.scope.naturals == naturals
 
 
-def test_what_a_scope_may_take_is_counted(tmp_path: Path) -> None:
+def test_what_a_scope_may_take_is_counted(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """To write a scope out can take longer than to solve it, and counts as well."""
     about = obligation(BOARD, "OnceKept", tmp_path)
     assert find_counterexample(about) is not None
-    assert find_counterexample(about, work=100) is None
+    monkeypatch.setattr("tlaverify.explain.counterexample.finite_search._MAX_GATES", 100)
+    assert find_counterexample(about) is None
 
 
 def test_one_in_which_what_was_not_cited_cannot_be_decided_says_so(tmp_path: Path) -> None:

@@ -13,6 +13,7 @@ from tlaverify.explain.render.json_object import counterexample_object
 from tlaverify.explain.render.json_types import CounterexampleObject
 from tlaverify.explain.render.text import short_lines, violation_text
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.verdict import Refuted, Verdict
 
 _MAX_STEPS: Final = 60_000
 """This search runs for every failing step of every run, so it must be short; ``verify explain`` goes
@@ -58,3 +59,9 @@ def refute(obligation: Obligation) -> Refutation | None:
     if found is None:
         return None
     return Refutation(found, read_counterexample(obligation, found))
+
+
+def refutation_of(verdict: Verdict) -> Refutation | None:
+    """The counterexample that ``refute`` has found, if the verdict has one."""
+    found = verdict.counterexample if isinstance(verdict, Refuted) else None
+    return found if isinstance(found, Refutation) else None

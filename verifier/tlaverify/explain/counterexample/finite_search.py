@@ -96,16 +96,13 @@ class Counterexample(Candidate, frozen=True):
 
 
 def find_counterexample(
-    obligation: Obligation,
-    scopes: Sequence[SearchBounds] = SCOPES,
-    is_wide: bool = True,
-    work: int = _MAX_GATES,
+    obligation: Obligation, scopes: Sequence[SearchBounds] = SCOPES, is_wide: bool = True
 ) -> Counterexample | None:
     """A confirmed counterexample with small sets, or None.
 
-    is_wide     whether to go on with larger sets, longer sequences and all integers.
-    work        the limit on conjunctions in a scope.  A scope that exceeds it is skipped, with all larger
-                ones.
+    is_wide  whether to go on with larger sets, longer sequences and all integers.
+
+    A scope that exceeds ``_MAX_GATES`` is skipped, with all larger ones.
     """
     if obligation.omitted or obligation.refused or obligation.level is Level.TEMPORAL:
         return None
@@ -113,7 +110,7 @@ def find_counterexample(
         with at_most(_MAX_STEPS, "look for a counterexample"):
             if _depends_on_all_next_states(obligation):
                 return None
-            found = _search(obligation, scopes, is_wide, work)
+            found = _search(obligation, scopes, is_wide)
             own = obligation.unused_assumptions
             if found is None or not own:
                 return found
@@ -127,7 +124,7 @@ def find_counterexample(
                 return found
             # a counterexample that satisfies the step's assumptions is more informative
             cited = replace(obligation, hypotheses=(*own, *obligation.hypotheses))
-            better = _search(cited, scopes=scopes, is_wide=False, work=work)
+            better = _search(cited, scopes, is_wide=False)
             return better or replace(found, unused=tuple(dict.fromkeys(broken)))
     except OutOfWork:
         return None
@@ -181,13 +178,11 @@ def _depends_on_all_next_states(obligation: Obligation) -> bool:
     return any(is_builtin(t, "ENABLED") for t in reached_subterms(terms, obligation.definitions))
 
 
-def _search(
-    obligation: Obligation, scopes: Sequence[SearchBounds], is_wide: bool, work: int
-) -> Counterexample | None:
+def _search(obligation: Obligation, scopes: Sequence[SearchBounds], is_wide: bool) -> Counterexample | None:
     stated = statements(obligation)
     if stated is None:
         return None
-    return _FiniteSearch(obligation, stated, extra=_assumptions(obligation), work=work).run(scopes, is_wide)
+    return _FiniteSearch(obligation, stated, _assumptions(obligation)).run(scopes, is_wide)
 
 
 _TOO_LARGE: Final = (TooLarge, OverflowError, RecursionError)
@@ -198,7 +193,6 @@ class _FiniteSearch(Struct):
 
     stated               the hypotheses as formulas.
     extra                uncited ASSUMEs of modules, by name.  None of them may be FALSE.
-    work                 as for ``find_counterexample``.
     costly               the hypotheses whose evaluation has run out of steps.
     has_free_variables   whether a circuit has shown that the action does not determine a next value.
     """
@@ -206,7 +200,6 @@ class _FiniteSearch(Struct):
     obligation: Obligation
     stated: list[Term]
     extra: list[tuple[str, Term]]
-    work: int
     costly: set[Term] = field(default_factory=set)
     has_free_variables: bool = False
 
@@ -296,7 +289,7 @@ class _FiniteSearch(Struct):
             goal=opened.goal,
             definitions=obligation.definitions,
             scope=scope,
-            work=self.work,
+            work=_MAX_GATES,
         )
         self.has_free_variables |= unknowns.free_variables
         if not unknowns.free_sets and (scope.loose or scope.models == 0):

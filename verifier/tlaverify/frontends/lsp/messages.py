@@ -14,14 +14,13 @@ from lsprotocol import types
 from msgspec import Struct
 
 from tlaverify.check.session.outcome.transcribe import checked
-from tlaverify.explain.refute import Refutation
+from tlaverify.explain.refute import refutation_of
 from tlaverify.frontends.lsp.merge import places, together
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState, ObligationState, StepState
 from tlaverify.frontends.lsp.text import TextLines, text_of
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.verdict import Refuted
 from tlaverify.language.semantics.printing import show
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.report.failures import conditional_message, failure
@@ -148,9 +147,9 @@ def _mark_violated_conjuncts(
 ) -> Iterator[types.DiagnosticRelatedInformation]:
     """The conjuncts that a counterexample violates, at their places in the definitions; innermost
     definitions first."""
-    found = result.verdict.counterexample if isinstance(result.verdict, Refuted) else None
+    found = refutation_of(result.verdict)
     places = None if state.snapshot is None else state.snapshot.places
-    if not isinstance(found, Refutation) or places is None:
+    if found is None or places is None:
         return
     after = " after the step" if found.reading.inductive else ""
     for symbol, part in reversed(found.reading.violated):

@@ -9,13 +9,13 @@ from typing import Annotated, Literal, TypeAlias
 from msgspec import Struct
 
 from tlaverify.check.session.outcome.transcript import ActionRow
-from tlaverify.explain.refute import Refutation
+from tlaverify.explain.refute import refutation_of
 from tlaverify.explain.render.json_types import CounterexampleObject, Itf
 from tlaverify.explain.render.trace_text import PrintedAction, PrintedTrace, print_trace
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
-from tlaverify.kernel.verdict import Refuted, Unknown
+from tlaverify.kernel.verdict import Unknown
 from tlaverify.models.evaluate.values import to_text
 from tlaverify.models.modelcheck.results import CheckKind, Finding, Status, Violation
 from tlaverify.models.systems.unfold import unfold_head
@@ -394,12 +394,10 @@ def _describe_proof(found: Synthesised) -> ProofJson:
 
 
 def _describe_unproved(result: Result, formula: str) -> UnprovedJson:
-    verdict = result.verdict
-    if isinstance(verdict, Refuted) and isinstance(verdict.counterexample, Refutation):
-        return UnprovedJson(result.id, "refuted", "", verdict.counterexample.as_object(), formula)
-    return UnprovedJson(
-        result.id, "unknown", verdict.reason if isinstance(verdict, Unknown) else "", None, formula
-    )
+    if refutation := refutation_of(result.verdict):
+        return UnprovedJson(result.id, "refuted", "", refutation.as_object(), formula)
+    reason = result.verdict.reason if isinstance(result.verdict, Unknown) else ""
+    return UnprovedJson(result.id, "unknown", reason, None, formula)
 
 
 def _name_formulas(formulas: Iterable[tuple[str, Term]]) -> list[NamedFormula]:

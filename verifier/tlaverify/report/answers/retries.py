@@ -11,13 +11,12 @@ from typing import Final
 
 from msgspec import Struct
 
-from tlaverify.explain.refute import Refutation
 from tlaverify.induction.assumptions.missing_assumptions import guess_assumptions, state_disjoint
 from tlaverify.induction.graph.graph import Conjunct
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
-from tlaverify.kernel.verdict import Cause, Refuted, Unknown
+from tlaverify.kernel.verdict import Cause, Unknown
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.modelcheck.results import CheckKind
 from tlaverify.search.answers.answer import CheckAnswer, InferReport, OpenAttempt, ProofAttempt
@@ -113,8 +112,7 @@ def _retries_of_open_proof(problem: Problem, found: Synthesised) -> list[Retry]:
         return []
     if missing := missing_assumptions(problem, found):
         return [_assume(missing)]
-    counterexamples = (v.counterexample for v in verdicts if isinstance(v, Refuted))
-    refutations = [c for c in counterexamples if isinstance(c, Refutation)]
+    refutations = found.checked.refutations
     if any(refutation.reading.stepwise for refutation in refutations):
         alternative = "or, if there are no such constants, say so with --assume 'FORMULA'"
         return [replace(NAME_PREDICATE, alternative=alternative)]
@@ -151,16 +149,10 @@ def missing_assumptions(problem: Problem, found: Synthesised) -> list[Term]:
     Their absence may be the reason for a failed proof.
     The latter are suggested if S and T have common elements in the counterexample to a proof step.
     """
-    guessed = guess_assumptions(problem, [lemma.formula for lemma in found.lemmas.values()])
-    return list(dict.fromkeys([*guessed, *_apart(problem, found)]))
-
-
-def _apart(problem: Problem, found: Synthesised) -> Iterator[Term]:
-    for result in found.checked.unproved:
-        verdict = result.verdict
-        if not isinstance(verdict, Refuted) or not isinstance(verdict.counterexample, Refutation):
-            continue
-        yield from state_disjoint(problem.system, verdict.counterexample.counterexample.constants)
+    guessed = list(guess_assumptions(problem, [lemma.formula for lemma in found.lemmas.values()]))
+    for refutation in found.checked.refutations:
+        guessed += state_disjoint(problem.system, refutation.counterexample.constants)
+    return list(dict.fromkeys(guessed))
 
 
 def suggest_handover(report: InferReport, infer_command: str) -> str:

@@ -8,7 +8,7 @@ from typing import Final
 
 from tlaverify.check.session.vacuity.consistency import fact_label
 from tlaverify.explain.layout import wrap_text
-from tlaverify.explain.refute import Refutation
+from tlaverify.explain.refute import refutation_of
 from tlaverify.explain.render.trace_text import path_lines
 from tlaverify.induction.assumptions.model_assumptions import list_instantiated_assumptions
 from tlaverify.induction.problem.problem import Problem, list_guesses
@@ -162,8 +162,8 @@ def unproved_lines(checked: Checked, width: int) -> Iterator[str]:
         yield from ("", f"  {checked.find_statement(result) or result.step}")
         if isinstance(result.verdict, Unknown):
             yield from wrap_text(f"unknown: {result.verdict.reason}", width, 5)
-        elif isinstance(result.verdict, Refuted) and isinstance(result.verdict.counterexample, Refutation):
-            yield from (f"     {line}" for line in result.verdict.counterexample.lines(width - 5))
+        elif refutation := refutation_of(result.verdict):
+            yield from (f"     {line}" for line in refutation.lines(width - 5))
         elif isinstance(result.verdict, Refuted):
             yield "     this step is false"
 

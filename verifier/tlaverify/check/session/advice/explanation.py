@@ -23,9 +23,9 @@ from tlaverify.explain.citations.stuttering import Stuttering, left_out_stutteri
 from tlaverify.explain.claim import ClaimSearch, search_claim, theorem_of
 from tlaverify.explain.counterexample.finite_search import Counterexample, find_in_worker
 from tlaverify.explain.counterexample.reading import Reading, read_counterexample
-from tlaverify.explain.refute import Refutation
+from tlaverify.explain.refute import refutation_of
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.verdict import Refuted, Unknown
+from tlaverify.kernel.verdict import Unknown
 from tlaverify.solvers.schedule.options import REFUTER
 from tlaverify.solvers.schedule.run import run_or_raise
 
@@ -92,8 +92,7 @@ class Explainer:
 
     def refuted(self, obligation: Obligation, result: Result) -> Explanation:
         """The explanation with a counterexample, if there is one."""
-        if isinstance(result.verdict, Refuted) and isinstance(result.verdict.counterexample, Refutation):
-            known = result.verdict.counterexample
+        if known := refutation_of(result.verdict):
             return Explanation(obligation, result, known.counterexample, known.reading)
         counterexample = find_in_worker(self._pool, obligation)
         if counterexample is None:

@@ -133,9 +133,9 @@ def checked(
 def _find_refutation(verdict: Verdict) -> Refutation | None:
     if not isinstance(verdict, Refuted) or verdict.counterexample is None:
         return None
-    from tlaverify.explain.refute import Refutation  # a run without a failure needs none of it
+    from tlaverify.explain.refute import refutation_of  # a run without a failure needs none of it
 
-    return verdict.counterexample if isinstance(verdict.counterexample, Refutation) else None
+    return refutation_of(verdict)
 
 
 def _code(verdict: Verdict) -> str:
