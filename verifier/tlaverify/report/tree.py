@@ -18,11 +18,9 @@ from tlaverify.check.session.outcome.results import (
     TheoremRun,
     doubts_vacuity,
 )
-from tlaverify.check.session.outcome.transcribe import step_title
+from tlaverify.check.session.outcome.transcribe import depth_of, step_title
 from tlaverify.check.session.outcome.transcript import CheckedModule, CheckTable, Transcript
-from tlaverify.kernel.structs import replace
 from tlaverify.kernel.words import plural
-from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.report.diagnostics import cut_text, paint_text
 
 if TYPE_CHECKING:
@@ -73,26 +71,13 @@ class Line(Struct, frozen=True):
 def theorem_lines(theorem: TheoremRun, failing_only: bool = False) -> Iterator[Line]:
     """The theorem and each checked step, or only the steps that lead to something unproved."""
     column = max(8, len(theorem.verdict))
-    for line in _lines(theorem.outline, theorem.steps, 0, failing_only, theorem.verdict):
-        yield replace(line, column=column)
-
-
-def _lines(
-    step: StepOutline,
-    figures: dict[str, StepFigures],
-    depth: int,
-    failing_only: bool,
-    verdict: str | None = None,
-) -> Iterator[Line]:
-    own = figures.get(step.id)
-    if own is None and depth:
-        return
-    shown = verdict or (own.verdict if own else "omitted")
-    if failing_only and shown == "proved":
-        return
-    yield Line(shown, depth, step_title(step, depth), _figures(own, depth))
-    for child in step.children:
-        yield from _lines(child, figures, depth + 1, failing_only)
+    for step in theorem.outline.walk():
+        figures, depth = theorem.steps.get(step.id), depth_of(step)
+        if figures is None and depth:
+            continue
+        verdict = figures.verdict if figures and depth else theorem.verdict
+        if verdict != "proved" or not failing_only:
+            yield Line(verdict, depth, step_title(step), _figures(figures, depth), column)
 
 
 def _figures(figures: StepFigures | None, depth: int) -> str:

@@ -73,7 +73,7 @@ def checked_theorem(
         outline.name,
         outline.keyword,
         theorem.verdict,
-        root=_step(outline, theorem.steps, 0),
+        root=_step(outline, theorem.steps),
         rests_on=theorem.dependencies.trusted,
         total=theorem.total,
         obligations=tuple(checked(outline, r, goal, width) for r in theorem.results),
@@ -81,17 +81,17 @@ def checked_theorem(
     )
 
 
-def _step(outline: StepOutline, figures: Mapping[str, StepFigures], depth: int) -> CheckedStep:
+def _step(outline: StepOutline, figures: Mapping[str, StepFigures]) -> CheckedStep:
     own = figures.get(outline.id) or StepFigures("", 0, 0.0)
     return CheckedStep(
         outline.id,
-        title=step_title(outline, depth),
+        title=step_title(outline),
         head=outline.head,
         place=outline.place,
         verdict=own.verdict,
         obligations=own.obligations,
         seconds=own.solver_s,
-        children=tuple(_step(child, figures, depth + 1) for child in outline.children),
+        children=tuple(_step(child, figures) for child in outline.children),
     )
 
 
@@ -181,9 +181,14 @@ def _join_with_plus(parts: Iterable[str]) -> str | None:
     return "+".join(dict.fromkeys(p for p in parts if p)) or None
 
 
-def step_title(step: StepOutline, depth: int) -> str:
+def depth_of(step: StepOutline) -> int:
+    """0 for a theorem, 1 for the steps of its proof, and so on."""
+    return step.id.count("!") - 1
+
+
+def step_title(step: StepOutline) -> str:
     """``THEOREM Invariant`` at depth 0, ``<1>2 CASE`` below."""
-    if not depth:
+    if not depth_of(step):
         return f"{step.keyword} {step.name}"
     return step.name if step.keyword in ("", "QED") else f"{step.name} {step.keyword}"
 

@@ -7,13 +7,12 @@ from collections.abc import Iterator, Sequence
 from tlaverify.api.documents.listing import count_obligations, list_document
 from tlaverify.check.session.exits import exit_for
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.outcome.transcribe import step_title
+from tlaverify.check.session.outcome.transcribe import depth_of, step_title
 from tlaverify.check.session.selection.project import Project
 from tlaverify.frontends.cli.flags import Flags
 from tlaverify.frontends.cli.output.reply import reply
 from tlaverify.frontends.cli.selected import open_selected
 from tlaverify.kernel.words import plural
-from tlaverify.obligations.step_outline import StepOutline
 
 
 def verify_list(selectors: Sequence[str], flags: Flags) -> int:
@@ -32,14 +31,8 @@ def _lines(project: Project) -> Iterator[str]:
         yield f"{module.name}  {shown_path(module.path)}"
         for theorem in module.theorems:
             counts = count_obligations(theorem)
-            for step, depth in _walk(theorem.outline, 0):
+            for step in theorem.outline.walk():
                 if step.id in counts:
-                    name = step_title(step, depth)
+                    name = "  " * depth_of(step) + step_title(step)
                     count = plural(counts[step.id], "obligation")
-                    yield f"  {'  ' * depth}{name}  line {step.place.line}, {count}"
-
-
-def _walk(step: StepOutline, depth: int) -> Iterator[tuple[StepOutline, int]]:
-    yield step, depth
-    for child in step.children:
-        yield from _walk(child, depth + 1)
+                    yield f"  {name}  line {step.place.line}, {count}"
