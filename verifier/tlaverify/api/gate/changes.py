@@ -11,7 +11,7 @@ from msgspec import Struct, field
 
 from tlaverify.api.advice import without_theorems
 from tlaverify.api.gate.models import SKIP
-from tlaverify.api.gate.run import GateRun, Listed, new_ledgers
+from tlaverify.api.gate.run import GateRun, Listed
 from tlaverify.check.ledger.causes import Causes, list_causes
 from tlaverify.check.ledger.compare import Change, compare, new_module
 from tlaverify.check.ledger.coverage import CheckOutcome, SpecTheorem, theorems_of
@@ -54,11 +54,10 @@ def find_changes(work: GateRun) -> list[Change]:
         nothing = () if work.project.unreadable or work.models else without_theorems(work.project.modules)
         shown, hints = shown_path(work.folder), tuple(nothing) or (write_ledgers(),)
         out.append(Change("ledger", shown, f"there is no ledger in {shown}", hints=hints))
-    found = list(new_ledgers(work))
-    out += _compare_modules(work, found)
+    out += _compare_modules(work)
     known = {file.stem for file in work.damaged}
-    for now in found:
-        if _ledger_of(work, now) is None and now.ledger.module not in known:
+    for path, now in work.new_ledgers.items():
+        if path not in work.old_ledgers and now.ledger.module not in known:
             out += _new_module_changes(work, now)
     if any(c.regression for c in out):  # ledger update would refuse, so no change may advise it
         out = [replace(c, hints=()) if c.restated else c for c in out]
@@ -77,7 +76,7 @@ def find_regressions(work: GateRun) -> list[Change]:
     lost = (c for c in work.models.changes() if c.code in ("ledger-missing", "ledger-weaker"))
     return [
         c
-        for c in (*_compare_modules(work, list(new_ledgers(work))), *lost)
+        for c in (*_compare_modules(work), *lost)
         if c.regression
         and c.name.partition("!")[0] not in kept
         and (confirmed or c.code != "ledger-unconfirmed")
@@ -93,17 +92,12 @@ def _new_module_changes(work: GateRun, now: Recorded) -> list[Change]:
     return new_module(now, others, (stated for ledger in models for stated in model_assumptions(ledger)))
 
 
-def _ledger_of(work: GateRun, now: Recorded) -> Ledger | None:
-    file = (work.folder / now.ledger.path).resolve()
-    return next((one.ledger for one in reversed(work.listed) if one.module == file), None)
-
-
-def _compare_modules(work: GateRun, found: Sequence[Recorded]) -> list[Change]:
+def _compare_modules(work: GateRun) -> list[Change]:
     out = [_describe_missing(one, work.project.diagnostics) for one in work.missing]
-    for now in found:
-        if (before := _ledger_of(work, now)) is not None:
-            out.extend(compare(before, now))
-    seen = {(now.ledger.module, (work.folder / now.ledger.path).resolve()) for now in found}
+    for path, now in work.new_ledgers.items():
+        if path in work.old_ledgers:
+            out.extend(compare(work.old_ledgers[path], now))
+    seen = {(now.ledger.module, path) for path, now in work.new_ledgers.items()}
     for one in work.listed:
         if one not in work.missing and (one.ledger.module, one.module) not in seen:
             message = f"module {one.ledger.module} was renamed, or has no theorems left"
@@ -160,13 +154,11 @@ def explain_regressions(work: GateRun, found: Sequence[Change]) -> Explanations:
     modules = (module.info for module in work.project.modules if lost and module.info is not None)
     ids = {own for module in modules for own, name in name_theorems(module).items() if name in lost}
     doubtful = [t for t in theorems_of(work.project, work.run) if t.id in ids and t.run.verdict != "proved"]
-    for own in new_ledgers(work) if doubtful else ():
-        name, path = own.ledger.module, (work.folder / own.ledger.path).resolve()
+    for path, own in work.new_ledgers.items() if doubtful else ():
         theorems = [t for t in doubtful if Path(t.module.path).resolve() == path]
-        if theorems and name not in false:
-            _explain_module(
-                work, theorems, list_causes(_ledger_of(work, own), own.ledger, own.places), explanations
-            )
+        if theorems and own.ledger.module not in false:
+            causes = list_causes(work.old_ledgers.get(path), own.ledger, own.places)
+            _explain_module(work, theorems, causes, explanations)
     return explanations
 
 

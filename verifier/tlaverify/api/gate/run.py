@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
+from functools import cached_property
 from pathlib import Path
 
 from msgspec import Struct
@@ -39,7 +40,7 @@ class Listed(Struct, frozen=True):
     module: Path
 
 
-class GateRun(Struct):
+class GateRun(Struct, dict=True):
     """The selected ledgers, with the project and its run.
 
     damaged  the ledgers of modules that are unusable themselves.
@@ -64,6 +65,26 @@ class GateRun(Struct):
     @property
     def ledger_count(self) -> int:
         return sum(map(len, (self.listed, self.damaged, self.models.listed, self.models.inductive.listed)))
+
+    @cached_property
+    def new_ledgers(self) -> dict[Path, Recorded]:
+        """One for each readable module with theorems, by the module's resolved path."""
+        found = {}
+        for module, run in zip(self.project.modules, self.run.modules, strict=True):
+            if module.info is None or module.program is None or not run.theorems:
+                continue
+            obligations = {o.id: o for t in module.theorems for o in t.obligations}
+            try:
+                now = record(run, module.info, module.program, obligations, self.folder)
+            except ValueError as error:
+                message = f"{module.path} cannot be named from {self.folder}: {error}"
+                raise UsageProblem(message, "put both on one drive") from None
+            found[(self.folder / now.ledger.path).resolve()] = now
+        return found
+
+    @cached_property
+    def old_ledgers(self) -> dict[Path, Ledger]:
+        return {one.module: one.ledger for one in self.listed}
 
 
 def run_gate(
@@ -158,18 +179,3 @@ def _all_paths(listed: Sequence[Listed], folders: Folders) -> list[str]:
     modules = (one.module for one in listed if one.module.exists())
     words += (str(module) for module in modules if not any(map(module.is_relative_to, tops)))
     return words
-
-
-def new_ledgers(work: GateRun) -> Iterator[Recorded]:
-    """The new ledgers, one for each readable module with theorems."""
-    project = work.project
-    for module, run in zip(project.modules, work.run.modules, strict=True):
-        if module.info is None or module.program is None or not run.theorems:
-            continue
-        obligations = {o.id: o for t in module.theorems for o in t.obligations}
-        try:
-            yield record(run, module.info, module.program, obligations, work.folder)
-        except ValueError as error:
-            raise UsageProblem(
-                f"{module.path} cannot be named from {work.folder}: {error}", "put both on one drive"
-            ) from None

@@ -9,7 +9,7 @@ from typing import Literal
 from msgspec import Struct
 
 from tlaverify.api.gate.changes import explain_regressions, find_regressions, repair_commands
-from tlaverify.api.gate.run import GateRun, new_ledgers
+from tlaverify.api.gate.run import GateRun
 from tlaverify.check.ledger.files import ledger_file, model_ledger_file, write_hints, write_ledger
 from tlaverify.check.ledger.model import InductiveLedger, Ledger, ModelLedger
 from tlaverify.check.ledger.outcomes import condense_changes
@@ -72,20 +72,17 @@ def plan_update(work: GateRun, accept_regressions: bool = False) -> UpdatePlan:
         return UpdatePlan(work, code, is_refused=True, violations=explain_regressions(work, ()).violations)
     regressions = find_regressions(work)
     why = explain_regressions(work, () if accept_regressions else regressions)
-    violations, refuted = why.violations, why.counterexamples
     unfinished = work.models.unfinished()
-    if accept_regressions or not (regressions or violations):
-        return UpdatePlan(work, code, is_refused=False, violations=violations, unfinished=unfinished)
-    losses = condense_changes(regressions, repair_commands(work), [*why.false, *refuted])
-    return UpdatePlan(
-        work,
-        exit=first_of([code, Exit.FAILED if violations else Exit.REGRESSED]),
-        is_refused=True,
-        violations=violations,
-        unfinished=unfinished,
-        regressions=len(regressions),
-        losses=[*refuted.values(), *losses],
-    )
+    plan = UpdatePlan(work, code, is_refused=False, violations=why.violations, unfinished=unfinished)
+    if accept_regressions or not (regressions or why.violations):
+        return plan
+    code = first_of([code, Exit.FAILED if why.violations else Exit.REGRESSED])
+    refuted = why.counterexamples
+    losses = [
+        *refuted.values(),
+        *condense_changes(regressions, repair_commands(work), [*why.false, *refuted]),
+    ]
+    return replace(plan, exit=code, is_refused=True, regressions=len(regressions), losses=losses)
 
 
 def find_hints(work: GateRun, options: Options) -> Hints:
@@ -120,7 +117,7 @@ def write_ledgers(plan: UpdatePlan, hints: Hints | None = None) -> Iterator[Ledg
         raise ValueError("no ledger may be written")
     work = plan.work
     with_errors = {relative_path(Path(m.path), work.folder): m.name for m in work.run.modules if m.refused}
-    ledgers = [now.ledger for now in new_ledgers(work) if now.ledger.path not in with_errors]
+    ledgers = [now.ledger for now in work.new_ledgers.values() if now.ledger.path not in with_errors]
     for path in (ledger_file(work.folder, ledger.module, ledger.path) for ledger in ledgers):
         if (problem := work.damaged.get(path)) is not None and problem.newer:
             raise UsageProblem(f"{shown_path(path)} {problem}", problem.hint)
