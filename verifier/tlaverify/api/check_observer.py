@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
-from contextlib import AbstractContextManager, contextmanager, nullcontext
+from contextlib import AbstractContextManager, nullcontext
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -37,11 +36,8 @@ class CheckObserver(Observer):
         return nullcontext()
 
 
-class GateObserver(Observer):
-    """Receives the events of the gate.  This class ignores them; subclasses display them."""
-
-    def on_read(self, project: Project) -> None:
-        """The modules have been read."""
+class GateObserver(CheckObserver):
+    """Also receives the events that only the gate has."""
 
     def on_false(self, violation: Diagnostic) -> None:
         """A property is false, and other modules are still to be checked.  The report will repeat it."""
@@ -49,7 +45,6 @@ class GateObserver(Observer):
     def on_proving(self, project: Project) -> None:
         """The proofs are about to be checked."""
 
-    @contextmanager
-    def watch_model(self, configuration: Path) -> Iterator[Callable[[str], None]]:
-        """Yields a function that is called with the progress of the model's exploration."""
-        yield lambda line: None
+    def watch_model(self, configuration: Path) -> AbstractContextManager[None]:
+        """The model is explored inside this context; ``on_status`` gets its progress."""
+        return nullcontext()

@@ -79,8 +79,8 @@ def check_inductive(selection: InductiveSelection, settings: Settings, observer:
     """Answer each table, without a cache.  Raises KeyboardInterrupt."""
     options = settings.make_options(parts=True)
     for record in selection.records:
-        with observer.watch_model(record.module) as progress:
-            result = answer_table(record, Job(options, settings.roots, on_progress=progress))
+        with observer.watch_model(record.module):
+            result = answer_table(record, Job(options, settings.roots, on_progress=observer.on_status))
         observer.warn(result.diagnostics)
         selection.exit_code = first_of([selection.exit_code, result.exit_code])
         if result.exit_code is Exit.PROVED and result.table is not None:

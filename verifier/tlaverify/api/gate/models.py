@@ -153,8 +153,8 @@ def check_models(
         except DiagnosticError as error:
             selection.unreadable[real] = error.diagnostics[0]
             continue
-        with observer.watch_model(file) as progress:
-            outcomes = model.outcomes(theorems, settings.state_limit, progress)
+        with observer.watch_model(file):
+            outcomes = model.outcomes(theorems, settings.state_limit, observer.on_status)
         selection.recorded[real] = record_model(model, outcomes, settings.ledger_folder)
         observer.warn(model.warnings)
     check_inductive(selection.inductive, settings, observer)

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from typing import TYPE_CHECKING
 
 from tlaverify.api.check_observer import CheckObserver
 from tlaverify.api.settings import Settings
 from tlaverify.check.audit.dependencies import DependencyGraph
-from tlaverify.check.session import run as session
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.outcome.transcribe import checked
 from tlaverify.check.session.selection.project import Project, SelectedModule
@@ -30,14 +29,14 @@ if TYPE_CHECKING:
     from tlaverify.models.modelcheck.results import Check, Finding
 
 
-class ConsoleObserver(session.Observer):
+class ConsoleObserver(CheckObserver):
     """Shows a run on the console."""
 
-    def __init__(self, settings: Settings, console: Console, folded: bool) -> None:
+    def __init__(self, settings: Settings, console: Console, folded: bool = True) -> None:
         self._settings, self._console, self._folded = settings, console, folded
         self._dependency_graph = DependencyGraph()
 
-    def watch(self, batch: Sequence[SelectedModule]) -> AbstractContextManager[Progress]:
+    def watch(self, batch: Sequence[SelectedModule]) -> AbstractContextManager[Callable[[Result], None]]:
         console, graph = self._console, self._dependency_graph
         live = console.live and any(t.obligations for m in batch for t in m.known)
         view = View(
@@ -58,11 +57,14 @@ class ConsoleObserver(session.Observer):
 
             self._console.document(result_line(checked(theorem, result)))
 
+    def on_status(self, line: str) -> None:
+        self._console.activity(line)
+
     def warn(self, diagnostics: Iterable[Diagnostic]) -> None:
         self._console.diagnostics(diagnostics)
 
 
-class CheckPrinter(ConsoleObserver, CheckObserver):
+class CheckPrinter(ConsoleObserver):
     """Shows the proofs, and then a table for each model."""
 
     def __init__(self, settings: Settings, flags: RunFlags, console: Console) -> None:
@@ -77,9 +79,6 @@ class CheckPrinter(ConsoleObserver, CheckObserver):
         self._has_results = any(theorem.ids for theorem in project.theorems)
         self._console.diagnostics(project.diagnostics)
         asked_for(project.asked)
-
-    def on_status(self, line: str) -> None:
-        self._console.activity(line)
 
     def on_violation(self, check: Check, finding: Finding) -> None:
         from tlaverify.report.answers.explored import trace_text

@@ -60,7 +60,7 @@ def _print_comparison(selectors: Sequence[str], flags: LedgerFlags) -> int:
     settings, wanted = gate_settings(flags), formats_of(reports or ())
     console = open_console(settings, "text", "json", "github")
     console.limit_remarks(MAX_REMARKS if brief else None)
-    observer = BriefGateObserver(console, postpone=not console.machine)
+    observer = BriefGateObserver(settings, console)
     work = run_gate(selectors, settings, observer)
     comparison = compare_with_ledgers(work, settings.strict)
     comparison = replace(comparison, exit=final_exit(comparison.exit, [work.models.exit_code]))
