@@ -21,7 +21,7 @@ from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.problem.additions import open_module
 from tlaverify.induction.question.subject import Question
-from tlaverify.report.answers.answer_text import attempt_lines
+from tlaverify.report.answers.property_text import attempt_lines
 from tlaverify.report.answers.text import outcome_lines
 from tlaverify.report.schemas import read_schema
 from tlaverify.search.answers.answer import Conclusion

@@ -323,8 +323,13 @@ def _result_word(answer: CheckAnswer, attempt: ProofAttempt, interrupted: bool) 
         return "false" if answer.violation.certain else "not known"
     if attempt.proved:
         return "not known"
-    if attempt.problem is not None and attempt.outcome is not None:
-        return _outcome_word(attempt.outcome)
+    match None if attempt.problem is None else attempt.outcome:
+        case Falsified(trace=trace):
+            return "not known" if trace.given else "false"
+        case Inconclusive() as stuck:
+            return "interrupted" if stuck.interrupted else "no invariant"
+        case Synthesised(checked=checked):  # only the certificate makes it "proved"
+            return "interrupted" if checked.interrupted else "not proved"
     return "interrupted" if interrupted and not isinstance(attempt, RefusedAttempt) else "not searched"
 
 
@@ -402,14 +407,3 @@ def _describe_unproved(result: Result, formula: str) -> UnprovedJson:
 
 def _name_formulas(formulas: Iterable[tuple[str, Term]]) -> list[NamedFormula]:
     return [NamedFormula(name, flat_text(formula)) for name, formula in formulas]
-
-
-def _outcome_word(outcome: Inference) -> str:
-    match outcome:
-        case Falsified():
-            return "not known" if outcome.trace.given else "false"
-        case Inconclusive():
-            return "interrupted" if outcome.interrupted else "no invariant"
-    if outcome.checked.interrupted:
-        return "interrupted"
-    return "not proved"  # only the certificate makes it "proved"

@@ -1,18 +1,25 @@
-"""The proof of a temporal property, or the reason for its failure, as text for a terminal."""
+"""The proof of an invariant or a temporal property, or the reason for its failure, as text for a terminal."""
 
 from __future__ import annotations
 
 import textwrap
 from collections.abc import Iterator, MutableSet
 
-from tlaverify.explain.render.trace_text import path_lines
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Term, conjunction, is_builtin, negation
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.report.answers.retries import retry_lines, suggest_retries
 from tlaverify.report.answers.text import lemma_lines, outcome_lines, proved_sentence, unproved_lines
+from tlaverify.report.answers.violations import behaviour_lines
 from tlaverify.report.sizes import describe_sizes
-from tlaverify.search.answers.answer import OpenAttempt, ProofAttempt, ProvedAttempt
+from tlaverify.search.answers.answer import (
+    CheckAnswer,
+    OpenAttempt,
+    ProofAttempt,
+    ProvedAttempt,
+    RefusedAttempt,
+)
 from tlaverify.search.invariance.checked import Checked
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.properties.outcome import PropertyOutcome
@@ -28,17 +35,59 @@ from tlaverify.search.properties.ranking.rules import (
 from tlaverify.search.properties.step_map import MappedAction
 
 
-def property_lines(
+def attempt_lines(
+    answer: CheckAnswer, command: str, width: int, quiet: bool = False, shown: MutableSet[Term] | None = None
+) -> Iterator[str]:
+    """The result of the search for a proof, then what the states have shown if it is not a proof.
+
+    ``command`` repeats the search.  For ``quiet`` and ``shown`` see ``outcome_lines``.
+    """
+    name, finding, attempt = answer.check.name, answer.finding, answer.attempt
+    assert attempt is not None
+    if answer.is_settled_by_exploration:
+        yield from textwrap.wrap(f"{name} is settled by exploration: it is {finding.phrase}", width)
+        return
+    if finding.violation is not None and not attempt.proved:
+        yield from _missing_lines(name, attempt, width)
+        yield from retry_lines(suggest_retries(answer), command)
+        return
+    if attempt.violation is not None and finding.coverage.states and finding.coverage.model:
+        said = f"{name} is {finding.phrase}; {finding.coverage.locate(attempt.violation)} it is not:"
+        yield from textwrap.wrap(said, width)
+        yield ""
+    if isinstance(attempt, OpenAttempt) and attempt.objection:
+        yield from textwrap.wrap(f"{name} is not proved: {attempt.objection}", width)
+    elif attempt.temporal is not None:
+        yield from _temporal_lines(name, attempt, width, quiet, shown=shown)
+    elif attempt.problem is not None and attempt.outcome is not None:
+        yield from outcome_lines(attempt.problem, attempt.outcome, width, quiet, shown=shown)
+    elif attempt.interrupted:
+        yield f"interrupted; {name} is neither proved nor refuted"
+    yield from retry_lines(suggest_retries(answer), command)
+    if attempt.proved and finding.violation is not None:
+        yield from textwrap.wrap(f"but {name} is {finding.phrase}", width)
+    if attempt.proved or attempt.violation is not None:
+        return
+    if finding.coverage.states:
+        yield from textwrap.wrap(f"{name} is {finding.phrase}", width)
+    if not isinstance(attempt, RefusedAttempt):
+        return
+    for refusal in attempt.reasons:
+        place = refusal.annotations[0].place if refusal.annotations else None
+        where = f" ({place.path}:{place.line})" if place else ""
+        yield from textwrap.wrap(f"no proof: {refusal.message}{where}", width)
+        yield from (f"hint: {hint}" for hint in refusal.hints)
+
+
+def _temporal_lines(
     name: str, attempt: ProofAttempt, width: int, quiet: bool, shown: MutableSet[Term] | None
 ) -> Iterator[str]:
     """The step map, the rankings, the lemmas and the verdict. For the arguments see ``outcome_lines``."""
     temporal, problem, outcome = attempt.temporal, attempt.problem, attempt.outcome
     assert temporal is not None
     if attempt.violation is not None:
-        trace = attempt.violation.trace
-        given = f"if {' and '.join(trace.given)}: " if trace.given else ""
-        yield from textwrap.wrap(f"{given}{name} is false in this behaviour of a small instance", width)
-        yield from path_lines(trace, "initial state", width)
+        headline = f"{name} is false in this behaviour of a small instance"
+        yield from behaviour_lines(headline, attempt.violation.trace, width)
     elif temporal.unranked is not None:
         part = for_all(temporal.unranked.bounds, temporal.unranked.formula)
         yield f"{name} is not proved: {temporal.missing}; the open part is"
@@ -59,10 +108,10 @@ def property_lines(
         if not quiet:  # the search does not tell for which premise a lemma is needed
             yield from lemma_lines((replace(x, needs=()) for x in outcome.list_lemmas(name)), width, shown)
         yield from _verdict(name, attempt, temporal.checked, width)
-    yield from missing_lines(name, attempt, width)
+    yield from _missing_lines(name, attempt, width)
 
 
-def missing_lines(name: str, attempt: ProofAttempt, width: int) -> Iterator[str]:
+def _missing_lines(name: str, attempt: ProofAttempt, width: int) -> Iterator[str]:
     """The fairness conditions that a property lacks."""
     temporal = attempt.temporal or PropertyOutcome()
     if temporal.fairness:

@@ -18,6 +18,7 @@ from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.states.constants.sizes import list_fixed_sizes
 from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.report.answers.violations import behaviour_lines
 from tlaverify.report.sizes import describe_sizes
 from tlaverify.search.invariance.checked import Checked
 from tlaverify.search.invariance.outcome import (
@@ -65,9 +66,7 @@ def false_lines(name: str, outcome: Falsified, width: int) -> Iterator[str]:
     missing = outcome.missing_assumptions[0] if outcome.missing_assumptions else None
     if is_builtin(missing, "\\notin"):
         where += ", where " + show(builtin("\\in", *missing.args))
-    given = f"if {' and '.join(outcome.trace.given)}: " if outcome.trace.given else ""
-    yield from textwrap.wrap(f"{given}{name} is false in a reachable state, {where}", width)
-    yield from path_lines(outcome.trace, "initial state", width)
+    yield from behaviour_lines(f"{name} is false in a reachable state, {where}", outcome.trace, width)
     if outcome.missing_assumptions:
         yield ""
         known = list_instantiated_assumptions(outcome.trace.instance.system.module)

@@ -13,6 +13,7 @@ from tlaverify.language.semantics.printing import show
 from tlaverify.models.modelcheck.decision import ModelAnswer
 from tlaverify.models.modelcheck.results import CheckKind, Violation
 from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.models.traces.trace import Trace
 
 _MAX_CULPRIT_LINES = 8
 
@@ -24,9 +25,7 @@ def violation_lines(answer: ModelAnswer, width: int) -> Iterator[str]:
         yield from textwrap.wrap(f"{answer.check.name}: {finding.reason}", width)
         return
     trace = violation.trace
-    given = f"if {' and '.join(trace.given)}: " if trace.given else ""
-    yield from textwrap.wrap(given + _headline(answer, violation), width)
-    yield from path_lines(trace, "initial state", width)
+    yield from behaviour_lines(_headline(answer, violation), trace, width)
     yield from _cause(violation, width)
     if finding.coverage.model:
         yield ""
@@ -35,6 +34,12 @@ def violation_lines(answer: ModelAnswer, width: int) -> Iterator[str]:
         how = "" if violation.shortest or trace.loop is not None else walked
         yield from textwrap.wrap(f"this is a behaviour of {finding.coverage.phrase}{how}", width)
         yield from textwrap.wrap(finding.hiding, width)
+
+
+def behaviour_lines(headline: str, trace: Trace, width: int) -> list[str]:
+    """The headline, after the conditions on which the trace depends, and then the states."""
+    given = f"if {' and '.join(trace.given)}: " if trace.given else ""
+    return [*textwrap.wrap(given + headline, width), *path_lines(trace, "initial state", width)]
 
 
 def _headline(answer: ModelAnswer, violation: Violation) -> str:

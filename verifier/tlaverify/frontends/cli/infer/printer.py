@@ -14,7 +14,6 @@ from tlaverify.induction.question.subject import Question
 from tlaverify.kernel.meter import METER, SECOND
 from tlaverify.kernel.term import Term
 from tlaverify.models.modelcheck.results import Check, CheckKind
-from tlaverify.report.answers.answer_text import attempt_lines
 from tlaverify.report.answers.coverage import action_rows, coverage_lines
 from tlaverify.report.answers.rows import row_lines
 from tlaverify.report.answers.table import success_line, summary, table_lines
@@ -115,10 +114,10 @@ class Printer:
         if attempt is None or answer.check.kind not in (CheckKind.INVARIANT, CheckKind.PROPERTY):
             return
         if self._verbose or (answer.violation is not None and not attempt.proved):
-            width = console.text_width
-            self._section(
-                attempt_lines(answer, infer_command(self._question, name), width, console.quiet, self._lemmas)
-            )
+            from tlaverify.report.answers.property_text import attempt_lines
+
+            command = infer_command(self._question, name)
+            self._section(attempt_lines(answer, command, console.text_width, console.quiet, self._lemmas))
         elif attempt.proved and not console.quiet:
             from tlaverify.report.answers.property_text import proved_line
 
