@@ -15,40 +15,26 @@ from importlib import import_module
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from tlaverify.api.checking import CheckResult, check
-    from tlaverify.api.explaining import ExplainResult, explain
-    from tlaverify.api.induction import InductiveResult, inductive
-    from tlaverify.api.inferring import InferResult, infer
-    from tlaverify.api.job import Job, ModuleText
-    from tlaverify.api.proving import FoundProof, ProveResult, prove
-    from tlaverify.api.repairing import repair
-    from tlaverify.api.trying import TriedProof, TryResult, try_proofs
-    from tlaverify.search.repair.run import ModuleRepair
-    from tlaverify.solvers.schedule.cancel import Cancellation
-    from tlaverify.solvers.schedule.options import Options
-
-__all__ = [
-    "Cancellation",
-    "CheckResult",
-    "ExplainResult",
-    "FoundProof",
-    "InductiveResult",
-    "InferResult",
-    "Job",
-    "ModuleRepair",
-    "ModuleText",
-    "Options",
-    "ProveResult",
-    "TriedProof",
-    "TryResult",
-    "check",
-    "explain",
-    "inductive",
-    "infer",
-    "prove",
-    "repair",
-    "try_proofs",
-]
+    from tlaverify.api.checking import CheckResult as CheckResult
+    from tlaverify.api.checking import check as check
+    from tlaverify.api.explaining import ExplainResult as ExplainResult
+    from tlaverify.api.explaining import explain as explain
+    from tlaverify.api.induction import InductiveResult as InductiveResult
+    from tlaverify.api.induction import inductive as inductive
+    from tlaverify.api.inferring import InferResult as InferResult
+    from tlaverify.api.inferring import infer as infer
+    from tlaverify.api.job import Job as Job
+    from tlaverify.api.job import ModuleText as ModuleText
+    from tlaverify.api.proving import FoundProof as FoundProof
+    from tlaverify.api.proving import ProveResult as ProveResult
+    from tlaverify.api.proving import prove as prove
+    from tlaverify.api.repairing import repair as repair
+    from tlaverify.api.trying import TriedProof as TriedProof
+    from tlaverify.api.trying import TryResult as TryResult
+    from tlaverify.api.trying import try_proofs as try_proofs
+    from tlaverify.search.repair.run import ModuleRepair as ModuleRepair
+    from tlaverify.solvers.schedule.cancel import Cancellation as Cancellation
+    from tlaverify.solvers.schedule.options import Options as Options
 
 _HOMES = {
     "api.checking": ("CheckResult", "check"),
@@ -63,6 +49,7 @@ _HOMES = {
     "solvers.schedule.cancel": ("Cancellation",),
     "solvers.schedule.options": ("Options",),
 }
+__all__ = [name for names in _HOMES.values() for name in names]
 
 if not TYPE_CHECKING:
 

@@ -138,14 +138,8 @@ def explain_project(
             raise KeyboardInterrupt
     except KeyboardInterrupt:
         return ExplainResult(project, results, tuple(explanations), interrupted=True)
-    return ExplainResult(
-        project,
-        results,
-        explanations=tuple(explanations),
-        contradictory=contradictory,
-        conditions=tuple(conditions(run)) if run else (),
-        vacuous=bool(run and run.contradictory),
-    )
+    found = ExplainResult(project, results, tuple(explanations), contradictory)
+    return replace(found, conditions=tuple(conditions(run)), vacuous=run.contradictory) if run else found
 
 
 def _refute_open_cell(

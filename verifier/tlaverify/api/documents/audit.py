@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from msgspec import Struct
 
 from tlaverify.api.checking import CheckResult
-from tlaverify.api.documents.check import check_document, open_steps
+from tlaverify.api.documents.check import check_document
 from tlaverify.check.audit.dependencies import Dependency
 from tlaverify.check.audit.library import proved_theorems, trusted_below
 from tlaverify.check.session.exits import Exit, first_of
@@ -52,7 +52,7 @@ class AuditJson(Struct, frozen=True):
 def audit_document(result: CheckResult, denied: Sequence[Diagnostic] = ()) -> Document:
     """What each theorem rests on.  ``denied`` is the result of ``denials``."""
     checked = check_document(result)
-    body = AuditJson([_describe_theorem(t) for t in result.run.theorems], denied, open_steps(checked))
+    body = AuditJson([_describe_theorem(t) for t in result.run.theorems], denied, checked.body.open_steps)
     code = first_of([checked.exit, Exit.INCOMPLETE]) if denied else checked.exit
     steps = (*(Suggestion(f"remove this dependency: {d.message}") for d in denied), *checked.next)
     return replace(checked, schema="audit", exit=code, body=body, next=steps)

@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
 from tlaverify.api.checking import CheckResult
 from tlaverify.check.session.internal import version
 from tlaverify.check.session.outcome.transcript import Circumstances
 from tlaverify.report.document import Document
-from tlaverify.report.json_report import OpenStepJson, RunJson, run_document
+from tlaverify.report.json_report import run_document
 
 
 def check_document(result: CheckResult, with_proved: bool = True) -> Document:
@@ -16,9 +14,3 @@ def check_document(result: CheckResult, with_proved: bool = True) -> Document:
     transcript = result.transcribe(Circumstances(version(), exit=result.exit_code), {})
     obligations = {o.id: o for o in result.project.obligations}
     return run_document(transcript, lambda: obligations, with_proved)
-
-
-def open_steps(checked: Document) -> Sequence[OpenStepJson]:
-    """The open steps in a result of ``check_document``."""
-    assert isinstance(checked.body, RunJson)
-    return checked.body.open_steps

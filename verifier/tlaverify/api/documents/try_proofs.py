@@ -7,7 +7,7 @@ from typing import Annotated, Literal
 
 from msgspec import Struct
 
-from tlaverify.api.documents.check import check_document, open_steps
+from tlaverify.api.documents.check import check_document
 from tlaverify.api.trying import NOT_CHECKED, TriedProof, TryResult
 from tlaverify.check.session.exits import exit_for
 from tlaverify.check.session.module_files import diff_lines
@@ -78,5 +78,5 @@ def _describe_candidate(result: TryResult, tried: TriedProof) -> CandidateJson:
         reason=tried.reason,
         diff="\n".join(diff_lines(path, result.text, tried.text or result.text)),
         diagnostics=tried.diagnostics,
-        open_steps=[] if tried.checked is None else open_steps(check_document(tried.checked)),
+        open_steps=[] if tried.checked is None else check_document(tried.checked).body.open_steps,
     )

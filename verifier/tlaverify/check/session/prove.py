@@ -15,7 +15,6 @@ from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.structs import replace
-from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
@@ -24,8 +23,6 @@ if TYPE_CHECKING:
     from tlaverify.solvers.schedule.job import Goal
     from tlaverify.solvers.schedule.result import Result
     from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
-
-__all__ = ["Cancellation", "Prover"]
 
 
 class Prover:

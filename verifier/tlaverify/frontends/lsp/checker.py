@@ -17,7 +17,7 @@ from msgspec import Struct, field
 
 from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.outcome.results import covers
-from tlaverify.check.session.prove import Cancellation, Prover
+from tlaverify.check.session.prove import Prover
 from tlaverify.frontends.lsp.checks import ModuleTask, hints_for
 from tlaverify.frontends.lsp.glance import first_state
 from tlaverify.frontends.lsp.grounds import Contradictions, find_contradictions
@@ -29,6 +29,7 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Unknown
+from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.job import CANCELLED, Goal
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.options import Options

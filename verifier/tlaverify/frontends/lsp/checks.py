@@ -15,7 +15,7 @@ from tlaverify.check.proofs.write import node_of
 from tlaverify.check.session.advice.fact_checker import FactChecker
 from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.outcome.results import covers
-from tlaverify.check.session.prove import Cancellation, Prover
+from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.selection.project import Project
 from tlaverify.explain.citations.missing import MissingCitations, first_hints
 from tlaverify.explain.citations.needed import replace_proofs
@@ -25,6 +25,7 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.language.syntax import ast
+from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.portfolio import probing
 
 _MAX_HINTS: Final = 3

@@ -10,7 +10,7 @@ from typing import Any
 from lsprotocol import types
 
 from tlaverify.api.job import Job, ModuleText
-from tlaverify.check.session.prove import Cancellation, Prover
+from tlaverify.check.session.prove import Prover
 from tlaverify.frontends.lsp.actions import (
     DECOMPOSE,
     DROP_UNUSED,
@@ -38,6 +38,7 @@ from tlaverify.frontends.lsp.repair import propose_repair
 from tlaverify.frontends.lsp.state import ModuleState, StepCursor, find_cursor
 from tlaverify.frontends.lsp.text import path_of
 from tlaverify.kernel.structs import replace
+from tlaverify.solvers.schedule.cancel import Cancellation
 
 _Work = Callable[[Search], str]
 _StepWork = Callable[[Search, StepCursor], str]

@@ -9,13 +9,13 @@ from typing import Final
 from tlaverify.api.job import Job, ModuleText
 from tlaverify.check.ledger.record import find_ledger, find_proved_lines
 from tlaverify.check.session.modules.workspace import Workspace
-from tlaverify.check.session.prove import Cancellation
 from tlaverify.frontends.lsp.invariants import shown_behaviour
 from tlaverify.frontends.lsp.proposals import NothingFound, Search
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.meaning import statement_digest
+from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.options import Options
 
 _STATES: Final = 20_000

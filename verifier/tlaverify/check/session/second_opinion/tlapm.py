@@ -97,9 +97,8 @@ def confirmed_by_tlapm(run: Run, project: Project, options: Options) -> Run:
     found = {}
     for module in project.modules:
         proved = [r for r in run.results if r.proved and r.step.startswith(f"{module.name}!")]
-        if module.info is None or not (
-            proved := [r for r in proved if r.place.path == module.info.source.path]
-        ):
+        proved = [r for r in proved if module.info and r.place.path == module.info.source.path]
+        if module.info is None or not proved:
             continue
         steps = {
             name: node.span
