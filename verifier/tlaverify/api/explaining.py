@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
@@ -12,6 +11,9 @@ from tlaverify.check.proofs.recipe import is_from_table
 from tlaverify.check.session.advice.explanation import Explainer, Explanation
 from tlaverify.check.session.selection.cited import add_cited
 from tlaverify.check.session.selection.project import Project
+from tlaverify.explain.citations.missing import MissingCitations
+from tlaverify.explain.citations.premises import MissingPremises
+from tlaverify.explain.claim import ClaimSearch
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
@@ -21,11 +23,6 @@ from tlaverify.report.explanations import conditions
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
-
-if TYPE_CHECKING:
-    from tlaverify.explain.citations.missing import MissingCitations
-    from tlaverify.explain.citations.premises import MissingPremises
-    from tlaverify.explain.claim import ClaimSearch
 
 
 class ExplainResult(Struct, frozen=True):

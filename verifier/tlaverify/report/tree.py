@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from msgspec import Struct
 
@@ -20,11 +20,9 @@ from tlaverify.check.session.outcome.results import (
 )
 from tlaverify.check.session.outcome.transcribe import depth_of, step_title
 from tlaverify.check.session.outcome.transcript import CheckedModule, CheckTable, Transcript
+from tlaverify.check.session.selection.project import SelectedModule
 from tlaverify.kernel.words import plural
 from tlaverify.report.diagnostics import cut_text, paint_text
-
-if TYPE_CHECKING:
-    from tlaverify.check.session.selection.project import SelectedModule
 
 COLOURS = {
     "proved": "32",

@@ -21,6 +21,7 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.words import plural
 from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.run import run_or_raise
 
 Hints = Mapping[str, Sequence[str]]
 """The lines of the hint files, by module."""
@@ -91,7 +92,6 @@ def find_hints(work: GateRun, options: Options) -> Hints:
     A proved obligation without a hint is proved again to find one.  Obligations that still have no hint are
     omitted.  Raises KeyboardInterrupt.
     """
-    from tlaverify.solvers.schedule.run import run_or_raise
 
     hints = {r.id: r.hint for r in work.run.results if r.proved}
     if unknown := [o for o in work.project.obligations if hints.get(o.id) == ""]:

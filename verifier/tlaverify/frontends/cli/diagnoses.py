@@ -6,6 +6,7 @@ from collections.abc import Container, Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
 
+from tlaverify.api.job import Job
 from tlaverify.api.settings import Settings
 from tlaverify.check.session.outcome.results import Run
 from tlaverify.frontends.cli.output.console import Console
@@ -35,7 +36,6 @@ def diagnose_module(
         return []
     # A green run needs none of these.
     from tlaverify.api.diagnosis import diagnose_regression, list_proved, report_diagnosis
-    from tlaverify.api.job import Job
     from tlaverify.check.session.modules.workspace import Workspace
 
     snapshot, found = Workspace().snapshot(path, roots), None

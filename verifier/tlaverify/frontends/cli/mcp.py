@@ -4,14 +4,13 @@ from __future__ import annotations
 
 from importlib.util import find_spec
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
 
 from tlaverify.check.session.usage import UsageProblem
-
-if TYPE_CHECKING:
-    from tlaverify.frontends.mcp.request import ServedFolder
+from tlaverify.frontends.cli.config import read_settings
+from tlaverify.frontends.mcp.request import ServedFolder
 
 
 def command(
@@ -39,8 +38,6 @@ def command(
 
 def _configure_folder(folder: Path) -> ServedFolder:
     """The folder with its own settings.  No setting that names a program or an address is passed on."""
-    from tlaverify.frontends.cli.config import read_settings
-    from tlaverify.frontends.mcp.request import ServedFolder
 
     if not folder.is_dir():
         raise UsageProblem(f"{folder} is not a folder", "name the folders with the specifications")

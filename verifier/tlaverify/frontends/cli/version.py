@@ -3,19 +3,20 @@
 from __future__ import annotations
 
 import platform
+from importlib import metadata
 from typing import Annotated
 
 import typer
 
+from tlaverify.api.documents.short import VersionJson
+from tlaverify.check.session.exits import Exit
+from tlaverify.check.session.internal import version
 from tlaverify.frontends.cli.output.reply import reply
+from tlaverify.report.document import Document
 
 
 def command(json: Annotated[bool, typer.Option("--json", help="Print a JSON document.")] = False) -> int:
     """Print the versions of verify, Python and the solvers."""
-    from tlaverify.api.documents.short import VersionJson
-    from tlaverify.check.session.exits import Exit
-    from tlaverify.check.session.internal import version
-    from tlaverify.report.document import Document
 
     solvers = {"Z3": _find_version("z3-solver"), "cvc5": _find_version("cvc5")}
     if json:
@@ -29,7 +30,6 @@ def command(json: Annotated[bool, typer.Option("--json", help="Print a JSON docu
 
 
 def _find_version(package: str) -> str | None:
-    from importlib import metadata  # imported late: every command would wait for it
 
     try:
         return metadata.version(package)

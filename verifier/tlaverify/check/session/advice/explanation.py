@@ -4,13 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from functools import cached_property
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from msgspec import Struct
 
 from tlaverify.check.session.advice.fact_checker import FactChecker
 from tlaverify.check.session.advice.trials import Trials
+from tlaverify.check.session.outcome.results import Run
 from tlaverify.check.session.run import run_project
+from tlaverify.check.session.selection.project import Project
 from tlaverify.check.session.vacuity.contexts import contradictory_steps
 from tlaverify.explain.citations.missing import (
     MissingCitations,
@@ -24,19 +26,14 @@ from tlaverify.explain.claim import ClaimSearch, search_claim, theorem_of
 from tlaverify.explain.counterexample.finite_search import Counterexample, find_in_worker
 from tlaverify.explain.counterexample.reading import Reading, read_counterexample
 from tlaverify.explain.refute import refutation_of
+from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Unknown
-from tlaverify.solvers.schedule.options import REFUTER
+from tlaverify.language.semantics.program import TheoremUnit
+from tlaverify.solvers.schedule.options import REFUTER, Options
+from tlaverify.solvers.schedule.result import Result
 from tlaverify.solvers.schedule.run import run_or_raise
-
-if TYPE_CHECKING:
-    from tlaverify.check.session.outcome.results import Run
-    from tlaverify.check.session.selection.project import Project
-    from tlaverify.kernel.sequent import Obligation
-    from tlaverify.language.semantics.program import TheoremUnit
-    from tlaverify.solvers.schedule.options import Options
-    from tlaverify.solvers.schedule.result import Result
-    from tlaverify.solvers.schedule.worker_pool import WorkerPool
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 
 class Explanation(Struct, frozen=True):

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
+from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import replace
 
 if TYPE_CHECKING:
@@ -44,7 +45,6 @@ def _systems(module: SelectedModule) -> list[TransitionSystem]:
     """The specifications whose invariants the selected theorems claim; none if it is unread or vacuous."""
     if module.info is None or not module.theorems or module.contradictions:
         return []
-    from tlaverify.kernel.diagnostic import DiagnosticError
     from tlaverify.models.systems.read import claims, read_system
 
     selected = {t.outline.id for t in module.theorems}

@@ -17,6 +17,7 @@ from tlaverify.frontends.cli.flags import ProofFlags, option
 from tlaverify.frontends.cli.output.reply import reply
 from tlaverify.frontends.cli.selected import open_selected
 from tlaverify.kernel.structs import replace
+from tlaverify.report.github import workflow_commands
 from tlaverify.report.tree import should_fold
 
 _FORMATS: Final = ("text", "json", "github")
@@ -55,8 +56,6 @@ def verify_audit(selectors: Sequence[str], flags: AuditFlags) -> int:
     for one in document.body.theorems:
         console.lines(_lines(one))
     if settings.output_format == "github" and problems:
-        from tlaverify.report.github import workflow_commands
-
         console.document(workflow_commands(problems))
     console.diagnostics(problems)
     return document.exit

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.api.advice import infer_hints
 from tlaverify.api.explaining import Findings
@@ -11,16 +11,14 @@ from tlaverify.check.session.advice.explanation import Explanation
 from tlaverify.check.session.outcome.results import reason
 from tlaverify.check.session.selection.project import Project
 from tlaverify.explain.citations.missing import MissingCitations
+from tlaverify.explain.citations.premises import MissingPremises
+from tlaverify.explain.claim import ClaimSearch
 from tlaverify.explain.render.text import short_lines
 from tlaverify.frontends.cli.output.console import Console
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.words import plural
 from tlaverify.report.explanations import advice_lines, found_lines, heading, proved_line
 from tlaverify.solvers.schedule.result import Result
-
-if TYPE_CHECKING:
-    from tlaverify.explain.citations.premises import MissingPremises
-    from tlaverify.explain.claim import ClaimSearch
 
 _SCREEN: Final = 34
 """After this many lines, only the headlines and hints of the first failure are printed."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack
 from pathlib import Path
-from typing import TYPE_CHECKING, Literal
+from typing import Literal
 
 from msgspec import Struct
 
@@ -20,6 +20,7 @@ from tlaverify.check.session.outcome.transcript import CheckRow, CheckTable
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.explain.render.trace_text import trace_lines
+from tlaverify.frontends.cli.infer.flags import InferFlags
 from tlaverify.frontends.cli.infer.printer import Printer
 from tlaverify.frontends.cli.infer.write import (
     prepare_proofs,
@@ -43,9 +44,6 @@ from tlaverify.report.answers.table import summary, title
 from tlaverify.report.document import Document
 from tlaverify.search.answers.answer import CheckAnswer, InferReport
 from tlaverify.search.answers.options import InferOptions
-
-if TYPE_CHECKING:
-    from tlaverify.frontends.cli.infer.flags import InferFlags
 
 
 class ModelResult(Struct, frozen=True):

@@ -23,6 +23,7 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.words import plural
 from tlaverify.report.confirmed import tested_lines
 from tlaverify.report.formats import document
+from tlaverify.report.github import workflow_commands
 from tlaverify.report.tree import summary_line
 
 _MAX_NAMED: Final = 5
@@ -75,8 +76,6 @@ def _print_comparison(selectors: Sequence[str], flags: LedgerFlags) -> int:
 
         return reply(comparison_document(comparison, transcript))
     if settings.output_format == "github" and failures:
-        from tlaverify.report.github import workflow_commands
-
         console.document(workflow_commands(failures))
     length = sum(text.count("\n") + 1 for text in console.rendered([*observer.unknown_names, *failures]))
     shortened = brief and length > _MAX_FAILURE_LINES and _is_harmless(comparison)

@@ -4,13 +4,11 @@ from __future__ import annotations
 
 import json
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from tlaverify.check.session.module_files import check_module_name, require_generated, write_generated
 from tlaverify.check.session.usage import writing
-
-if TYPE_CHECKING:
-    from tlaverify.models.traces.trace import Trace
+from tlaverify.explain.render.trace_text import trace_itf
+from tlaverify.models.traces.trace import Trace
 
 
 def check_module_file(path: Path | None, flag: str) -> None:
@@ -28,7 +26,6 @@ def check_module_file(path: Path | None, flag: str) -> None:
 
 def write_trace(trace: Trace, itf: Path | None, tla: Path | None, extended: str = "") -> None:
     """Write the trace to the requested files.  Raises UsageProblem if this is impossible."""
-    from tlaverify.explain.render.trace_text import trace_itf
     from tlaverify.explain.render.trace_tlc import trace_module
 
     if itf is not None:
