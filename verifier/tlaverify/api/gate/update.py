@@ -92,7 +92,6 @@ def find_hints(work: GateRun, options: Options) -> Hints:
     A proved obligation without a hint is proved again to find one.  Obligations that still have no hint are
     omitted.  Raises KeyboardInterrupt.
     """
-
     hints = {r.id: r.hint for r in work.run.results if r.proved}
     if unknown := [o for o in work.project.obligations if hints.get(o.id) == ""]:
         learning = replace(options, learn=True, refuter="", parts=False, fail_fast=False, recheck=0.0)

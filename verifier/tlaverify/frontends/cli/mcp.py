@@ -38,7 +38,6 @@ def command(
 
 def _configure_folder(folder: Path) -> ServedFolder:
     """The folder with its own settings.  No setting that names a program or an address is passed on."""
-
     if not folder.is_dir():
         raise UsageProblem(f"{folder} is not a folder", "name the folders with the specifications")
     found = read_settings({}, folder=folder, confined=True)

@@ -17,7 +17,6 @@ from tlaverify.report.document import Document
 
 def command(json: Annotated[bool, typer.Option("--json", help="Print a JSON document.")] = False) -> int:
     """Print the versions of verify, Python and the solvers."""
-
     solvers = {"Z3": _find_version("z3-solver"), "cvc5": _find_version("cvc5")}
     if json:
         body = VersionJson(version(), platform.python_version(), solvers)
@@ -30,7 +29,6 @@ def command(json: Annotated[bool, typer.Option("--json", help="Print a JSON docu
 
 
 def _find_version(package: str) -> str | None:
-
     try:
         return metadata.version(package)
     except metadata.PackageNotFoundError:
