@@ -79,10 +79,8 @@ def plan_update(work: GateRun, accept_regressions: bool = False) -> UpdatePlan:
         return plan
     code = first_of([code, Exit.FAILED if why.violations else Exit.REGRESSED])
     refuted = why.counterexamples
-    losses = [
-        *refuted.values(),
-        *condense_changes(regressions, repair_commands(work), [*why.false, *refuted]),
-    ]
+    changes = condense_changes(regressions, repair_commands(work), [*why.false, *refuted])
+    losses = [*refuted.values(), *changes]
     return replace(plan, exit=code, is_refused=True, regressions=len(regressions), losses=losses)
 
 
