@@ -8,7 +8,7 @@ from typing import Final
 
 from tlaverify.check.session.vacuity.consistency import fact_label
 from tlaverify.explain.layout import wrap_text
-from tlaverify.explain.refute import Refutation
+from tlaverify.explain.refute import refutation_of
 from tlaverify.explain.render.trace_text import path_lines
 from tlaverify.induction.assumptions.model_assumptions import list_instantiated_assumptions
 from tlaverify.induction.problem.problem import Problem, list_guesses
@@ -18,6 +18,7 @@ from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.states.constants.sizes import list_fixed_sizes
 from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.report.answers.violations import behaviour_lines
 from tlaverify.report.sizes import describe_sizes
 from tlaverify.search.invariance.checked import Checked
 from tlaverify.search.invariance.outcome import (
@@ -65,9 +66,7 @@ def false_lines(name: str, outcome: Falsified, width: int) -> Iterator[str]:
     missing = outcome.missing_assumptions[0] if outcome.missing_assumptions else None
     if is_builtin(missing, "\\notin"):
         where += ", where " + show(builtin("\\in", *missing.args))
-    given = f"if {' and '.join(outcome.trace.given)}: " if outcome.trace.given else ""
-    yield from textwrap.wrap(f"{given}{name} is false in a reachable state, {where}", width)
-    yield from path_lines(outcome.trace, "initial state", width)
+    yield from behaviour_lines(f"{name} is false in a reachable state, {where}", outcome.trace, width)
     if outcome.missing_assumptions:
         yield ""
         known = list_instantiated_assumptions(outcome.trace.instance.system.module)
@@ -162,8 +161,8 @@ def unproved_lines(checked: Checked, width: int) -> Iterator[str]:
         yield from ("", f"  {checked.find_statement(result) or result.step}")
         if isinstance(result.verdict, Unknown):
             yield from wrap_text(f"unknown: {result.verdict.reason}", width, 5)
-        elif isinstance(result.verdict, Refuted) and isinstance(result.verdict.counterexample, Refutation):
-            yield from (f"     {line}" for line in result.verdict.counterexample.lines(width - 5))
+        elif refutation := refutation_of(result.verdict):
+            yield from (f"     {line}" for line in refutation.lines(width - 5))
         elif isinstance(result.verdict, Refuted):
             yield "     this step is false"
 
