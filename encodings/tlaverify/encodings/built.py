@@ -23,6 +23,7 @@ from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.operators import SET_OPERATIONS
 from tlaverify.kernel.rewrite import children, replace_terms, subterms
 from tlaverify.kernel.rules import Fact
+from tlaverify.kernel.shapes import is_existential, is_filter
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -43,7 +44,7 @@ _MAX_VALUES: Final = 6
 
 def find_space(domain: Term | None) -> Apply | None:
     """The ``SUBSET X`` or ``[S -> T]`` from which the set selects its elements, if any."""
-    if isinstance(domain, Bind) and domain.binder is Binder.FILTER:
+    if is_filter(domain):
         return find_space(domain.bounds[0].domain)
     if is_builtin(domain, "\\"):
         return find_space(domain.args[0])
@@ -75,7 +76,7 @@ def list_built_instances(hypotheses: Sequence[Term], goal: Term, constants: Sequ
         for bound in rules.prefix(fact.term)[0]:
             if is_builtin(find_space(bound.domain), "SUBSET"):
                 facts += (instance(fact, {bound.symbol: value}) for value in changed)
-    if isinstance(goal, Bind) and goal.binder is Binder.EXISTS and len(goal.bounds) == 1:
+    if is_existential(goal) and len(goal.bounds) == 1:
         denied = rules.assume(builtin("~", goal))
         for value, bounds in islice(_list_witnesses(goal, hypotheses, constants, updates), _MAX_VALUES):
             facts.append(rules.generalise(rules.deny(denied, [value]), bounds))

@@ -14,13 +14,14 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import combinations, islice, permutations, product
 from typing import Final, TypeGuard
 
-from tlaverify.encodings.binder_names import spell_like
+from tlaverify.encodings.instances import spell_like
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import bind, instantiate, lambda_, open_bind
 from tlaverify.kernel.operators import SET_OPERATIONS
-from tlaverify.kernel.rewrite import children, map_children, subterms
+from tlaverify.kernel.rewrite import all_subterms, children, map_children, subterms
 from tlaverify.kernel.rules import Fact
+from tlaverify.kernel.shapes import is_filter, is_function
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -142,7 +143,7 @@ def _simplify_domains(s: Term) -> Term:
     f = s.args[0] if is_builtin(s, "DOMAIN") else None
     if is_builtin(f, "EXCEPT"):
         return _simplify_domains(builtin("DOMAIN", f.args[0]))
-    if isinstance(f, Bind) and f.binder is Binder.FUNCTION and len(f.bounds) == 1 and f.bounds[0].domain:
+    if is_function(f) and len(f.bounds) == 1 and f.bounds[0].domain:
         return _simplify_domains(f.bounds[0].domain)
     return map_children(s, _simplify_domains) if is_builtin_of(s, SET_OPERATIONS) else s
 
@@ -297,12 +298,12 @@ def _changed_filters(
     Candidates for this element are the index of an EXCEPT, an element added to or removed from a set, and the
     last index of a sequence.
     """
-    filters = [s for s in measured if isinstance(s, Bind) and s.binder is Binder.FILTER]
+    filters = [s for s in measured if is_filter(s)]
     # A filter may also lack just one element of its domain.
     wholes = [(s, whole) for s in filters if (whole := s.bounds[0].domain) in measured]
     if len(filters) < 2 and not wholes:
         return
-    parts = (t for whole in statements for t in subterms(whole))
+    parts = all_subterms(statements)
     places = dict.fromkeys(e for t in parts for e in _updated_elements(t) if not e.free)
     for a, b in combinations(filters, 2):
         last = dict.fromkeys(t for s in (a, b) for t in _last_of(s.bounds[0].domain))
@@ -351,7 +352,7 @@ def _adds_or_removes_one(s: Term) -> TypeGuard[Apply]:
 
 def _size_of_filter(s: Term, changed: Mapping[Term, Fact], lemmas: Lemmas) -> Iterator[Fact]:
     """The size of ``{x \\in S \\cup {e} : P(x)}`` from that of ``{x \\in S : P(x)}``; also without e."""
-    if not isinstance(s, Bind) or s.binder is not Binder.FILTER or s.bounds[0].domain is None:
+    if not is_filter(s) or s.bounds[0].domain is None:
         return
     domain = s.bounds[0].domain
     equation = changed.get(domain) or rules.renaming(domain, domain)

@@ -59,11 +59,8 @@ def _determines(t: Term) -> bool:
         return False
     if t.op.name in ("/\\", "\\/", "IF"):
         return any(_determines(a) for a in t.args)
-    return t.op.name == "=" and any(is_builtin(s, "'") for a in t.args for s in _sides(a))
-
-
-def _sides(t: Term) -> tuple[Term, ...]:
-    return t.args if is_builtin(t, "<<>>") else (t,)
+    sides = (part for a in t.args for part in (a.args if is_builtin(a, "<<>>") else [a]))
+    return t.op.name == "=" and any(is_builtin(side, "'") for side in sides)
 
 
 def count_actions(h: Term) -> int:

@@ -8,8 +8,6 @@ largest subterms without x.  So expressions with equal subterms are equal by con
 from __future__ import annotations
 
 from collections.abc import Mapping
-from functools import cache
-from typing import Any, Final
 
 from msgspec import Struct
 
@@ -21,52 +19,20 @@ class LiftedTerm(Struct, frozen=True):
     """An expression that has got a symbol.
 
     term    the symbol applied to the subterms.
-    shape   the symbol applied to variables, which are ``params``.
+    shape   the symbol applied to variables.
     x       the bound variable of ``bodies``.
-    bodies  the expressions that define the value, with ``params`` in place of the subterms.
+    bodies  the expressions that define the value, with these variables in place of the subterms.
     fresh   whether the symbol is new, so that its axioms must still be stated.
     """
 
     term: Expr
     shape: Expr
-    params: tuple[Expr, ...]
     x: Expr
     bodies: tuple[Expr, ...]
     fresh: bool
 
 
-class Closures:
-    """The symbols made so far, by the shape of the expressions that they stand for."""
-
-    def __init__(self) -> None:
-        self._names: dict[tuple[str, tuple[Expr, ...]], str] = {}
-        # A shape depends on no query, so this cache is not among the tables that are rewound.
-        self._shape_of: Final = cache(_find_shape)
-
-    @property
-    def tables(self) -> tuple[dict[Any, Any], ...]:
-        """The tables that grow with each new symbol."""
-        return (self._names,)
-
-    def name(self, kind: str, x: Expr, bodies: tuple[Expr, ...]) -> LiftedTerm:
-        """The closure of ``bodies`` over ``x``; closures of different ``kind`` never share a symbol."""
-        shapes, parts = self._shape_of(x, bodies)
-        key = (kind, shapes)
-        known = self._names.get(key)
-        name = known or f"{kind}!{len(self._names)}"
-        self._names[key] = name
-        params = tuple(parts.values())
-        return LiftedTerm(
-            term=smt.app(name, tuple(parts), U),
-            shape=smt.app(name, params, U),
-            params=params,
-            x=smt.var("x", x.sort),
-            bodies=shapes,
-            fresh=known is None,
-        )
-
-
-def _find_shape(x: Expr, bodies: tuple[Expr, ...]) -> tuple[tuple[Expr, ...], Mapping[Expr, Expr]]:
+def find_shape(x: Expr, bodies: tuple[Expr, ...]) -> tuple[tuple[Expr, ...], Mapping[Expr, Expr]]:
     """The bodies with standard variables, and the variable for each subterm that was taken out."""
     parts: dict[Expr, Expr] = {}
     keep, standard = frozenset((x,)), {x: smt.var("x", x.sort)}

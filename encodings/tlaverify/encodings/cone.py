@@ -13,7 +13,8 @@ from collections import Counter
 from functools import lru_cache
 
 from tlaverify.kernel.rewrite import children
-from tlaverify.kernel.term import Apply, Kind, Term, is_builtin, is_builtin_of
+from tlaverify.kernel.shapes import is_variable, without_prime
+from tlaverify.kernel.term import Term, is_builtin, is_builtin_of
 
 
 def without_unread_variables(hypotheses: tuple[Term, ...], goal: Term) -> tuple[Term, ...]:
@@ -31,7 +32,9 @@ def without_unread_variables(hypotheses: tuple[Term, ...], goal: Term) -> tuple[
 
 def _only_describes_variable(formula: Term) -> bool:
     r"""Whether it is ``v = e``, or ``v \in S`` for a constant set.  Other sets may be meant as guards."""
-    if not is_builtin_of(formula, ("=", "\\in", "\\subseteq")) or not _is_variable(formula.args[0]):
+    if not is_builtin_of(formula, ("=", "\\in", "\\subseteq")) or not is_variable(
+        without_prime(formula.args[0])
+    ):
         return False
     variable, read = formula.args[0], _list_read(formula.args[1])
     if is_builtin(formula, "\\in"):
@@ -39,14 +42,9 @@ def _only_describes_variable(formula: Term) -> bool:
     return variable not in read
 
 
-def _is_variable(term: Term) -> bool:
-    inner = term.args[0] if is_builtin(term, "'") else term
-    return isinstance(inner, Apply) and inner.op.kind is Kind.VARIABLE
-
-
 @lru_cache(16384)
 def _list_read(term: Term) -> frozenset[Term]:
     """The variables in the term.  A primed one counts as another variable."""
-    if _is_variable(term):
+    if is_variable(without_prime(term)):
         return frozenset([term])
     return frozenset[Term]().union(*map(_list_read, children(term)))

@@ -9,7 +9,7 @@ equivalent, because everything that is left out is itself a hypothesis.
 
 from __future__ import annotations
 
-from collections.abc import Container, Set
+from collections.abc import Callable, Container, Set
 from functools import lru_cache
 
 from tlaverify.kernel.rewrite import canonical, conjuncts, map_parts
@@ -65,11 +65,14 @@ def discharge(t: Term, known: Container[Term]) -> Term:
 
 def unknown_conjuncts(goal: Term, known: Container[Term]) -> Term:
     """The conjunction of the goal's conjuncts that are not ``known``, TRUE if all are."""
+    return without_conjuncts(goal, lambda part: _holds(part, known))
+
+
+def without_conjuncts(goal: Term, is_settled: Callable[[Term], bool]) -> Term:
+    """The conjunction of the other conjuncts; the goal itself if none is settled."""
     parts = list(conjuncts(goal))
-    left = [p for p in parts if not _holds(p, known)]
-    if len(left) == len(parts):
-        return goal
-    return conjunction(left)
+    left = [part for part in parts if not is_settled(part)]
+    return goal if len(left) == len(parts) else conjunction(left)
 
 
 def _holds(t: Term, known: Container[Term]) -> bool:

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
-from itertools import count, islice
+from itertools import chain, count, islice
 from typing import Final, TypeAlias
 
 from msgspec import Struct
@@ -24,9 +24,8 @@ from tlaverify.encodings.uninterpreted import without_values
 from tlaverify.kernel.exact import exact_queries
 from tlaverify.kernel.garbage import uncollected
 from tlaverify.kernel.lint import check_first_order
-from tlaverify.kernel.sequent import Definition, Obligation
+from tlaverify.kernel.sequent import Definitions, Obligation
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Symbol
 from tlaverify.kernel.verdict import NotApplicable, Query, text_digest
 from tlaverify.kernel.work import OutOfWork, at_most
 from tlaverify.obligations.congruence import with_congruences
@@ -122,7 +121,7 @@ def encode(
         lambda goals: apply_hint(hint, [g.hypotheses for g in goals]),
         lambda text: on_query(Query(obligation, text, name, next(parts), parts=0)),
     )
-    return exact_queries(obligation, [t for group in texts for t in group], name)
+    return exact_queries(obligation, [*chain(*texts)], name)
 
 
 def encode_instantiated(obligation: Obligation, search: InstanceSearch) -> tuple[Query, ...]:
@@ -136,9 +135,7 @@ def encode_instantiated(obligation: Obligation, search: InstanceSearch) -> tuple
         return (problem.write(search(problem)) for problem in problems)
 
     groups = _texts(obligation, "typed-built", lambda goals: [EVERYTHING] * len(goals), write=write)
-    return exact_queries(
-        obligation, [text for group in groups for text in group], f"{INSTANTIATED}/{VERSION}"
-    )
+    return exact_queries(obligation, [*chain(*groups)], f"{INSTANTIATED}/{VERSION}")
 
 
 def _reduced_texts(obligation: Obligation) -> list[str]:
@@ -160,14 +157,14 @@ def encode_named(obligation: Obligation, strategy: str) -> tuple[tuple[Query, ..
     of all sequents are unsatisfiable.  Raises as ``encode`` does.
     """
     groups = _texts(obligation, strategy, lambda goals: [Stating(named=True)] * len(goals))
-    queries = iter(exact_queries(obligation, [t for group in groups for t in group], f"{strategy}/{VERSION}"))
+    queries = iter(exact_queries(obligation, [*chain(*groups)], f"{strategy}/{VERSION}"))
     return tuple(tuple(islice(queries, len(group))) for group in groups)
 
 
 def hypotheses_of(obligation: Obligation, strategy: str) -> tuple[Digests, ...]:
     """The hypotheses of each sequent of ``obligation`` under a strategy.  Raises as ``encode`` does."""
     with _encoding():
-        return tuple(digests_of(g.hypotheses) for g in _sequents(_work_for(obligation), strategy))
+        return tuple(digests_of(g.hypotheses) for g in _work_for(obligation).sequents(strategy))
 
 
 def form_digest(obligation: Obligation) -> str:
@@ -193,16 +190,15 @@ def _texts(
     options, write = _STRATEGIES[strategy].options, write or _STRATEGIES[strategy].write
     with _encoding():
         work = _work_for(obligation)
-        goals = _sequents(work, strategy)
+        goals = work.sequents(strategy)
         out: list[list[str]] = []
         for goal, stated in zip(goals, stating(goals), strict=True):
             key = options, goal, stated, write
             out.append(own := [])
-            for text in work.scripts.get(key) or _scripts(
-                goal, obligation.definitions, options, stated, write
-            ):
+            texts = work.scripts.get(key) or _scripts(goal, obligation.definitions, options, stated, write)
+            for text in texts:
                 own.append(text)
-                require_short(text for group in out for text in group)
+                require_short(chain(*out))
                 on_text(text)
             work.scripts[key] = own  # only now is the list complete
         return out
@@ -220,48 +216,43 @@ def _encoding() -> Iterator[None]:
             raise NotApplicable(str(e), MAX_TEXT) from e
 
 
-def _sequents(work: _Work, strategy: str) -> list[OpenSequent]:
-    """The sequents to prove under a strategy.  Raises Unsupported or OutOfWork."""
-    if strategy not in work.sequents:
-        s = _STRATEGIES[strategy]
-        unfolds = s.options.typed and s.options.relations and not s.splitting.by_conjunct
-        goals = _split_once(work, s.splitting, unfolds=unfolds)
-        work.sequents[strategy] = [without_values(g) for g in goals] if s.uninterpreted else goals
-        check_first_order(t for g in work.sequents[strategy] for t in (*g.hypotheses, g.goal))
-    return work.sequents[strategy]
-
-
-def _split_once(work: _Work, splitting: Splitting, *, unfolds: bool) -> list[OpenSequent]:
-    """Split the obligation, unless another strategy has done it in the same way.  Raises OutOfWork.
-
-    unfolds  whether recursive definitions get instances for single terms, instead of universal axioms.
-    """
-    given = work.prepared
-    if isinstance(given, OutOfWork):
-        raise given
-    key = splitting, unfolds and bool(given.recursive)
-    if key not in work.splits:
-        with at_most(MAX_STEPS, "match the facts with the goal; cite fewer facts"):
-            work.splits[key] = split(
-                given.hypotheses, given.goal, splitting, given.recursive, unfolds=unfolds
-            )
-    return work.splits[key]
-
-
-class _Work(Struct, frozen=True):
+class _Work:
     """Intermediate results that the encodings of one obligation share.
 
     prepared  its first-order form, or the error.
-    splits    the results of ``split``, by splitting and by whether it unfolded recursive definitions.
-    sequents  by strategy.
     scripts   by options, sequent, which of its hypotheses are stated, and the writer.
     """
 
-    obligation: Obligation
-    prepared: Prepared | OutOfWork
-    splits: dict[tuple[Splitting, bool], list[OpenSequent]]
-    sequents: dict[str, list[OpenSequent]]
-    scripts: dict[tuple[FormOptions, OpenSequent, Stating, Writer], list[str]]
+    def __init__(self, obligation: Obligation) -> None:
+        self.obligation: Final = obligation
+        self.scripts: Final[dict[tuple[FormOptions, OpenSequent, Stating, Writer], list[str]]] = {}
+        self._sequents: Final[dict[str, list[OpenSequent]]] = {}
+        self._splits: Final[dict[tuple[Splitting, bool], list[OpenSequent]]] = {}
+        try:
+            self.prepared: Prepared | OutOfWork = prepare(obligation)
+        except OutOfWork as problem:
+            self.prepared = problem
+
+    def sequents(self, strategy: str) -> list[OpenSequent]:
+        """The sequents to prove under a strategy.  Raises Unencodable or OutOfWork."""
+        if strategy not in self._sequents:
+            s = _STRATEGIES[strategy]
+            unfolds = s.options.typed and s.options.relations and not s.splitting.by_conjunct
+            goals = self._split(s.splitting, unfolds=unfolds)
+            self._sequents[strategy] = [without_values(g) for g in goals] if s.uninterpreted else goals
+            check_first_order(t for g in self._sequents[strategy] for t in (*g.hypotheses, g.goal))
+        return self._sequents[strategy]
+
+    def _split(self, how: Splitting, *, unfolds: bool) -> list[OpenSequent]:
+        """Call ``split``, unless another strategy has done it in the same way.  Raises OutOfWork."""
+        given = self.prepared
+        if isinstance(given, OutOfWork):
+            raise given
+        key = how, unfolds and bool(given.recursive)
+        if key not in self._splits:
+            with at_most(MAX_STEPS, "match the facts with the goal; cite fewer facts"):
+                self._splits[key] = split(given.hypotheses, given.goal, how, given.recursive, unfolds=unfolds)
+        return self._splits[key]
 
 
 _MAX_EXPRESSIONS: Final = 40_000
@@ -271,6 +262,7 @@ _latest: list[_Work] = []
 """The work for the last obligation, if any: the strategies for an obligation run one after the other."""
 
 _prefixes: Final[dict[FormOptions, SharedPrefix]] = {}
+"""One encoder for each set of options: successive sequents often begin with the same hypotheses."""
 
 
 def _work_for(obligation: Obligation) -> _Work:
@@ -280,35 +272,23 @@ def _work_for(obligation: Obligation) -> _Work:
                 _prefixes.popitem()[1].clear()
             assertion_of.cache_clear()
             smt.forget()
-        _latest[:] = [_Work(obligation, _prepared(obligation), splits={}, sequents={}, scripts={})]
+        _latest[:] = [_Work(obligation)]
     return _latest[0]
-
-
-def _prepared(obligation: Obligation) -> Prepared | OutOfWork:
-    try:
-        return prepare(obligation)
-    except OutOfWork as problem:
-        return problem
 
 
 def _scripts(
     goal: OpenSequent,
-    definitions: Mapping[Symbol, Definition],
+    definitions: Definitions,
     options: FormOptions,
     stating: Stating,
     write: Writer = write_script,
 ) -> Iterator[str]:
-    for made in _shared_prefix(options).scripts(goal, definitions, stating, write):
+    if options not in _prefixes:
+        _prefixes[options] = SharedPrefix(options)
+    for made in _prefixes[options].scripts(goal, definitions, stating, write):
         if isinstance(made, OpenSequent):
             # The forms alone made it valid: let the solver prove it without derived types, or without forms.
             plain = _INLINE if options.derived else replace(_UNTYPED, marks=options.marks)
             yield from _scripts(made, definitions, plain, stating)
         else:
             yield made
-
-
-def _shared_prefix(options: FormOptions) -> SharedPrefix:
-    """One encoder for each set of options: successive sequents often begin with the same hypotheses."""
-    if options not in _prefixes:
-        _prefixes[options] = SharedPrefix(options)
-    return _prefixes[options]

@@ -35,7 +35,7 @@ from tlaverify.encodings.values import (
 )
 from tlaverify.encodings.vocabulary import Vocabulary
 from tlaverify.kernel.operators import is_formula
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.term import Apply, Bind, Decimal, Kind, Num, Str, Symbol, Term
 from tlaverify.obligations.opaque import BOOLEAN
 
@@ -80,7 +80,7 @@ class Encoder(Vocabulary):
         self.arguments: Final[dict[tuple[str, int, Expr, bool], None]] = {}
         self._functions: dict[tuple[str, tuple[Expr, ...], int], tuple[FunVal, Expr]] = {}
         self._closed: dict[Term, Value] = {}
-        self._definitions: Mapping[Symbol, Definition] = {}
+        self._definitions: Definitions = {}
         self._predicates: dict[Symbol, bool] = {}
 
     def tables(self) -> tuple[dict[Any, Any], ...]:
@@ -182,7 +182,7 @@ class Encoder(Vocabulary):
         if not u.free and isinstance(a, (UVal, SetVal, RelVal, FunVal, SeqVal)):
             self.arguments[name, place, u, not isinstance(a, UVal)] = None
 
-    def define(self, definitions: Mapping[Symbol, Definition]) -> None:
+    def define(self, definitions: Definitions) -> None:
         """Set the definitions that decide which uninterpreted operators are predicates."""
         if definitions is not self._definitions:
             self._definitions = definitions
@@ -290,7 +290,7 @@ class Encoder(Vocabulary):
             self.axiom_about(c.shape, self.is_fcn_u(c.shape))
             self.axiom_about(c.shape, smt.eq(self.dom_u(c.shape), own))
             body = smt.implies(self.in_u(c.x, own), smt.eq(at, value))
-            self.axiom(smt.forall((*c.params, c.x), body, ((at,),)))
+            self.axiom(smt.forall((*c.shape.args, c.x), body, ((at,),)))
         return c.term
 
     def _sequence_u(self, s: SeqVal) -> Expr:

@@ -12,12 +12,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from tlaverify.encodings.binder_names import spell_like
 from tlaverify.encodings.choices import closed_choices
+from tlaverify.encodings.instances import spell_like
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.kernel.binders import bind, lambda_, open_bind
-from tlaverify.kernel.rewrite import children, substitute, subterms
+from tlaverify.kernel.rewrite import all_subterms, children, substitute
 from tlaverify.kernel.rules import Fact
+from tlaverify.kernel.shapes import is_universal
 from tlaverify.kernel.term import Apply, Bind, Binder, Term, is_builtin, ref
 
 
@@ -31,7 +32,7 @@ def extremum_facts(
     choices = closed_choices(hypotheses, goal)
     if not choices:
         return
-    parts = (t for whole in (goal, *hypotheses) for t in subterms(whole))
+    parts = all_subterms((goal, *hypotheses))
     counts = sizes or any(isinstance(t, Apply) and t.op.scope == "FiniteSets" for t in parts)
     for choice in choices:
         yield from _facts(choice, counts, lemmas)
@@ -43,7 +44,7 @@ def _facts(choice: Bind, counts: bool, lemmas: Lemmas) -> Iterator[Fact]:
     counts  whether a set may be shown to be finite.
     """
     (bound,), every = open_bind(choice)
-    if bound.domain is None or not isinstance(every, Bind) or every.binder is not Binder.FORALL:
+    if bound.domain is None or not is_universal(every):
         return
     if len(every.bounds) != 1 or every.bounds[0].domain != bound.domain or not is_builtin(every.body, "<="):
         return

@@ -16,18 +16,8 @@ from msgspec import Struct
 
 from tlaverify.kernel.binders import open_bind, placeholder
 from tlaverify.kernel.rewrite import canonical, conjuncts, replace_terms, substitute, subterms
-from tlaverify.kernel.term import (
-    Bind,
-    Binder,
-    Num,
-    Symbol,
-    Term,
-    builtin,
-    conjunction,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
+from tlaverify.kernel.shapes import is_existential, is_filter
+from tlaverify.kernel.term import Num, Symbol, Term, builtin, conjunction, is_builtin, is_builtin_of, ref
 
 Collection: TypeAlias = Literal["set", "number", "sequence"]
 
@@ -104,7 +94,7 @@ def _tests_emptiness(test: Term) -> bool:
     r"""Whether it mentions an empty collection or 0, or is ``n < 1``, ``1 <= n`` or ``\E x \in S : TRUE``."""
     return any(
         term in _EMPTY.values()
-        or (isinstance(term, Bind) and term.binder is Binder.EXISTS and is_builtin(term.body, "TRUE"))
+        or (is_existential(term) and is_builtin(term.body, "TRUE"))
         or (is_builtin(term, "<") and term.args[1] == Num(1))
         or (is_builtin(term, "<=") and term.args[0] == Num(1))
         for term in subterms(test)
@@ -124,7 +114,7 @@ def _read_removal(whole: Term, rest: Term) -> Removal | None:
         removed = rest.args[1]
         if is_builtin(removed, "{}") and len(removed.args) == 1:
             return Removal("set", removed.args[0], rest)
-    if isinstance(rest, Bind) and rest.binder is Binder.FILTER and rest.bounds[0].domain == whole:
+    if is_filter(rest) and rest.bounds[0].domain == whole:
         (bound,), differs = open_bind(rest)  # {y \in S : y # x}
         if is_builtin(differs, "~") and is_builtin(equation := differs.args[0], "="):
             for kept, removed in (equation.args, equation.args[::-1]):

@@ -16,6 +16,7 @@ from tlaverify.encodings.confine import FormOptions, FormSource, Key
 from tlaverify.encodings.rules.by_form import domain_equation
 from tlaverify.encodings.sequent import OpenSequent
 from tlaverify.kernel.rewrite import children
+from tlaverify.kernel.shapes import is_variable
 from tlaverify.kernel.term import Apply, Kind, Term, is_builtin
 
 
@@ -81,7 +82,7 @@ def _key(t: Term) -> Key | None:
     """The key of ``t`` if it is a constant, a variable or a primed variable, otherwise None."""
     if is_builtin(t, "'"):
         inner = t.args[0]
-        return (inner.op, True) if isinstance(inner, Apply) and inner.op.kind is Kind.VARIABLE else None
+        return (inner.op, True) if is_variable(inner) else None
     if isinstance(t, Apply) and t.op.kind in (Kind.CONSTANT, Kind.VARIABLE) and t.op.arity == 0:
         return t.op, False
     return None
@@ -91,14 +92,12 @@ def _key(t: Term) -> Key | None:
 def _keys(t: Term) -> frozenset[Key]:
     """The constants, variables and primed variables in ``t``."""
     out: set[Key] = set()
-    todo: list[Term] = [t]
-    while todo:
-        s = todo.pop()
-        key = _key(s)
-        if key is not None:
-            out.add(key)
+    todo = [t]
+    for part in todo:  # grows during the iteration
+        if (key := _key(part)) is None:
+            todo += children(part)
         else:
-            todo.extend(children(s))
+            out.add(key)
     return frozenset(out)
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from tlaverify.encodings import smt
@@ -109,10 +109,12 @@ def match(enc: Encoder, t: Type, v: Value) -> tuple[Expr, tuple[Expr, ...]]:
     return TRUE, (enc.to_u(v),)
 
 
-def _match_parts(enc: Encoder, parts: list[tuple[Type, Value]], guard: Expr) -> tuple[Expr, tuple[Expr, ...]]:
+def _match_parts(
+    enc: Encoder, types: Sequence[Type], parts: Sequence[Value], guard: Expr = TRUE
+) -> tuple[Expr, tuple[Expr, ...]]:
     guards = [guard]
     leaves: list[Expr] = []
-    for t, v in parts:
+    for t, v in zip(types, parts, strict=True):
         g, ls = match(enc, t, v)
         if g == FALSE:
             return FALSE, ()
@@ -122,28 +124,24 @@ def _match_parts(enc: Encoder, parts: list[tuple[Type, Value]], guard: Expr) -> 
 
 
 def _match_record(
-    enc: Encoder, fields: tuple[tuple[str, Type], ...], v: Value
+    enc: Encoder, fields: Sequence[tuple[str, Type]], v: Value
 ) -> tuple[Expr, tuple[Expr, ...]]:
-    names = tuple(f for f, _ in fields)
+    names, types = tuple(f for f, _ in fields), [t for _, t in fields]
     if isinstance(v, RecVal):
         if names != tuple(f for f, _ in v.fields):
             return FALSE, ()
-        return _match_parts(enc, [(t, x) for (_, t), (_, x) in zip(fields, v.fields, strict=True)], TRUE)
+        return _match_parts(enc, types, [x for _, x in v.fields])
     u = enc.to_u(v)
-    parts = [(t, UVal(enc.app_u(u, enc.string_u(f)))) for f, t in fields]
-    whole = enc.record_u(names, tuple(x.e for _, x in parts))
-    return _match_parts(enc, [(t, x) for t, x in parts], smt.eq(u, whole))
+    parts = tuple(enc.app_u(u, enc.string_u(f)) for f in names)
+    return _match_parts(enc, types, [*map(UVal, parts)], smt.eq(u, enc.record_u(names, parts)))
 
 
 def _match_tuple(enc: Encoder, items: tuple[Type, ...], v: Value) -> tuple[Expr, tuple[Expr, ...]]:
     if isinstance(v, TupVal):
-        if len(items) != len(v.items):
-            return FALSE, ()
-        return _match_parts(enc, list(zip(items, v.items, strict=True)), TRUE)
+        return _match_parts(enc, items, v.items) if len(items) == len(v.items) else (FALSE, ())
     u = enc.to_u(v)
-    parts = [(t, UVal(enc.app_u(u, enc.to_u(IntVal(smt.integer(i + 1)))))) for i, t in enumerate(items)]
-    whole = enc.tuple_u(tuple(x.e for _, x in parts))
-    return _match_parts(enc, [(t, x) for t, x in parts], smt.eq(u, whole))
+    parts = tuple(enc.app_u(u, enc.int_u(smt.integer(i + 1))) for i in range(len(items)))
+    return _match_parts(enc, items, [*map(UVal, parts)], smt.eq(u, enc.tuple_u(parts)))
 
 
 def symbolic(enc: Encoder, t: Type, name: str, params: tuple[Expr, ...] = ()) -> Value:
@@ -161,9 +159,8 @@ def symbolic(enc: Encoder, t: Type, name: str, params: tuple[Expr, ...] = ()) ->
             return TupVal(tuple(symbolic(enc, x, f"{name}.{i + 1}", params) for i, x in enumerate(items)))
         case SetT(elements):
             flats = tuple(flat(x) for x in elements)
-            return RelVal(
-                tuple((f"{name}.{tag}", x) for tag, x in zip(_tags(flats), flats, strict=True)), params
-            )
+            names = (f"{name}.{tag}" for tag in _tags(flats))
+            return RelVal(tuple(zip(names, flats, strict=True)), params)
         case FunT(domain, argument, result):
             key = flat(argument)
 

@@ -10,18 +10,9 @@ from __future__ import annotations
 from collections.abc import Container
 from functools import lru_cache
 
-from tlaverify.kernel.rewrite import conjuncts, replace_terms, subterms
-from tlaverify.kernel.term import Apply, Kind, Term, builtin, conjunction, is_builtin
-
-
-def without_preserved(goal: Term, known: Container[Term]) -> Term:
-    """The goal without the conjuncts that follow from the formulas ``known`` by the frame rule.
-
-    The result is TRUE if all conjuncts follow, and the goal itself if none does.
-    """
-    parts = list(conjuncts(goal))
-    left = [p for p in parts if not is_preserved(p, known)]
-    return goal if len(left) == len(parts) else conjunction(left)
+from tlaverify.kernel.rewrite import replace_terms, subterms
+from tlaverify.kernel.shapes import is_variable
+from tlaverify.kernel.term import Apply, Term, builtin, is_builtin
 
 
 def is_preserved(formula: Term, known: Container[Term]) -> bool:
@@ -33,14 +24,10 @@ def is_preserved(formula: Term, known: Container[Term]) -> bool:
 @lru_cache(1024)
 def _unchanged(formula: Term) -> tuple[Apply, ...]:
     """``x' = x`` for each primed variable in the formula."""
-    primed = dict.fromkeys(t for t in subterms(formula) if is_builtin(t, "'") and _is_variable(t.args[0]))
+    primed = dict.fromkeys(t for t in subterms(formula) if is_builtin(t, "'") and is_variable(t.args[0]))
     return tuple(builtin("=", t, t.args[0]) for t in primed)
 
 
 @lru_cache(1024)
 def _unprimed(formula: Term) -> Term:
     return replace_terms(formula, {e.args[0]: e.args[1] for e in _unchanged(formula)})
-
-
-def _is_variable(term: Term) -> bool:
-    return isinstance(term, Apply) and term.op.kind is Kind.VARIABLE

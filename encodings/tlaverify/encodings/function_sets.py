@@ -11,7 +11,7 @@ from itertools import islice
 from typing import Final
 
 from tlaverify.encodings.lemmas import Lemmas
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.rewrite import all_subterms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import Bind, Binder, Num, Term, builtin, is_builtin, is_builtin_of, ref
 
@@ -20,15 +20,11 @@ _MAX_FACTS: Final = 6
 
 def function_set_facts(hypotheses: Sequence[Term], goal: Term, lemmas: Lemmas) -> Iterator[Fact]:
     """The instances for the closed terms of the sequent, first for those of the goal."""
-    parts = dict.fromkeys(t for whole in (goal, *hypotheses) for t in subterms(whole))
+    parts = dict.fromkeys(all_subterms((goal, *hypotheses)))
     sequences = any(is_builtin_of(t, ("Seq", "Len")) for t in parts)
     closed = [t for t in parts if not t.free]
-    facts = [
-        lemmas.instance("SomeFunction", *s.args)
-        for t in closed
-        for s in _tested_sets(t)
-        if is_builtin(s, "[->]")
-    ]
+    tested = (s for t in closed for s in _tested_sets(t))
+    facts = [lemmas.instance("SomeFunction", *s.args) for s in tested if is_builtin(s, "[->]")]
     if sequences:
         facts += islice((fact for t in closed for fact in _sequence_facts(t, parts, lemmas)), _MAX_FACTS)
     yield from facts[:_MAX_FACTS]

@@ -18,20 +18,10 @@ from typing import Final
 
 from tlaverify.encodings.named import is_written_out
 from tlaverify.kernel import rules
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.rewrite import all_subterms, canonical, subterms
 from tlaverify.kernel.rules import Fact
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Kind,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
+from tlaverify.kernel.shapes import is_function
+from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 
 _FORMS: Final = ("Seq", "[->]", "SUBSET", "\\X")
 _MAX_MATCHES: Final = 4
@@ -54,7 +44,7 @@ def instances(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
 
 
 def list_closed_calls(statements: Sequence[Term]) -> dict[Apply, None]:
-    parts = (t for whole in statements for t in subterms(whole))
+    parts = all_subterms(statements)
     return dict.fromkeys(t for t in parts if isinstance(t, Apply) and t.args and not t.free)
 
 
@@ -72,8 +62,8 @@ def _for_subsets(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
     over = [(h, s) for h, s, domain in bounds if domain is not None and is_builtin(domain, "SUBSET")]
     if not over:
         return []
-    parts = (t for whole in (goal, *hypotheses) for t in subterms(whole))
-    sets = dict.fromkeys(t for t in parts if not t.free and is_written_out(t) and not _is_function(t))
+    parts = all_subterms((goal, *hypotheses))
+    sets = dict.fromkeys(t for t in parts if not t.free and is_written_out(t) and not is_function(t))
     made = (instance(rules.assume(h), {symbol: s}) for h, symbol in over for s in islice(sets, _MAX_SUBSETS))
     return new_facts(made, hypotheses)
 
@@ -83,23 +73,16 @@ def _for_singletons(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
     over = []
     for h in hypotheses:
         bounds, conclusion = rules.prefix(h)
-        if (
-            len(bounds) == 1
-            and bounds[0].domain is None
-            and builtin("{}", ref(bounds[0].symbol)) in subterms(conclusion)
-        ):
+        is_unbounded = len(bounds) == 1 and bounds[0].domain is None
+        if is_unbounded and builtin("{}", ref(bounds[0].symbol)) in subterms(conclusion):
             over.append(rules.assume(h))
     if not over:
         return []
-    parts = (t for whole in (goal, *hypotheses) for t in subterms(whole))
+    parts = all_subterms((goal, *hypotheses))
     elements = dict.fromkeys(e for t in parts if is_builtin(t, "{}") and not t.free for e in t.args)
     return new_facts(
         (rules.instantiate(h, [e]) for h in over for e in islice(elements, _MAX_MATCHES)), hypotheses
     )
-
-
-def _is_function(t: Term) -> bool:
-    return isinstance(t, Bind) and t.binder is Binder.FUNCTION
 
 
 def _is_form(t: Term) -> bool:
@@ -169,3 +152,11 @@ def _match(pattern: Apply, t: Apply, variables: set[Symbol]) -> dict[Symbol, Ter
 def instance(fact: Fact, values: Mapping[Symbol, Term]) -> Fact:
     """The fact with values for some variables of its outer quantifiers (``rules.instantiate``)."""
     return rules.instantiate(fact, [values.get(b.symbol) for b in rules.prefix(fact.term)[0]])
+
+
+def spell_like(fact: Fact, wanted: Bind) -> Fact:
+    """The fact with ``wanted`` for the terms that differ from it only in names, so that ``==`` finds them."""
+    form = canonical(wanted)
+    binders = (t for t in subterms(fact.term) if isinstance(t, Bind) and t.binder is wanted.binder)
+    same = dict.fromkeys(t for t in binders if not t.free and canonical(t) == form)
+    return rules.rewrite(fact, [rules.renaming(t, wanted) for t in same])

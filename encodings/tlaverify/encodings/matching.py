@@ -22,7 +22,8 @@ from tlaverify.kernel import rules
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.rewrite import conjuncts, replace_terms, subterms
 from tlaverify.kernel.rules import Fact
-from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.shapes import is_existential, is_universal, list_memberships
+from tlaverify.kernel.term import Apply, Bind, Bound, Symbol, Term, builtin, is_builtin, ref
 
 MAX_INSTANCES: Final = 4
 """The largest number of instances of one lemma per round, and of witnesses for one goal."""
@@ -89,7 +90,7 @@ def lemma_instances(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
     for _ in range(_MAX_ROUNDS):
         sought = dict.fromkeys(part for g in goals for part in (g, *conjuncts(g)))
         rewritable = goals
-        exist = [open_bind(t) for t in sought if isinstance(t, Bind) and t.binder is Binder.EXISTS]
+        exist = [open_bind(t) for t in sought if is_existential(t)]
         goals = []
         for h, stages in lemmas if sought else ():
             for values in _matching_values(stages, sought):
@@ -126,7 +127,7 @@ def _by_conjunct(h: Fact) -> Iterator[Fact]:
         yield h
         return
     for n, a in enumerate(conjuncts(conclusion)):
-        if is_builtin(a, "=>") or (isinstance(a, Bind) and a.binder is Binder.FORALL):
+        if is_builtin(a, "=>") or is_universal(a):
             yield from _by_conjunct(rules.conjunct(h, n))
 
 
@@ -169,8 +170,8 @@ def conditions(h: Term) -> Iterator[Term]:
         if is_builtin(h, "=>"):
             yield from conjuncts(h.args[0])
             h = h.args[1]
-        elif isinstance(h, Bind) and h.binder is Binder.FORALL:
-            yield from (builtin("\\in", Apply(b.symbol), b.domain) for b in h.bounds if b.domain is not None)
+        elif is_universal(h):
+            yield from list_memberships(h.bounds)
             h = h.body
         else:
             return
@@ -244,7 +245,7 @@ def _stages(h: Term) -> Iterator[_Stage]:
     while True:
         if is_builtin(h, "=>"):
             h = h.args[1]
-        elif isinstance(h, Bind) and h.binder is Binder.FORALL:
+        elif is_universal(h):
             bounds.extend(h.bounds)
             h = h.body
         else:

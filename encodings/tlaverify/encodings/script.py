@@ -178,11 +178,8 @@ def _symbols(statements: Iterable[SmtAssertion]) -> frozenset[str]:
 
 
 def _integer_constants(enc: Encoder) -> list[Expr]:
-    return [
-        smt.app(name, (), INT)
-        for name, (args, sort) in enc.signature.items()
-        if sort == INT and not args and "." not in name
-    ]
+    names = (name for name, sorts in enc.signature.items() if sorts == ((), INT))
+    return [smt.app(name, (), INT) for name in names if "." not in name]
 
 
 def _universe_constants(enc: Encoder) -> list[Expr]:

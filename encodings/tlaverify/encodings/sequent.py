@@ -8,6 +8,7 @@ constants in place of existential variables.
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import partial
 
 from msgspec import Struct
 
@@ -16,10 +17,10 @@ from tlaverify.encodings.cardinality import cardinality_facts
 from tlaverify.encodings.cases import count_actions, hypothesis_to_split
 from tlaverify.encodings.choices import choice_facts
 from tlaverify.encodings.cone import without_unread_variables
-from tlaverify.encodings.discharge import AlphaSet, discharge, unknown_conjuncts
+from tlaverify.encodings.discharge import AlphaSet, discharge, unknown_conjuncts, without_conjuncts
 from tlaverify.encodings.equations import rewritten
 from tlaverify.encodings.extrema import extremum_facts
-from tlaverify.encodings.frame import is_preserved, without_preserved
+from tlaverify.encodings.frame import is_preserved
 from tlaverify.encodings.function_sets import function_set_facts
 from tlaverify.encodings.instances import instances
 from tlaverify.encodings.lemmas import Lemmas
@@ -33,10 +34,10 @@ from tlaverify.kernel import rules
 from tlaverify.kernel.binders import bind, instantiate, open_bind
 from tlaverify.kernel.branch import SKOLEM, Branch
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.rewrite import all_subterms
 from tlaverify.kernel.rules import Fact
+from tlaverify.kernel.shapes import is_existential, is_image, is_universal, is_variable
 from tlaverify.kernel.term import (
-    Apply,
     Bind,
     Binder,
     Kind,
@@ -125,7 +126,7 @@ def split(
     if how.by_case:
         states = [c for s in states for c in _split_cases(s, final)]
     for s in states:
-        left = without_preserved(final, s.known)
+        left = without_conjuncts(final, partial(is_preserved, known=s.known))
         if is_preserved(_conclusion(goal), s.known) or (left is not final and is_builtin(left, "TRUE")):
             continue
         for s2, g in _goals(s, left) if how.by_conjunct else [(s, left)]:
@@ -209,12 +210,12 @@ def _elaborate(state: Branch, goal: Term, how: Splitting) -> Term:
     _discharge(state)
     if _contradictory(state) or is_builtin(unknown_conjuncts(goal, AlphaSet(state.known)), "TRUE"):
         return builtin("TRUE")
-    return builtin("FALSE") if how.by_case and denials and _is_existential(goal) else goal
+    return builtin("FALSE") if how.by_case and denials and is_existential(goal) else goal
 
 
 def _build(state: Branch, goal: Term) -> Term:
     """Add instances for sets and functions that no term names.  Returns the rest of the goal."""
-    while isinstance(goal, Bind) and goal.binder is Binder.FORALL and quantifies_over_space(goal):
+    while is_universal(goal) and quantifies_over_space(goal):
         goal = _introduce(state, state.name_witness(goal))
     goal = _state_preimage(goal)
     _open_memberships(state)
@@ -235,7 +236,7 @@ def _state_preimage(goal: Term) -> Term:
     if not is_builtin(goal, "\\in"):
         return goal
     element, image = goal.args
-    if not (isinstance(image, Bind) and image.binder is Binder.MAP):
+    if not is_image(image):
         return goal
     bounds, value = open_bind(image)
     return bind(Binder.EXISTS, bounds, builtin("=", element, value))
@@ -258,10 +259,6 @@ def _contradictory(state: Branch) -> bool:
     """
     denied = (h.args[0] for h in state.hypotheses if is_builtin(h, "~"))
     return any(is_builtin(unknown_conjuncts(t, state.known), "TRUE") for t in denied)
-
-
-def _is_existential(goal: Term) -> bool:
-    return isinstance(goal, Bind) and goal.binder is Binder.EXISTS
 
 
 def _open_memberships(state: Branch) -> None:
@@ -311,7 +308,7 @@ def _introduce(state: Branch, goal: Term) -> Term:
     """Move universal quantifiers and premises of the goal to the hypotheses; return the rest of the goal."""
     while True:
         goal = _pointwise(goal) or goal
-        if isinstance(goal, Bind) and goal.binder is Binder.FORALL and _has_constant_domains(goal):
+        if is_universal(goal) and _has_constant_domains(goal):
             goal = state.name_witness(goal)
         elif is_builtin(goal, "=>"):
             state.assume_part(goal.args[0])
@@ -342,12 +339,7 @@ def _pointwise(goal: Term) -> Bind | None:
 
 def _has_constant_domains(goal: Bind) -> bool:
     """Whether to skolemise the goal's variables.  A state-dependent domain would cause case splits."""
-    return not any(
-        isinstance(t, Apply) and t.op.kind is Kind.VARIABLE
-        for b in goal.bounds
-        if b.domain is not None
-        for t in subterms(b.domain)
-    )
+    return not any(map(is_variable, all_subterms(goal.domains)))
 
 
 def _split_actions(state: Branch) -> list[Branch]:

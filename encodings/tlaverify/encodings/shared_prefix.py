@@ -30,7 +30,7 @@ from tlaverify.encodings.twins import creates_witnesses, hash_shape, with_twin_t
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.rules import RuleError, separate
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.term import Kind, Symbol, Term, is_builtin
 
 Writer: TypeAlias = Callable[[Encoder, Sequence[SmtAssertion], Sequence[str]], Iterable[str]]
@@ -75,7 +75,7 @@ class SharedPrefix:
     def scripts(
         self,
         goal: OpenSequent,
-        definitions: Mapping[Symbol, Definition],
+        definitions: Definitions,
         stating: Stating = EVERYTHING,
         write: Writer = write_script,
     ) -> Iterator[str | OpenSequent]:
@@ -138,7 +138,8 @@ class SharedPrefix:
                 ends = self._negated(goal.goal)
             alternatives = dict(self._alternatives)
             # if types were chosen, the contradiction may come from the choice and not from the sequent
-            if self._options.typed and not alternatives and FALSE in (*self._last_assertion(), *ends):
+            last = [statement.assertion for statement in statements[-1:]]
+            if self._options.typed and not alternatives and FALSE in (*last, *ends):
                 return [goal], alternatives
             names = stating.names(hypotheses[:count])
             if any("|" in name or "\\" in name for name in names):
@@ -160,9 +161,6 @@ class SharedPrefix:
         if self._options.twins and hash_shape(hypothesis) in map(hash_shape, conjuncts(goal.goal)):
             return assertion_of(with_twin_triggers(statement.assertion))
         return statement
-
-    def _last_assertion(self) -> tuple[Expr, ...]:
-        return (self._encoded[-1].statement.assertion,) if self._encoded else ()
 
     def _set_hypothesis(
         self, n: int, hypothesis: Term, steps: list[FormSource], choice: Mapping[Symbol, int], assumed: bool
@@ -196,7 +194,7 @@ class SharedPrefix:
         except Exception:
             self._turn_back(here)
             raise
-        self._encoded.append(_Encoded(stamp, here, assertion_of(_marked(enc, hypothesis, e)), contradictory))
+        self._encoded.append(_Encoded(stamp, here, assertion_of(_marked(hypothesis, e)), contradictory))
         return contradictory
 
     def _give_forms(self, steps: list[FormSource], choice: Mapping[Symbol, int]) -> None:
@@ -211,7 +209,7 @@ class SharedPrefix:
         if negated == FALSE:  # encode it without assumptions, as a contradictory hypothesis
             with enc.without_assumptions():
                 negated = smt.not_(enc.formula(goal, {}))
-        return [mark_extensionality(enc, negated), *compare_arguments(enc)]
+        return [mark_extensionality(negated), *compare_arguments(enc)]
 
     def _here(self) -> tuple[Mark, int]:
         return self._encoder.mark(), len(self._alternatives)
@@ -235,13 +233,13 @@ def _is_about_constants(hypothesis: Term, witnesses: tuple[Symbol, ...]) -> bool
     return not any(s.kind is Kind.VARIABLE or s in witnesses for s in symbols_in(hypothesis))
 
 
-def _marked(enc: Encoder, hypothesis: Term, e: Expr) -> Expr:
+def _marked(hypothesis: Term, e: Expr) -> Expr:
     """Mark the equalities in a hypothesis for extensionality, as in a negated goal: ``a # b`` has a witness.
 
     A hypothesis with quantifiers is only marked if it is a negation: these are negated disjuncts of the goal,
     or the negated goal for a witness.
     """
-    return mark_extensionality(enc, e) if not e.quantified or is_builtin(hypothesis, "~") else e
+    return mark_extensionality(e) if not e.quantified or is_builtin(hypothesis, "~") else e
 
 
 def _next_combination(

@@ -23,7 +23,8 @@ from tlaverify.kernel.instantiation import NotInstantiable
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.rewrite import canonical, children, replace_terms, subterms
 from tlaverify.kernel.rules import Fact
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Num, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.kernel.shapes import is_function
+from tlaverify.kernel.term import Apply, Kind, Num, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.obligations.recursion import Unfolding
 
 _MAX_SUMS: Final = 10
@@ -142,7 +143,7 @@ def _list_constant_summands(one: Sum, statements: Sequence[Term]) -> list[Term]:
     r"""The values c of the functions ``[x \in S |-> c]`` that the summand reads, as in an initial state."""
     read = list(subterms(one.summand))
     read += (h.args[1] for h in list_closed_calls(statements) if is_builtin(h, "=") and h.args[0] in read)
-    functions = (term for term in read if isinstance(term, Bind) and term.binder is Binder.FUNCTION)
+    functions = (term for term in read if is_function(term))
     values = (one.summand.body, *(function.body for function in functions))
     return [value for value in dict.fromkeys(values) if not value.free and value != Num(0)]
 

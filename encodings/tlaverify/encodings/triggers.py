@@ -97,7 +97,7 @@ def _guards(kind: smt.Op, body: Expr) -> list[Expr]:
 
 def _body_triggers(
     body: Expr, wanted: frozenset[Expr], loose: frozenset[Expr], chosen: list[Expr]
-) -> tuple[tuple[Expr, ...], ...]:
+) -> Triggers:
     """Terms in the body that contain the variables without a guard."""
     terms = _list_applications(body, loose)
     smallest = select_innermost([t for t in terms if loose <= t.free])
@@ -110,7 +110,7 @@ def _body_triggers(
     return ()
 
 
-def _other_triggers(body: Expr, wanted: frozenset[Expr], chosen: list[Expr]) -> tuple[tuple[Expr, ...], ...]:
+def _other_triggers(body: Expr, wanted: frozenset[Expr], chosen: list[Expr]) -> Triggers:
     """Further triggers: terms with a defined operator and all variables, so that lemmas apply to them.
 
     Also ``app!(f, x)`` if the guard is ``x \\in DOMAIN f``.

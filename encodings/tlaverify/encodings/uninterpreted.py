@@ -19,7 +19,8 @@ from tlaverify.encodings.sequent import OpenSequent
 from tlaverify.kernel.binders import abstract_subterms
 from tlaverify.kernel.operators import BUILDERS
 from tlaverify.kernel.rewrite import canonical, map_children
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_builtin_of
+from tlaverify.kernel.shapes import is_function
+from tlaverify.kernel.term import Apply, Kind, Symbol, Term, is_builtin_of
 
 _OPERATORS: Final = BUILDERS | {"EXCEPT"}
 
@@ -47,7 +48,7 @@ class _Uninterpreted:
     def _replaced(self, term: Term) -> Term:
         if is_builtin_of(term, _OPERATORS):
             return self._applied(term.op, term.args)
-        if isinstance(term, Bind) and term.binder is Binder.FUNCTION:
+        if is_function(term):
             operator, args = abstract_subterms(term, lambda _: True)
             return self._applied(canonical(operator), args)
         return map_children(term, self.of)

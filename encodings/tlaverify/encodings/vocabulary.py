@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from functools import cache
 from typing import Any, Final
 
 from tlaverify.encodings import smt
-from tlaverify.encodings.closures import Closures, LiftedTerm
+from tlaverify.encodings.closures import LiftedTerm, find_shape
 from tlaverify.encodings.knowledge import Knowledge
 from tlaverify.encodings.names import SmtNames
 from tlaverify.encodings.smt import BOOL, INT, TRUE, Expr, U
@@ -36,7 +37,9 @@ class Vocabulary(Knowledge):
         self.tuples: Final[dict[int, None]] = {}
         self.formed_terms: Final[dict[Expr, None]] = {}
         self.closed_terms: Final[dict[Expr, None]] = {}
-        self._closures = Closures()
+        self._closures: dict[tuple[str, tuple[Expr, ...]], str] = {}  # their symbols, by kind and shape
+        # A shape depends on no query, so this cache is not among the tables that are rewound.
+        self._shape_of: Final = cache(find_shape)
         self._depth = 0
         self._forming = False
 
@@ -50,7 +53,7 @@ class Vocabulary(Knowledge):
             self.formed_terms,
             self.closed_terms,
             *self.names.tables,
-            *self._closures.tables,
+            self._closures,
         )
 
     @contextmanager
@@ -191,7 +194,7 @@ class Vocabulary(Knowledge):
             (formula,) = c.bodies
             if kind == "set":
                 member = self.in_u(c.x, c.shape)
-                self.axiom(smt.forall((*c.params, c.x), smt.iff(member, formula), ((member,),)))
+                self.axiom(smt.forall((*c.shape.args, c.x), smt.iff(member, formula), ((member,),)))
             else:
                 some = TRUE if total else smt.exists((c.x,), formula)
                 chosen = smt.replace(formula, {c.x: c.shape})
@@ -199,13 +202,17 @@ class Vocabulary(Knowledge):
         return c.term
 
     def _close(self, kind: str, x: Expr, bodies: tuple[Expr, ...]) -> LiftedTerm:
-        c = self._closures.name(kind, x, bodies)
-        self.call(c.term.name, c.term.args, U)
-        if not c.term.free:
-            self.closed_terms[c.term] = None
+        """The closure of ``bodies`` over ``x``; closures of different ``kind`` never share a symbol."""
+        shapes, parts = self._shape_of(x, bodies)
+        is_new = (kind, shapes) not in self._closures
+        name = self._closures.setdefault((kind, shapes), f"{kind}!{len(self._closures)}")
+        term = self.call(name, tuple(parts), U)
+        if not term.free:
+            self.closed_terms[term] = None
             if self._forming:
-                self.formed_terms[c.term] = None
-        return c
+                self.formed_terms[term] = None
+        shape = smt.app(name, tuple(parts.values()), U)
+        return LiftedTerm(term, shape, smt.var("x", x.sort), shapes, fresh=is_new)
 
     def describe_sequence(self, shape: Expr, guard: Expr, i: Expr, length: Expr, value: Expr) -> None:
         """Assert for all arguments of ``shape``: under ``guard``, it is a sequence with these values."""

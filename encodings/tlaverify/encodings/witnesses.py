@@ -7,7 +7,6 @@ After:  the hypothesis ``~(c \\in S /\\ A(c) /\\ B(c))`` is added; it follows fr
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from typing import TypeGuard
 
 from tlaverify.encodings.cases import equal_sets
 from tlaverify.encodings.concatenations import split_concatenations
@@ -17,7 +16,8 @@ from tlaverify.kernel import rules
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.rewrite import children, conjuncts
 from tlaverify.kernel.rules import Fact
-from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Symbol, Term, builtin, is_builtin
+from tlaverify.kernel.shapes import is_existential, list_memberships
+from tlaverify.kernel.term import Apply, Bound, Symbol, Term, builtin, is_builtin
 
 
 def negated_goal_instances(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
@@ -25,7 +25,9 @@ def negated_goal_instances(hypotheses: Sequence[Term], goal: Term) -> list[Fact]
 
     Negated hypotheses are treated like the goal, because they may come from its disjuncts.
     """
-    negations = (h for h in (builtin("~", goal), *hypotheses) if is_builtin(h, "~") and _exists(h.args[0]))
+    negations = (
+        h for h in (builtin("~", goal), *hypotheses) if is_builtin(h, "~") and is_existential(h.args[0])
+    )
     denied = [part for h in negations for part in rules.split(rules.assume(h))]
     if not denied:
         return []
@@ -34,15 +36,11 @@ def negated_goal_instances(hypotheses: Sequence[Term], goal: Term) -> list[Fact]
     return new_facts(made for fact in denied for made in _negated_instances(fact, possible))
 
 
-def _exists(term: Term) -> TypeGuard[Bind]:
-    return isinstance(term, Bind) and term.binder is Binder.EXISTS
-
-
 def _negated_instances(fact: Fact, possible: Sequence[Term]) -> Iterator[Fact]:
     """Instances of ``~\\E x : P`` for values that make conjuncts of P equal to ``possible`` formulas."""
     bounds: list[Bound] = []
     (body,) = children(fact.term)
-    while _exists(body):
+    while is_existential(body):
         more, body = open_bind(body)
         bounds += more
     # a variable that occurs in the domain of another one needs a value, too
@@ -50,11 +48,7 @@ def _negated_instances(fact: Fact, possible: Sequence[Term]) -> Iterator[Fact]:
     variables = used.intersection(b.symbol for b in bounds)
     if not variables:
         return
-    guards = [
-        builtin("\\in", Apply(b.symbol), b.domain)
-        for b in bounds
-        if b.domain is not None and b.symbol in variables
-    ]
+    guards = list_memberships(b for b in bounds if b.symbol in variables)
     parts = [p for p in (*conjuncts(body), *guards) if not p.free.isdisjoint(variables)]
     parts.sort(key=lambda p: -len(p.free & variables))
     smallest = _smallest_sets(parts, variables)

@@ -8,7 +8,7 @@ own ASSUME introduced it; it is the domain of a NEW symbol; or BY or USE cites i
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from itertools import chain
 
 from msgspec import Struct
@@ -16,7 +16,7 @@ from msgspec import Struct
 from tlaverify.kernel import hypotheses
 from tlaverify.kernel.declarations import declared_in
 from tlaverify.kernel.hypotheses import Antecedent
-from tlaverify.kernel.sequent import Cited, Definition, Hypothesis, New, Place, Sequent
+from tlaverify.kernel.sequent import Cited, Definitions, Hypothesis, New, Place, Sequent
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, builtin, ref
 from tlaverify.language.semantics.scope import Scope
@@ -62,7 +62,7 @@ class Context(Struct, frozen=True):
     formulas: frozenset[Symbol] = frozenset()
 
     @property
-    def definitions(self) -> Mapping[Symbol, Definition]:
+    def definitions(self) -> Definitions:
         """All definitions in scope, visible or not."""
         return self.scope.definitions
 
@@ -144,7 +144,7 @@ class Context(Struct, frozen=True):
 
 
 def assumptions(
-    sequent: Sequent, definitions: Mapping[Symbol, Definition], name: str, usable: bool, place: Place
+    sequent: Sequent, definitions: Definitions, name: str, usable: bool, place: Place
 ) -> tuple[ContextFact, ...]:
     """The facts that the ASSUME of ``sequent`` adds to its proof.
 

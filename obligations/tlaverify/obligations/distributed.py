@@ -6,12 +6,11 @@ uses, and on which of these are visible.  It is cached under this key, so that e
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import Final, NamedTuple
 
 from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.rewrite import children, map_children
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definition, Definitions
 from tlaverify.kernel.term import Level, Symbol, Term, is_builtin_of
 from tlaverify.kernel.work import at_most
 from tlaverify.obligations.actions import expand_actions
@@ -40,7 +39,7 @@ class Distributor:
 
     def __init__(
         self,
-        definitions: Mapping[Symbol, Definition],
+        definitions: Definitions,
         visible: frozenset[Symbol],
         *,
         enabled: bool,
@@ -50,7 +49,9 @@ class Distributor:
         self._visible = visible
         self._enabled, self._composition = enabled, composition
         self._expander = Expander(definitions, visible)
-        self._scope = _scope(definitions)
+        self._scope = _latest[0]
+        if self._scope.definitions is not definitions:
+            self._scope = _latest[0] = _Scope(definitions)
 
     def distribute(self, term: Term) -> Term:
         """The term after all rewriting that does not depend on the rest of the obligation.
@@ -120,7 +121,7 @@ class _Uses(NamedTuple):
 class _Scope:
     """Finds what terms use under one mapping of definitions."""
 
-    def __init__(self, definitions: Mapping[Symbol, Definition]) -> None:
+    def __init__(self, definitions: Definitions) -> None:
         self.definitions: Final = definitions
         self._of_symbols: dict[Symbol, _Uses] = {}
         self._of_terms: dict[Term, _Uses] = {}
@@ -154,13 +155,5 @@ class _Scope:
         return self._of_symbols[symbol]
 
 
-_latest: Final[list[_Scope]] = []
-"""The scope of the last obligation, if any: successive obligations mostly have the same."""
-
-
-def _scope(definitions: Mapping[Symbol, Definition]) -> _Scope:
-    scope = _latest[0] if _latest else None
-    if scope is None or scope.definitions is not definitions:
-        scope = _Scope(definitions)
-        _latest[:] = [scope]
-    return scope
+_latest: Final = [_Scope({})]
+"""The scope of the last obligation: successive obligations mostly have the same."""

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 
 from msgspec import Struct, field
 
 from tlaverify.kernel.binders import ScopeError
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.kernel.sequent import Cited, Definition, Hypothesis, Obligation, Place
+from tlaverify.kernel.sequent import Cited, Definitions, Hypothesis, Obligation, Place
 from tlaverify.kernel.term import Kind, Level, Symbol, Term, free_name
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.naming import NamesAt
@@ -124,7 +124,7 @@ class Emitter(Struct):
         cause = error.diagnostics[0].message if error.diagnostics else "it depends on what could not be read"
         return f"not checked: {cause}"
 
-    def _level(self, terms: Sequence[Term], definitions: Mapping[Symbol, Definition]) -> Level:
+    def _level(self, terms: Sequence[Term], definitions: Definitions) -> Level:
         """The highest level of the terms.  The steps of a proof share most of them."""
         for term in terms:
             if id(term) not in self._levels:

@@ -7,15 +7,14 @@ of its first half and B of its second.  Source: "Specifying Systems", 16.2.3.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
 from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.operators import OPERATOR_LEVEL
 from tlaverify.kernel.rewrite import map_children, replace_terms, subterms
 from tlaverify.kernel.rigidity import is_modal
-from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_call, is_variable
+from tlaverify.kernel.term import Apply, Kind, Level, Term, builtin, is_builtin, ref
 from tlaverify.language.semantics.unfold import CannotUnfold, quantify_next_state
 from tlaverify.obligations.actions import expand_actions
 from tlaverify.obligations.expand import Expander
@@ -24,7 +23,7 @@ from tlaverify.obligations.prime import distribute_prime
 
 
 @checked_pass()
-def expand_enabled(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+def expand_enabled(term: Term, definitions: Definitions) -> Term:
     """Replace each ENABLED in ``term``, innermost first, by a quantifier over the values in the next state.
 
     The quantifier is eliminated where possible (``one_point``).  Definitions in the action that contain a
@@ -45,7 +44,7 @@ def expand_enabled(term: Term, definitions: Mapping[Symbol, Definition]) -> Term
 
 
 @checked_pass()
-def expand_composition(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+def expand_composition(term: Term, definitions: Definitions) -> Term:
     """Replace each ``A \\cdot B`` in ``term`` by a quantifier over the values in the intermediate state.
 
     All definitions in A and B that are not constant are expanded.  A composition stays unless A depends on
@@ -73,17 +72,13 @@ def expand_composition(term: Term, definitions: Mapping[Symbol, Definition]) -> 
     return eliminate(list(between.values()), builtin("/\\", first, second))
 
 
-def _expanded_action(action: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+def _expanded_action(action: Term, definitions: Definitions) -> Term:
     """The action with definitions expanded until only variables are primed, as far as possible."""
     shown = frozenset(s for s in definitions if s.level is Level.ACTION)
     while True:
         out = expand_enabled(Expander(definitions, shown).expand(action), definitions)
         out = distribute_prime(expand_actions(out), definitions)
-        primed = {
-            t.args[0].op
-            for t in subterms(out)
-            if is_builtin(t, "'") and isinstance(t.args[0], Apply) and t.args[0].op.kind is Kind.DEFINED
-        }
+        primed = {t.args[0].op for t in subterms(out) if is_builtin(t, "'") and is_call(t.args[0])}
         if primed <= shown:
             return out
         shown |= primed
@@ -104,7 +99,7 @@ def _primes_only_variables(action: Term) -> bool:
             return False
         if is_builtin(part, "'"):
             inner = part.args[0]
-            if not isinstance(inner, Apply) or inner.op.kind is not Kind.VARIABLE:
+            if not is_variable(inner):
                 return False
         elif op.kind is Kind.BUILTIN:
             if op.name in OPERATOR_LEVEL:

@@ -5,14 +5,15 @@ Bound variables are renamed to avoid capture.  LET is expanded, too.  RECURSIVE 
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Set
+from collections.abc import Set
 from typing import Final
 
 from tlaverify.kernel.binders import lambda_, let, open_let
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.rewrite import beta, map_children, substitute
-from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Kind, Lambda, Let, LetDef, Symbol, Term
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_call
+from tlaverify.kernel.term import Lambda, Let, LetDef, Symbol, Term
 from tlaverify.kernel.work import at_most
 
 MAX_STEPS: Final = 200_000
@@ -26,7 +27,7 @@ class Expander:
     With ``P(x) == \\E y : x = y`` visible, ``P(y)`` becomes ``\\E y$1 : y = y$1``.
     """
 
-    def __init__(self, definitions: Mapping[Symbol, Definition], visible: Set[Symbol]) -> None:
+    def __init__(self, definitions: Definitions, visible: Set[Symbol]) -> None:
         self._definitions = definitions
         self._visible = visible
         self._done: dict[Term, Term] = {}
@@ -44,14 +45,12 @@ class Expander:
 
     def _expand_cached(self, term: Term) -> Term:
         known = self._done.get(term)
-        if known is not None:
-            return known
-        out = self._expand(term)
-        self._done[term] = out
-        return out
+        if known is None:
+            known = self._done[term] = self._expand(term)
+        return known
 
     def _expand(self, term: Term) -> Term:
-        if isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
+        if is_call(term):
             body = self._body(term.op)
             if body is not None:
                 if not term.args:

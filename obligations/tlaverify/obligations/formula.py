@@ -17,19 +17,8 @@ from msgspec import Struct
 from tlaverify.kernel.binders import forall, fresh, open_bind
 from tlaverify.kernel.rewrite import replace_terms, with_symbols
 from tlaverify.kernel.sequent import New, Sequent
-from tlaverify.kernel.term import (
-    Bind,
-    Binder,
-    Bound,
-    Kind,
-    Level,
-    Symbol,
-    Term,
-    builtin,
-    conjunction,
-    is_builtin,
-    ref,
-)
+from tlaverify.kernel.shapes import is_universal
+from tlaverify.kernel.term import Bound, Kind, Level, Symbol, Term, builtin, conjunction, is_builtin, ref
 from tlaverify.kernel.work import at_most
 from tlaverify.obligations.replace import symbols_of
 
@@ -142,7 +131,7 @@ def _forall(declared: New, body: Term) -> Term:
     names = {s: fresh(s.name) for s in symbols}
     bounds = tuple(Bound(names[s], declared.domain if s is symbol else None) for s in symbols)
     body = with_symbols(body, names)
-    if isinstance(body, Bind) and body.binder is Binder.FORALL:
+    if is_universal(body):
         inner, matrix_ = open_bind(body)
         if all(b.domain is None or b.domain.free.isdisjoint(names.values()) for b in inner):
             return forall((*bounds, *inner), matrix_)

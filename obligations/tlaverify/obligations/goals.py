@@ -6,8 +6,6 @@ is sound, because it only depends on the meaning of the goal, and not on what a 
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
 from tlaverify.kernel.binders import fresh_like, instantiate
 from tlaverify.kernel.declarations import local_constant
 from tlaverify.kernel.diagnostic import error_at
@@ -15,9 +13,10 @@ from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.leibniz import is_leibniz
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.rewrite import expand_call, map_children
-from tlaverify.kernel.sequent import Definition, Place
+from tlaverify.kernel.sequent import Definitions, Place
+from tlaverify.kernel.shapes import is_existential, is_quantified, is_universal
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import Apply, Bind, Kind, Level, Term, builtin, is_builtin, ref
 from tlaverify.language.semantics import elaborate
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.syntax import ast
@@ -26,7 +25,7 @@ from tlaverify.obligations.emit import Emitter
 
 
 @checked_pass()
-def unfold_head(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+def unfold_head(term: Term, definitions: Definitions) -> Term:
     """Expand the definition at the top of ``term`` until a built-in operator is there.
 
     A prime is moved below a quantifier or an implication.
@@ -45,7 +44,7 @@ def unfold_head(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
 
 
 def _primed(inner: Term, term: Term) -> Term:
-    if isinstance(inner, Bind) and inner.binder in (Binder.FORALL, Binder.EXISTS):
+    if is_quantified(inner):
         return map_children(inner, lambda part: builtin("'", part))
     if is_builtin(inner, "=>"):
         return builtin("=>", *(builtin("'", a) for a in inner.args))
@@ -81,7 +80,7 @@ def take(context: Context, node: ast.Take, step: str, name: str, emitter: Emitte
         declared = context.declare((new.symbol for new in introduced.news), introduced.scope)
         for variable, new in zip(group.names, introduced.news, strict=True):
             goal = unfold_head(goal, context.definitions)
-            if not isinstance(goal, Bind) or goal.binder is not Binder.FORALL:
+            if not is_universal(goal):
                 raise error_at("proof-goal", "TAKE needs a goal that is a universal formula", place)
             bound, goal = goal.bounds[0], instantiate(goal, (ref(new.symbol),))
             own = new.domain
@@ -121,7 +120,7 @@ def witness(context: Context, node: ast.Witness, step: str, emitter: Emitter) ->
     start = context
     for expr in node.exprs:
         goal = unfold_head(goal, context.definitions)
-        if not isinstance(goal, Bind) or goal.binder is not Binder.EXISTS:
+        if not is_existential(goal):
             raise error_at("proof-goal", "WITNESS needs a goal that is an existential formula", place)
         domain = goal.bounds[0].domain
         term = elaborate.expression(expr, start.scope)

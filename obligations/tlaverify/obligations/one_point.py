@@ -12,13 +12,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from tlaverify.kernel.binders import bind, free_variables, map_body, open_bind
+from tlaverify.kernel.binders import bind, free_variables, open_bind
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.rewrite import map_children, substitute
+from tlaverify.kernel.shapes import is_existential, is_function
 from tlaverify.kernel.term import (
     Apply,
-    Bind,
     Binder,
     Bound,
     Kind,
@@ -50,7 +50,7 @@ def eliminate(variables: Sequence[Symbol], body: Term, *, guess: bool = False) -
 def eliminate_all(term: Term) -> Term:
     """``eliminate`` for all unbounded existential quantifiers of a first-order term, innermost first."""
     out = map_children(term, eliminate_all)
-    if isinstance(out, Bind) and out.binder is Binder.EXISTS and all(b.domain is None for b in out.bounds):
+    if is_existential(out) and all(b.domain is None for b in out.bounds):
         bounds, body = open_bind(out)
         return eliminate([b.symbol for b in bounds], body, guess=True)
     return out
@@ -86,10 +86,10 @@ class _Elimination:
             if cases is not None and self._made + len(cases) <= _MAX_DISJUNCTS:
                 self._made += len(cases)
                 return _disjunction([self.exists(variables, [case, *rest]) for case in cases])
-            if isinstance(c, Bind) and c.binder is Binder.EXISTS:
-                domains = frozenset(s for b in c.bounds if b.domain is not None for s in b.domain.free)
-                if variables.isdisjoint(domains):
-                    return self._into(variables, c, rest)
+            # \E v : (\E i \in S : P) /\ Q  becomes  \E i \in S : \E v : P /\ Q
+            if is_existential(c) and all(variables.isdisjoint(domain.free) for domain in c.domains):
+                bounds, body = open_bind(c)
+                return bind(Binder.EXISTS, bounds, self.exists(variables, [body, *rest]))
         body = conjunction(inside)
         symbols = sorted((s for s in free_variables(body) if s in variables), key=lambda s: s.name)
         out = bind(Binder.EXISTS, (Bound(s, None) for s in symbols), body)
@@ -97,16 +97,12 @@ class _Elimination:
             return _disjunction([self.exists(variables.difference(values), [substitute(body, values)]), out])
         return out
 
-    def _into(self, variables: frozenset[Symbol], term: Bind, rest: list[Term]) -> Term:
-        """``\\E v : (\\E i \\in S : P) /\\ Q`` as ``\\E i \\in S : \\E v : P /\\ Q``."""
-        return map_body(term, lambda body: self.exists(variables, [body, *rest]))
-
 
 def _likely_witnesses(variables: frozenset[Symbol], conjuncts: list[Term]) -> dict[Symbol, Term]:
     """The value e for v in ``F(v) = e``, if F renames values.  Such a mapping keeps most of them."""
     values: dict[Symbol, Term] = {}
     for left, right in (c.args for c in conjuncts if is_builtin(c, "=")):
-        pointwise = isinstance(left, Bind) and left.binder is Binder.FUNCTION
+        pointwise = is_function(left)
         renames = pointwise or is_builtin(left, "IF") or is_builtin(left, "CASE")
         if renames and len(own := variables & left.free) == 1 and variables.isdisjoint(right.free):
             values.setdefault(next(iter(own)), right)

@@ -9,7 +9,6 @@ which is the same for all formulas of one obligation.  Terms with the same patte
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from contextlib import suppress
 
 from tlaverify.kernel.binders import ScopeError, abstract_subterms
@@ -18,7 +17,8 @@ from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.operators import OPERATOR_LEVEL, is_formula, is_operator
 from tlaverify.kernel.rewrite import canonical, map_children
 from tlaverify.kernel.rigidity import is_rigid
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_variable
 from tlaverify.kernel.term import Apply, Bind, Kind, Let, Level, Symbol, Term, builtin, is_builtin
 from tlaverify.obligations.prime import distribute_prime
 from tlaverify.obligations.replace import symbols_of
@@ -28,6 +28,7 @@ BOOLEAN = "boolean$"  # not a legal module name
 OTHER = "opaque$"
 """The scope of all other opaque symbols, whose values are unknown."""
 
+_OPERATORS = (Kind.DEFINED, Kind.OPAQUE)
 _WORDS = {
     "[]": "always",
     "<>": "eventually",
@@ -45,7 +46,7 @@ _WORDS = {
 class Opaque:
     """The opaque symbols of one obligation.  Their names only depend on the given terms and their order."""
 
-    def __init__(self, definitions: Mapping[Symbol, Definition]) -> None:
+    def __init__(self, definitions: Definitions) -> None:
         self._definitions = definitions
         self._symbols: dict[Term, Symbol] = {}
         self._hides: dict[Symbol, frozenset[Symbol]] = {}
@@ -78,13 +79,9 @@ class Opaque:
 
     def _hide_primed(self, term: Apply) -> Term:
         inner = term.args[0]
-        if isinstance(inner, Apply) and inner.op.kind is Kind.VARIABLE:
+        if is_variable(inner):
             return term
-        if (
-            isinstance(inner, Apply)
-            and inner.op.kind in (Kind.DEFINED, Kind.OPAQUE)
-            and self._is_function(inner)
-        ):
+        if isinstance(inner, Apply) and inner.op.kind in _OPERATORS and self._is_function(inner):
             op = inner.op
             primed = Symbol(f"{op.name}'", Kind.OPAQUE, op.arity, Level.ACTION, op.scope)
             self._hides[primed] = frozenset((op,))

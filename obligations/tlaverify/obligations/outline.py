@@ -79,16 +79,9 @@ def outline_of_text(module: ast.Module, source: Source) -> tuple[StepOutline, ..
 
 
 def _theorem(source: Source, module: str, name: str, node: ast.Theorem) -> StepOutline:
-    place = source.place(node.span)
-    own_id = f"{module}!{name}"
-    return StepOutline(
-        own_id,
-        name,
-        node.keyword,
-        _before(place, node.proof, source),
-        place,
-        children=_steps(source, own_id, node.proof),
-    )
+    own_id, place = f"{module}!{name}", source.place(node.span)
+    head, steps = _before(place, node.proof, source), _steps(source, own_id, node.proof)
+    return StepOutline(own_id, name, node.keyword, head, place, children=steps)
 
 
 def _steps(source: Source, parent: str, proof: ast.Proof | None) -> tuple[StepOutline, ...]:

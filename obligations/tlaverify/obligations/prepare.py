@@ -87,8 +87,7 @@ class _Preparation:
     def run(self) -> Prepared:
         """See ``prepare``."""
         goal = self.term(self._obligation.goal)
-        terms: list[Term] = []
-        names: list[str] = []
+        named: list[tuple[Term, str]] = []
         schemas: list[tuple[Schema, str]] = []
         seen: set[Term | Sequent] = set()
         for hypothesis in self._obligation.hypotheses:
@@ -107,20 +106,17 @@ class _Preparation:
             else:
                 formula = as_formula(statement, self.term, self._opaque.hidden_in)
             if formula is not None and not is_builtin(formula, "TRUE"):
-                terms.append(formula)
-                names.append(hypothesis.name)
+                named.append((formula, hypothesis.name))
         for schema, name in schemas:
-            for formula in self._instances(schema):
-                terms.append(formula)
-                names.append(name)
-        every = (*terms, goal)
+            named += ((formula, name) for formula in self._instances(schema))
+        every = (*(term for term, _ in named), goal)
         recursive = recursive_facts(
             every, self._definitions, self._distributor, self._opaque, self._specialiser
         )
-        terms.extend(r.always for r in recursive if not r.why_no_axioms)
-        names.extend(r.name for r in recursive if not r.why_no_axioms)
+        named += ((r.always, r.name) for r in recursive if not r.why_no_axioms)
+        terms, names = tuple(term for term, _ in named), tuple(name for _, name in named)
         check_first_order((*terms, goal, *(axiom.statement for r in recursive for axiom in r.axioms)))
-        return Prepared(tuple(terms), goal, tuple(names), recursive)
+        return Prepared(terms, goal, names, recursive)
 
     def _instances(self, schema: Schema) -> Iterator[Term]:
         """First-order instances of a schema of constant level."""

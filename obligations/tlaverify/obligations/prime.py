@@ -8,19 +8,17 @@ It cannot move into ENABLED, nor into an unexpanded operator that itself depends
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.operators import OPERATOR_LEVEL, is_operator
 from tlaverify.kernel.rewrite import map_children
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.term import Apply, Bind, Kind, Let, Level, Symbol, Term, builtin, is_builtin
 from tlaverify.obligations.expand import Expander
 
 
 @checked_pass()
-def distribute_prime(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+def distribute_prime(term: Term, definitions: Definitions) -> Term:
     """Move every prime in ``term`` inwards as far as possible.
 
     A prime remains on a VARIABLE, on a declared operator of level STATE, on ENABLED, on a bound variable that
@@ -37,7 +35,7 @@ def distribute_prime(term: Term, definitions: Mapping[Symbol, Definition]) -> Te
 
 
 class _Distributor:
-    def __init__(self, definitions: Mapping[Symbol, Definition]) -> None:
+    def __init__(self, definitions: Definitions) -> None:
         self._definitions = definitions
         self._walked: dict[Term, Term] = {}
         self._primed: dict[Term, Term] = {}

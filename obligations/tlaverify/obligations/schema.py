@@ -27,6 +27,7 @@ from tlaverify.kernel.rewrite import (
     with_symbols,
 )
 from tlaverify.kernel.sequent import New, Obligation
+from tlaverify.kernel.shapes import list_memberships, without_prime
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.obligations.formula import Schema
 from tlaverify.obligations.replace import symbols_of, terms_of
@@ -93,11 +94,7 @@ def _solutions(
             found = _Match(metas).run(conclusion, candidate)
             if found is not None and wanted <= found.keys():
                 yield found
-    typings = [
-        builtin("\\in", ref(e.symbol), e.domain)
-        for e in schema.elements
-        if isinstance(e, New) and e.domain is not None and not e.symbol.arity
-    ]
+    typings = list_memberships(e for e in schema.elements if isinstance(e, New) and not e.symbol.arity)
     for part in _distinctive(schema.goal, wanted):
         for candidate in places + more:
             found = _Match(metas).run(part, candidate)
@@ -168,8 +165,7 @@ def _rewritten(places: Sequence[Term], facts: Sequence[Term]) -> Iterator[Term]:
 
 
 def _is_name(term: Term) -> bool:
-    if is_builtin(term, "'"):
-        term = term.args[0]
+    term = without_prime(term)
     return isinstance(term, Apply) and not term.args and term.op.kind in (Kind.CONSTANT, Kind.VARIABLE)
 
 

@@ -10,18 +10,18 @@ Soundness does not depend on these rules: ``kernel.hypotheses`` knows which assu
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 
 from tlaverify.kernel.diagnostic import error_at
-from tlaverify.kernel.sequent import Definition, New, Sequent
-from tlaverify.kernel.term import Kind, Level, Symbol, Term
+from tlaverify.kernel.sequent import Definitions, New, Sequent
+from tlaverify.kernel.term import Kind, Level, Term
 from tlaverify.language.semantics import elaborate
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.scope import Scope
 from tlaverify.language.syntax import ast
 
 
-def is_temporal(statement: Term | Sequent | New, definitions: Mapping[Symbol, Definition]) -> bool:
+def is_temporal(statement: Term | Sequent | New, definitions: Definitions) -> bool:
     """Whether a formula, or any part of a sequent, is temporal."""
     if isinstance(statement, Term):
         return level_of(statement, definitions) is Level.TEMPORAL

@@ -76,12 +76,7 @@ def with_level(variable: Symbol, level: Level) -> Symbol:
     """The same fresh variable with another level."""
     require_fresh((variable,))
     return Symbol(
-        variable.name,
-        kind=Kind.BOUND,
-        arity=variable.arity,
-        level=level,
-        scope=variable.scope,
-        rigid=variable.rigid,
+        variable.name, Kind.BOUND, variable.arity, level, scope=variable.scope, rigid=variable.rigid
     )
 
 

@@ -16,7 +16,8 @@ from typing import Final
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.rules import Fact, RuleError, consequence
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, free_name, is_builtin, ref
+from tlaverify.kernel.shapes import is_existential, is_universal
+from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term, builtin, free_name, is_builtin, ref
 from tlaverify.kernel.work import at_most
 
 SKOLEM: Final = "skolem$"  # not a legal module name
@@ -124,7 +125,7 @@ class Branch:
     def assume_part(self, h: Term) -> None:
         """Like ``assume``, for a formula whose constants all occur in the sequent already."""
         self._known.add(h)
-        if isinstance(h, Bind) and h.binder is Binder.EXISTS:
+        if is_existential(h):
             self.assume_part(self.name_witness(h))
             return
         parts = self._parts(h)
@@ -149,7 +150,7 @@ class Branch:
         return None
 
     def _negated_parts(self, h: Term) -> Iterable[Term] | None:
-        if isinstance(h, Bind) and h.binder is Binder.FORALL:
+        if is_universal(h):
             return (builtin("~", self.name_witness(h)),)
         if is_builtin(h, "~"):
             return h.args

@@ -13,6 +13,7 @@ from typing import Final
 from tlaverify.kernel.binders import instantiate, map_body
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.rigidity import is_modal, occurs_under_modality
+from tlaverify.kernel.shapes import is_function
 from tlaverify.kernel.substitution import map_in_place, with_body
 from tlaverify.kernel.term import (
     Apply,
@@ -112,7 +113,7 @@ def _applied(term: Term, argument: Symbol, domain: Term) -> Term:
     if not is_builtin(out, "APPLY") or out.args[1] != ref(argument):
         return out
     function = out.args[0]
-    if not isinstance(function, Bind) or function.binder is not Binder.FUNCTION or len(function.bounds) > 1:
+    if not is_function(function) or len(function.bounds) > 1:
         return out
     (bound,) = function.bounds
     return instantiate(function, (out.args[1],)) if bound.domain == domain else out
@@ -121,7 +122,7 @@ def _applied(term: Term, argument: Symbol, domain: Term) -> Term:
 def _in_function_set(term: Apply) -> Term:
     """Replace ``[x \\in S |-> e] \\in [S -> T]`` by ``\\A x \\in S : e \\in T``."""
     function, functions = term.args
-    if not isinstance(function, Bind) or function.binder is not Binder.FUNCTION or len(function.bounds) > 1:
+    if not is_function(function) or len(function.bounds) > 1:
         return term
     if not is_builtin(functions, "[->]"):
         return term

@@ -15,7 +15,7 @@ Source: L. Lamport, "TLA+2: A Preliminary Guide", section 8 (temporal proofs); A
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from dataclasses import dataclass, fields
 from typing import Final
 
@@ -23,12 +23,11 @@ from tlaverify.kernel.declarations import free_locals, is_local
 from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.persistence import persists
 from tlaverify.kernel.rules import RuleError
-from tlaverify.kernel.sequent import Definition, Hypothesis, New, OpenAssumption, Place, Sequent
+from tlaverify.kernel.sequent import Definitions, Hypothesis, New, OpenAssumption, Place, Sequent
 from tlaverify.kernel.substitution import ScopeError
 from tlaverify.kernel.term import Level, Symbol, Term
 
 Statement = Term | Sequent
-Definitions = Mapping[Symbol, Definition]
 
 _FIELDS: Final = tuple(f.name for f in fields(Hypothesis))
 

@@ -25,7 +25,8 @@ from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import map_children, substitute, subterms
 from tlaverify.kernel.rigidity import is_rigid
-from tlaverify.kernel.sequent import Definition, New, Sequent
+from tlaverify.kernel.sequent import Definitions, New, Sequent
+from tlaverify.kernel.shapes import is_variable
 from tlaverify.kernel.substitution import require_fresh
 from tlaverify.kernel.term import (
     Apply,
@@ -43,8 +44,6 @@ from tlaverify.kernel.term import (
 
 BINDS_VARIABLES: Final = ("ENABLED", "WF_", "SF_", "\\cdot", "-+->")
 """The operators that quantify over the values of variables in other states."""
-
-Definitions = Mapping[Symbol, Definition]
 
 
 class NotInstantiable(Exception):
@@ -153,7 +152,7 @@ class Instantiation:
     def _keeps_apart(self, variables: Collection[Symbol]) -> bool:
         """Whether different variables replace these variables."""
         targets = {self._values.get(v, ref(v)) for v in variables}
-        are_variables = all(isinstance(t, Apply) and t.op.kind is Kind.VARIABLE for t in targets)
+        are_variables = all(is_variable(t) for t in targets)
         return are_variables and len(targets) == len(variables)
 
     @cached_property

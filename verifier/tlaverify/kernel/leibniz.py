@@ -6,15 +6,15 @@ argument in the next state.  Source: L. Lamport, "TLA+2: A Preliminary Guide", s
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence, Set
+from collections.abc import Sequence, Set
 
 from tlaverify.kernel.operators import OPERATOR_LEVEL
 from tlaverify.kernel.rewrite import children, subterms
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.term import Apply, Bind, Kind, Lambda, Let, Level, Symbol, Term
 
 
-def is_leibniz(term: Term, variables: Set[Symbol], definitions: Mapping[Symbol, Definition]) -> bool:
+def is_leibniz(term: Term, variables: Set[Symbol], definitions: Definitions) -> bool:
     """Whether ``term`` is known to evaluate these free variables in the present state only."""
     if term.free.isdisjoint(variables):
         return True
@@ -27,7 +27,7 @@ def is_leibniz(term: Term, variables: Set[Symbol], definitions: Mapping[Symbol, 
     return all(is_leibniz(part, variables, definitions) for part in children(term))
 
 
-def is_leibniz_operator(operator: Lambda, definitions: Mapping[Symbol, Definition]) -> bool:
+def is_leibniz_operator(operator: Lambda, definitions: Definitions) -> bool:
     """Whether the operator is known to be Leibniz in all its parameters."""
     return is_leibniz(operator.body, frozenset(operator.params), definitions)
 
@@ -36,7 +36,7 @@ def _is_bound_inside(part: Term, whole: Let) -> bool:
     return isinstance(part, Apply) and part.op.kind is Kind.BOUND and part.op not in whole.free
 
 
-def _read_elsewhere(term: Term, definitions: Mapping[Symbol, Definition]) -> Sequence[Term]:
+def _read_elsewhere(term: Term, definitions: Definitions) -> Sequence[Term]:
     """The immediate subterms that the outermost construct may evaluate in another state."""
     if isinstance(term, Bind):
         return (term.body,) if term.binder.temporal else ()

@@ -6,13 +6,13 @@ import sys
 from collections.abc import Iterable, Iterator, Mapping
 from functools import lru_cache
 
-from tlaverify.kernel.rewrite import children, subterms
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.rewrite import all_subterms, children, subterms
+from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, is_builtin, is_builtin_of
 from tlaverify.kernel.work import at_most
 
 
-def reached(terms: Iterable[Term], definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
+def reached(terms: Iterable[Term], definitions: Definitions) -> Iterator[Term]:
     """The terms and the bodies of all definitions that they use, directly or not; each once.
 
     Terms that are used more directly come first.
@@ -35,13 +35,12 @@ def _list_applied(term: Term, identity: int) -> Mapping[Symbol, None]:
         return dict.fromkeys(t.op for t in subterms(term) if isinstance(t, Apply))
 
 
-def reached_subterms(terms: Iterable[Term], definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
+def reached_subterms(terms: Iterable[Term], definitions: Definitions) -> Iterator[Term]:
     """The subterms of all that is ``reached``."""
-    for whole in reached(terms, definitions):
-        yield from subterms(whole)
+    return all_subterms(reached(terms, definitions))
 
 
-def symbols_in(term: Term, definitions: Mapping[Symbol, Definition] | None = None) -> dict[Symbol, None]:
+def symbols_in(term: Term, definitions: Definitions | None = None) -> dict[Symbol, None]:
     """The operators, constants and variables that are applied in the term, in the order of the text.
 
     definitions  definitions whose bodies are searched, too; None: only the term itself.
@@ -54,7 +53,7 @@ def symbols_in(term: Term, definitions: Mapping[Symbol, Definition] | None = Non
     return found
 
 
-def symbols_under(terms: Iterable[Term], definitions: Mapping[Symbol, Definition]) -> dict[Symbol, None]:
+def symbols_under(terms: Iterable[Term], definitions: Definitions) -> dict[Symbol, None]:
     """The symbols in the terms and in the definitions that they use, also in those of replaced constants."""
     found: dict[Symbol, None] = {}
     todo = list(terms)
@@ -65,12 +64,12 @@ def symbols_under(terms: Iterable[Term], definitions: Mapping[Symbol, Definition
     return found
 
 
-def variables_in(term: Term, definitions: Mapping[Symbol, Definition]) -> tuple[Symbol, ...]:
+def variables_in(term: Term, definitions: Definitions) -> tuple[Symbol, ...]:
     """The variables that the term mentions, directly or through definitions."""
     return tuple(s for s in symbols_in(term, definitions) if s.kind is Kind.VARIABLE)
 
 
-def mentions_next(term: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+def mentions_next(term: Term, definitions: Definitions) -> bool:
     """Whether the term refers to the next state, directly or by definitions.  ENABLED formulas do not."""
     todo, seen = [term], set[Symbol]()
     while todo:

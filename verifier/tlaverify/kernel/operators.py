@@ -54,18 +54,8 @@ def _row(
 ) -> Operator:
     """signature: ``set set -> set``; ``any * -> set`` for any number of arguments."""
     takes, _, gives = signature.partition("-> ")
-    kinds = takes.split()
-    own = tuple(k for k in kinds if k != "*")
-    return Operator(
-        name,
-        takes=own,
-        repeated="*" in kinds,
-        gives=gives,
-        meaning=meaning,
-        level=level,
-        infinite=infinite,
-        module=module,
-    )
+    kinds = tuple(takes.replace("*", "").split())
+    return Operator(name, kinds, "*" in takes, gives, meaning, level=level, infinite=infinite, module=module)
 
 
 _ACTION, _TEMPORAL = Level.ACTION, Level.TEMPORAL

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from typing import Final, NamedTuple
 
 from tlaverify.kernel.binders import inline_first
 from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.rewrite import expand_call
-from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Level, Symbol, Term, is_builtin
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Level, Term, is_builtin
 
 
 class Persistence(NamedTuple):
@@ -24,10 +24,10 @@ class Persistence(NamedTuple):
 
 _NEITHER = Persistence(False, False)
 _BOTH = Persistence(True, True)
-_NO_DEFINITIONS: Final[Mapping[Symbol, Definition]] = {}
+_NO_DEFINITIONS: Final[Definitions] = {}
 
 
-def persists(term: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+def persists(term: Term, definitions: Definitions) -> bool:
     """Whether ``F => []F`` is known to be valid.
 
     This is so if F is of constant level, ``[]G``, ``[]<>G``, ``<>[]G`` or a fairness condition, or built from
@@ -39,9 +39,7 @@ def persists(term: Term, definitions: Mapping[Symbol, Definition]) -> bool:
     return stays(term, Levels(), definitions).true
 
 
-def stays(
-    term: Term, levels: Levels, definitions: Mapping[Symbol, Definition] = _NO_DEFINITIONS
-) -> Persistence:
+def stays(term: Term, levels: Levels, definitions: Definitions = _NO_DEFINITIONS) -> Persistence:
     """Whether a term stays true, and whether it stays false; only ``definitions`` are expanded."""
     if levels.of(term) is Level.CONSTANT:
         return _BOTH

@@ -9,7 +9,8 @@ from __future__ import annotations
 
 import sys
 import threading
-from collections.abc import Callable, Iterator, Mapping, Set
+from collections.abc import Callable, Iterable, Iterator, Mapping, Set
+from itertools import chain
 from operator import is_
 from typing import TYPE_CHECKING, Final
 
@@ -234,9 +235,7 @@ def children(term: Term) -> Iterator[Term]:
     elif isinstance(term, Lambda):
         yield term.body
     elif isinstance(term, Bind):
-        for b in term.bounds:
-            if b.domain is not None:
-                yield b.domain
+        yield from term.domains
         yield term.body
     elif isinstance(term, Let):
         for d in term.defs:
@@ -265,3 +264,8 @@ def subterms(term: Term) -> Iterator[Term]:
         elif isinstance(t, Let):
             stack.append(t.body)
             stack.extend(d.body for d in t.defs)
+
+
+def all_subterms(terms: Iterable[Term]) -> Iterator[Term]:
+    """The ``subterms`` of one term after the other."""
+    return chain.from_iterable(map(subterms, terms))

@@ -15,17 +15,17 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import InitVar, dataclass
 from functools import lru_cache
-from typing import Final, TypeGuard
+from typing import Final
 
 from tlaverify.kernel import binders
 from tlaverify.kernel.compute import fold_constants
 from tlaverify.kernel.operators import is_operator
 from tlaverify.kernel.rewrite import canonical, children, conjuncts
 from tlaverify.kernel.rigidity import is_modal, is_rigid, occurs_under_modality
+from tlaverify.kernel.shapes import is_existential, is_filter, is_universal
 from tlaverify.kernel.substitution import map_in_place, require_fresh, with_body
 from tlaverify.kernel.term import (
     Bind,
-    Binder,
     Bound,
     Lambda,
     Term,
@@ -82,10 +82,6 @@ def consequence(fact: Fact, hypotheses: Iterable[Term]) -> Term:
 # Quantifiers
 
 
-def _is(term: Term, binder: Binder) -> TypeGuard[Bind]:
-    return isinstance(term, Bind) and term.binder is binder
-
-
 def prefix(term: Term) -> tuple[list[Bound], Term]:
     r"""The variables of the outer universal quantifiers of a formula, and the conclusion below them.
 
@@ -95,7 +91,7 @@ def prefix(term: Term) -> tuple[list[Bound], Term]:
     while True:
         if is_builtin(term, "=>"):
             term = term.args[1]
-        elif _is(term, Binder.FORALL):
+        elif is_universal(term):
             bounds.extend(term.bounds)
             term = term.body
         else:
@@ -117,7 +113,7 @@ def _instance(term: Term, values: Sequence[Term | None]) -> Term:
         return term
     if is_builtin(term, "=>"):
         return builtin("=>", term.args[0], _instance(term.args[1], values))
-    if not _is(term, Binder.FORALL):
+    if not is_universal(term):
         raise RuleError("there are more values than universal variables")
     kept, guards, body = _with_values(term, values)
     out = binders.forall(kept, _instance(body, values[len(term.bounds) :]))
@@ -162,7 +158,7 @@ def deny(fact: Fact, values: Sequence[Term | None]) -> Fact:
     kept: list[Bound] = []
     guards: list[Term] = []
     while values:
-        if not _is(body, Binder.EXISTS):
+        if not is_existential(body):
             raise RuleError("there are more values than existential variables")
         count = len(body.bounds)
         more, memberships, body = _with_values(body, values)
@@ -205,7 +201,7 @@ def _conjuncts(t: Term) -> tuple[Term, ...]:
     if is_builtin(t, "=>"):
         parts = _conjuncts(t.args[1])
         return tuple(builtin("=>", t.args[0], part) for part in parts) if len(parts) > 1 else (t,)
-    if _is(t, Binder.FORALL):
+    if is_universal(t):
         parts = _conjuncts(t.body)
         return tuple(with_body(t, part) for part in parts) if len(parts) > 1 else (t,)
     return (t,)
@@ -214,7 +210,7 @@ def _conjuncts(t: Term) -> tuple[Term, ...]:
 def _disjuncts(t: Term) -> tuple[Term, ...]:
     if is_builtin(t, "\\/"):
         return tuple(part for a in t.args for part in _disjuncts(a))
-    if _is(t, Binder.EXISTS):
+    if is_existential(t):
         parts = _disjuncts(t.body)
         return tuple(with_body(t, part) for part in parts) if len(parts) > 1 else (t,)
     return (t,)
@@ -244,7 +240,7 @@ def conjunct(fact: Fact, number: int) -> Fact:
     def keep(t: Term) -> Term:
         if is_builtin(t, "=>"):
             return builtin("=>", t.args[0], keep(t.args[1]))
-        return with_body(t, keep(t.body)) if _is(t, Binder.FORALL) else list(conjuncts(t))[number]
+        return with_body(t, keep(t.body)) if is_universal(t) else list(conjuncts(t))[number]
 
     return _derived(keep(fact.term), fact)
 
@@ -282,7 +278,7 @@ def membership(fact: Fact) -> tuple[Fact, ...]:
         return ()
     element, whole = fact.term.args
     parts: tuple[Term, ...] = ()
-    if _is(whole, Binder.FILTER):
+    if is_filter(whole):
         _, guards, holds = _with_values(whole, (element,))
         parts = (*guards, holds)
     elif is_builtin(whole, "\\") or is_builtin(whole, "\\cap"):

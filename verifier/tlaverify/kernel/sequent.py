@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import lru_cache
-from typing import Protocol
+from typing import Protocol, TypeAlias
 
 from tlaverify.kernel.term import Lambda, Level, Symbol, Term
 
@@ -53,6 +53,9 @@ class Definition:
     def operator(self) -> Lambda:
         """``LAMBDA params : body``."""
         return _lambda(self.params, self.body, id(self.body))
+
+
+Definitions: TypeAlias = Mapping[Symbol, Definition]
 
 
 @dataclass(frozen=True, slots=True)

@@ -41,10 +41,8 @@ def ground_choose(grounder: Grounder, term: Bind, env: Env, frame: SymbolicFrame
         return None
     else:
         grounder.cut("an unbounded CHOOSE gives a new model value")
-        elements, defined = (
-            [(value, TRUE) for value in (RESERVED[:1] if grounder.is_exact else RESERVED)],
-            TRUE,
-        )
+        new = RESERVED[:1] if grounder.is_exact else RESERVED
+        elements, defined = [(value, TRUE) for value in new], TRUE
     is_ordered = all(isinstance(element, Value) for element, _ in elements)
     candidates, conditions = [], [defined]
     for element, guard in _sort(elements, grounder.work.order, grounder.descending and domain is not None):

@@ -360,8 +360,6 @@ def make_function(items: Mapping[Value, Symbolic], guards: Mapping[Value, Lit] |
     """The function, as a concrete value if it is one."""
     doubtful = {key: guard for key, guard in (guards or {}).items() if guard != TRUE}
     concrete = {key: item for key, item in items.items() if isinstance(item, Value)}
-    return (
-        SymbolicFunction(dict(items), doubtful)
-        if doubtful or len(concrete) < len(items)
-        else function(concrete)
-    )
+    if doubtful or len(concrete) < len(items):
+        return SymbolicFunction(dict(items), doubtful)
+    return function(concrete)

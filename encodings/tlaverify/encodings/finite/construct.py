@@ -50,9 +50,8 @@ def construct(grounder: Grounder, name: str, parts: Sequence[Symbolic]) -> Symbo
     if name == "<<>>":
         return sequences.make_sequence(parts, [TRUE] * len(parts))
     if name == "REC":
-        return make_function(
-            {k: v for k, v in zip(parts[::2], parts[1::2], strict=True) if isinstance(k, str)}
-        )
+        fields = zip(parts[::2], parts[1::2], strict=True)
+        return make_function({key: item for key, item in fields if isinstance(key, str)})
     if name in ("SUBSET", "[->]", "\\X", "Seq", "RECSET"):
         return Space(name, tuple(parts))
     if name in ("\\cup", "\\cap", "\\", "UNION"):
@@ -124,11 +123,8 @@ def _operate_on_function(
             raise TooLarge
         return _apply(grounder, first.domain, first.at, rest[0])
     if (f := as_function(first)) is None:
-        return (
-            lift(grounder, [first, *rest], partial(grounder.strict, name))
-            if isinstance(first, LazyFunction | str)
-            else None
-        )
+        is_applicable = isinstance(first, LazyFunction | str)
+        return lift(grounder, [first, *rest], partial(grounder.strict, name)) if is_applicable else None
     if name == "DOMAIN":
         return grounder.combine.make_set(list(f.domain().items()))
     if name == "APPLY":
@@ -184,9 +180,8 @@ def list_distinct(grounder: Grounder, members: Symbolic | None) -> tuple[Element
     if all(isinstance(element, Value) for element, _ in elements):
         concrete, _ = combine.list_concrete(elements)
         if grounder.relations.are_distinct(frozenset(concrete)):
-            return [
-                (element, concrete[element]) for element in grounder.work.order.sorted(frozenset(concrete))
-            ], defined
+            in_order = grounder.work.order.sorted(frozenset(concrete))
+            return [(element, concrete[element]) for element in in_order], defined
     distinct, conditions = [], [defined]
     for index, (element, guard) in enumerate(elements):
         seen = grounder.member(element, ListedSet(elements[:index]))

@@ -33,6 +33,7 @@ from tlaverify.encodings.finite.symbolic import (
     or_undefined,
     split,
 )
+from tlaverify.kernel.shapes import is_existential
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.models.evaluate.kinds import Kind as ValueKind
 from tlaverify.models.evaluate.kinds import all_alike, function_of, join, kind_of, set_of
@@ -234,7 +235,7 @@ class StepDefinedness:
             yield self._execute([*((part, env) for part in term.args), *rest], assigned)
         elif may_assign and is_builtin(term, "\\/"):
             yield from (self._execute([(part, env), *rest], assigned) for part in term.args)
-        elif may_assign and isinstance(term, Bind) and term.binder is Binder.EXISTS:
+        elif may_assign and is_existential(term):
             is_listed, rows = terms.list_bindings(term, env, frame)
             yield is_listed
             yield from (self._execute([(term.body, own), *rest], assigned, guard) for own, guard in rows)

@@ -6,15 +6,16 @@ that it reads.  So the parts of an invariant that an action does not touch are g
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Mapping, Sequence
+from collections.abc import Hashable, Sequence
 from typing import Final
 
 from msgspec import Struct, field
 
 from tlaverify.encodings.finite.symbolic import Symbolic
 from tlaverify.kernel.rewrite import children, subterms
-from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_choose
+from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term
 from tlaverify.models.evaluate.rules import NATIVE
 
 PRIME: Final = 1
@@ -77,7 +78,7 @@ class TermReads(Struct, eq=False):
 class TermDependencies:
     """Computes the keys under which a grounder caches its results."""
 
-    def __init__(self, definitions: Mapping[Symbol, Definition]) -> None:
+    def __init__(self, definitions: Definitions) -> None:
         self._definitions: Final = definitions
         self._bits: Final[dict[Symbol, int]] = {}
         self._by_term: Final[dict[Term, TermReads]] = {}
@@ -116,7 +117,7 @@ class TermDependencies:
 
     def _add_own(self, reads: TermReads, term: Term) -> Symbol | None:
         """Add what the outermost operator reads.  Returns it if it has a definition to follow."""
-        if isinstance(term, Bind) and term.binder is Binder.CHOOSE:
+        if is_choose(term):
             reads.chooses = True
         if not isinstance(term, Apply) or (term.op.scope, term.op.name) in NATIVE:
             return None

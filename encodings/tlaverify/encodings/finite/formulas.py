@@ -6,9 +6,9 @@ from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.encodings.finite.choose import list_arms
-from tlaverify.encodings.finite.circuit import FALSE, TRUE
+from tlaverify.encodings.finite.circuit import TRUE
 from tlaverify.encodings.finite.environment import Env, SymbolicFrame, SymbolicThunk
-from tlaverify.encodings.finite.symbolic import UNDEFINED, Ternary, negate, two_valued
+from tlaverify.encodings.finite.symbolic import ALWAYS, NEVER, UNDEFINED, Ternary, negate, two_valued
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Bind, Term, is_builtin
 from tlaverify.obligations.enabled import expand_enabled
@@ -19,24 +19,16 @@ if TYPE_CHECKING:
 Rule = Callable[["Grounder", Apply, Env, SymbolicFrame], Ternary]
 
 
-def _short_circuit(
-    settled: Callable[[Ternary], bool], g: Grounder, t: Apply, env: Env, frame: SymbolicFrame
-) -> list[Ternary]:
-    """Ground the arguments from left to right, and stop when one decides the result."""
-    out: list[Ternary] = []
-    for a in t.args:
-        out.append(g.formula(a, env, frame))
-        if settled(out[-1]):
+def _junction(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
+    """Ground conjuncts or disjuncts from left to right, and stop when one decides the result."""
+    is_conjunction = t.op.name == "/\\"
+    parts: list[Ternary] = []
+    for operand in t.args:
+        part = g.formula(operand, env, frame)
+        parts.append(part)
+        if (part.fails if is_conjunction else part.holds) == TRUE:
             break
-    return out
-
-
-def _and(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
-    return g.combine.all_of(_short_circuit(lambda f: f.fails == TRUE, g, t, env, frame))
-
-
-def _or(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
-    return g.combine.any_of(_short_circuit(lambda f: f.holds == TRUE, g, t, env, frame))
+    return g.combine.all_of(parts) if is_conjunction else g.combine.any_of(parts)
 
 
 def _not(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
@@ -115,9 +107,9 @@ def _ground_enabled(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Te
 
 
 RULES: Final[Mapping[str, Rule]] = {
-    "TRUE": lambda g, t, env, frame: Ternary(TRUE, FALSE),
-    "FALSE": lambda g, t, env, frame: Ternary(FALSE, TRUE),
-    "/\\": _and, "\\/": _or, "~": _not, "=>": _implies, "<=>": _iff, "IF": _if, "CASE": _if,
+    "TRUE": lambda g, t, env, frame: ALWAYS,
+    "FALSE": lambda g, t, env, frame: NEVER,
+    "/\\": _junction, "\\/": _junction, "~": _not, "=>": _implies, "<=>": _iff, "IF": _if, "CASE": _if,
     "=": _equal, "\\in": _in, "\\subseteq": _subseteq,
     "'": _prime,
     "UNCHANGED": lambda g, t, env, frame: _ground_unchanged(g, t.args[0], env, frame),

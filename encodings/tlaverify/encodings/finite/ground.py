@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Mapping, Sequence
+from collections.abc import Callable, Hashable, Sequence
 from enum import Enum, auto
 from typing import Any, Final
 
@@ -45,7 +45,8 @@ from tlaverify.encodings.finite.symbolic import (
 )
 from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.meter import Operation, charge
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_declared, is_filter, is_image, is_quantified
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Let, Num, Str, Symbol, Term, ref
 from tlaverify.models.evaluate import values
@@ -122,7 +123,7 @@ class Grounder:
     def __init__(
         self,
         circuit: Circuit,
-        definitions: Mapping[Symbol, Definition],
+        definitions: Definitions,
         integers: Sequence[int],
         steps: int = 250_000,
         precision: Precision = Precision.FINITE,
@@ -227,12 +228,12 @@ class Grounder:
         if isinstance(term, Apply) and term.op.kind is Kind.BUILTIN:
             rule = RULES.get(term.op.name)
             return self._truth(self.value(term, env, frame)) if rule is None else rule(self, term, env, frame)
-        if isinstance(term, Bind) and term.binder in (Binder.FORALL, Binder.EXISTS):
+        if is_quantified(term):
             concrete = self._evaluate(term, env)
             return ground_quantifier(self, term, env, frame) if concrete is None else self._truth(concrete)
         if (inner := self._unfold_once(term, env)) is not None:
             return self.formula(*inner, frame)
-        if isinstance(term, Apply) and term.op.kind is Kind.CONSTANT and term.op not in self.definitions:
+        if is_declared(term) and term.op not in self.definitions:
             return self._truth(self._look_up_constant(term, env, frame, is_formula=True))
         return self._truth(self.value(term, env, frame))
 
@@ -261,11 +262,9 @@ class Grounder:
             if term.binder in (Binder.FORALL, Binder.EXISTS):
                 return self._as_boolean(self.formula(term, env, frame))
             concrete = self._evaluate(term, env)
-            return (
-                _BINDERS[term.binder](self, term, env, frame)
-                if concrete is None and term.binder in _BINDERS
-                else concrete
-            )
+            if concrete is None and term.binder in _BINDERS:
+                return _BINDERS[term.binder](self, term, env, frame)
+            return concrete
         if (inner := self._unfold_once(term, env)) is not None:
             self.spend(1)
             return self.value(*inner, frame)
@@ -303,10 +302,9 @@ class Grounder:
             return None
         if name in RULES:
             return self._as_boolean(self.formula(term, env, frame))
-        if name == "UNION" and isinstance(args[0], Bind) and args[0].binder is Binder.MAP:
-            members, defined = list_images(
-                self, args[0], env, frame
-            )  # listing the set of sets is exponential
+        if name == "UNION" and is_image(args[0]):
+            # listing the set of sets is exponential
+            members, defined = list_images(self, args[0], env, frame)
             return self.combine.restrict(unite(self, members), defined)
         parts: list[Symbolic] = []
         for arg in args:
@@ -448,7 +446,5 @@ class Grounder:
         if isinstance(found, Undefined):
             return None
         found = tabulate(found)
-        is_hidden_test = (
-            isinstance(term, Bind) and term.binder is Binder.FILTER and isinstance(found, LazySet)
-        )
+        is_hidden_test = is_filter(term) and isinstance(found, LazySet)
         return None if is_hidden_test and self.has_integers else found

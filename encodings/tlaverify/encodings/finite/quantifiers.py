@@ -176,12 +176,9 @@ def _find_largest_solution(
     env, frame = where
     symbols, bases = [bound.symbol for bound in term.bounds], [_find_base(grounder, d) for d in domains]
     base = bases[index]
-    if (
-        not is_builtin(term.body, "=")
-        or None in bases
-        or base is None
-        or estimate_size(grounder, base) == inf
-    ):
+    if not is_builtin(term.body, "=") or None in bases:
+        return None
+    if base is None or estimate_size(grounder, base) == inf:
         return None
     given, built = sorted(term.body.args, key=lambda side: not side.free.isdisjoint(symbols))
     if not given.free.isdisjoint(symbols):

@@ -38,7 +38,7 @@ from tlaverify.encodings.finite.unconstrained import any_similar_value
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.term import Bind, Kind, Str, Symbol, Term, conjunction
 from tlaverify.models.evaluate import values
 from tlaverify.models.evaluate.values import Model, Value
@@ -112,7 +112,7 @@ class Unknowns:
         declared: Iterable[Symbol],
         facts: Iterable[Term],
         goal: Term,
-        definitions: Mapping[Symbol, Definition],
+        definitions: Definitions,
         scope: SearchBounds,
         work: int | None = None,
     ) -> None:

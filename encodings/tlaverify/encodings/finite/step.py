@@ -36,7 +36,8 @@ from tlaverify.encodings.finite.symbolic import (
     or_undefined,
     two_valued,
 )
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.shapes import is_existential
+from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.evaluate.show import tabulate
 from tlaverify.models.evaluate.values import Value
 
@@ -150,7 +151,7 @@ class StepBuilder:
         self._grounder.spend(1)
         part = self._unfold(part)
         term = part.term
-        if isinstance(term, Bind) and term.binder is Binder.EXISTS:
+        if is_existential(term):
             return self._execute_exists(term, part, state)
         if not isinstance(term, Apply) or term.op.kind is not Kind.BUILTIN:
             return self._test(part, state)
@@ -182,11 +183,9 @@ class StepBuilder:
 
     def _find_target(self, part: _Part, state: SymbolicState) -> Symbol | None:
         term, _, is_primed = self._unfold(part)
-        return (
-            term.op
-            if is_primed and isinstance(term, Apply) and term.op in self._bits and term.op not in state
-            else None
-        )
+        if is_primed and isinstance(term, Apply) and term.op in self._bits and term.op not in state:
+            return term.op
+        return None
 
     def _assign_variable(
         self, variable: Symbol, relation: str, source: _Part, state: SymbolicState

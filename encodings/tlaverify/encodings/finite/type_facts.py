@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from functools import cached_property
 from typing import Final
 
@@ -10,7 +10,8 @@ from tlaverify.kernel.binders import bind, open_bind
 from tlaverify.kernel.mentions import mentions_next, reached, reached_subterms, symbols_in
 from tlaverify.kernel.operators import OPERATORS
 from tlaverify.kernel.rewrite import conjuncts, subterms
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_universal
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -36,7 +37,7 @@ class TypeFacts:
     conjuncts  the conjuncts of the facts and of the goal's antecedents.
     """
 
-    def __init__(self, facts: Iterable[Term], goal: Term, definitions: Mapping[Symbol, Definition]) -> None:
+    def __init__(self, facts: Iterable[Term], goal: Term, definitions: Definitions) -> None:
         self.definitions: Final = definitions
         known = [*facts]
         self.terms: Final = [*known, goal]
@@ -71,12 +72,10 @@ class TypeFacts:
     @cached_property
     def _hints(self) -> list[Term]:
         """The conjuncts of state-level definitions without parameters."""
-        bodies = [
-            d.body
-            for d in self.definitions.values()
-            if not d.params and not d.recursive and d.symbol.level is Level.STATE
-        ]
-        return self._split(b for b in bodies if isinstance(b, Apply))
+        plain = (d for d in self.definitions.values() if not d.params and not d.recursive)
+        return self._split(
+            d.body for d in plain if d.symbol.level is Level.STATE and isinstance(d.body, Apply)
+        )
 
     def _typing_in(
         self, symbol: Symbol, facts: Sequence[Term], relations: Container[str] = ("\\in", "\\subseteq", "=")
@@ -84,11 +83,8 @@ class TypeFacts:
         for fact in facts:
             if is_builtin_of(fact, relations):
                 left, right = fact.args
-                if (
-                    left == ref(symbol)
-                    and symbol not in self.symbols_of([right])
-                    and not mentions_next(right, self.definitions)
-                ):
+                is_about_symbol = left == ref(symbol) and symbol not in self.symbols_of([right])
+                if is_about_symbol and not mentions_next(right, self.definitions):
                     return fact.op.name, right
         return self._pointwise_typing(symbol, facts) or self._family_typing(symbol, facts)
 
@@ -149,6 +145,6 @@ def _list_set_operands(term: Term) -> Sequence[Term | None]:
 
 def _open_universals(facts: Iterable[Term]) -> Iterator[tuple[Bound, Term]]:
     for fact in facts:
-        if isinstance(fact, Bind) and fact.binder is Binder.FORALL and len(fact.bounds) == 1:
+        if is_universal(fact) and len(fact.bounds) == 1:
             (bound,), body = open_bind(fact)
             yield bound, body

@@ -90,10 +90,6 @@ def _real(enc: Encoder, t: Apply, env: Env) -> Value:
     return SetVal(member, lambda: (ANY,))
 
 
-def _opaque(name: str) -> Rule:
-    return lambda enc, t, env: unspecified(enc, name, [enc.value(a, env) for a in t.args])
-
-
 def _power(enc: Encoder, args: tuple[Value, ...]) -> Value:
     """``x ^ n``: a product if n is a small literal, otherwise an uninterpreted integer function."""
     guard, (x, n) = _integers(enc, args)
@@ -137,8 +133,8 @@ RULES: dict[str, Rule] = {
     "Nat": lambda enc, t, env: _numbers(enc, 0),
     "Int": lambda enc, t, env: _numbers(enc, None),
     "Real": _real,
-    "Infinity": _opaque("Infinity"),
-    "/": _opaque("/"),
+    "Infinity": lambda enc, t, env: unspecified(enc, "Infinity", ()),
+    "/": strict(lambda enc, *args: unspecified(enc, "/", args)),
     "^": _by_case(_power),
     "&": _by_case(_bitwise_and),
 }

@@ -15,8 +15,9 @@ from tlaverify.encodings.rules.by_form import (
     strict,
     unspecified,
 )
+from tlaverify.encodings.rules.sets import product
 from tlaverify.encodings.smt import FALSE, TRUE, Expr
-from tlaverify.encodings.types import ANY, FunT, TupT, Type, closed, combine, flat, join, merge
+from tlaverify.encodings.types import ANY, FunT, Type, closed, flat, join
 from tlaverify.encodings.values import FunVal, IntVal, IteVal, RecVal, SetVal, StrVal, TupVal, UVal, Value
 from tlaverify.kernel.term import Apply, Bind
 
@@ -121,21 +122,18 @@ def _function(enc: Encoder, t: Bind, env: Env) -> Value:
 
 
 def _pairs(enc: Encoder, domains: list[Value]) -> Value:
+    """The product of the domains.  A value that is no tuple by its form is compared with its items."""
+    tuples = product(enc, *domains)
+
     @by_cases
     def member(x: Value) -> Expr:
         if isinstance(x, TupVal):
-            if len(x.items) != len(domains):
-                return FALSE
-            return smt.conj(enc.member(v, s) for v, s in zip(x.items, domains, strict=True))
-        parts = tuple(apply(enc, x, _literal(i + 1)) for i in range(len(domains)))
-        return smt.conj(
-            (equal(enc, x, TupVal(parts)), *(enc.member(v, s) for v, s in zip(parts, domains, strict=True)))
-        )
+            return tuples.member(x)
+        items = TupVal(tuple(apply(enc, x, _literal(i + 1)) for i in range(len(domains))))
+        same = equal(enc, x, items)
+        return smt.conj((same, *(enc.member(v, s) for v, s in zip(items.items, domains, strict=True))))
 
-    def types() -> tuple[Type, ...]:
-        return merge(TupT(c) for c in combine([tuple(map(flat, enc.types(s))) for s in domains]))
-
-    return SetVal(member, types)
+    return SetVal(member, tuples.types)
 
 
 RULES: dict[str, Rule] = {

@@ -12,7 +12,8 @@ from tlaverify.encodings.smt import FALSE, TRUE, Expr, U
 from tlaverify.encodings.twins import name_mark
 from tlaverify.encodings.types import ANY, BoolT
 from tlaverify.encodings.values import BoolVal, IntVal, SetVal, StrVal, UVal, Value
-from tlaverify.kernel.term import Apply, Bind, Kind, Term
+from tlaverify.kernel.shapes import is_variable
+from tlaverify.kernel.term import Apply, Bind, Term
 
 
 def _junction(enc: Encoder, parts: Sequence[Term], env: Env, zero: Expr) -> list[Expr]:
@@ -137,7 +138,7 @@ def _string(enc: Encoder, t: Apply, env: Env) -> Value:
 
 def _prime(enc: Encoder, t: Apply, env: Env) -> Value:
     arg = t.args[0]
-    if isinstance(arg, Apply) and arg.op.kind is Kind.VARIABLE:
+    if is_variable(arg):
         return enc.symbol(arg.op, primed=True)
     raise Unencodable("prime of an expression")
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from tlaverify.encodings import smt
 from tlaverify.encodings.encoder import Encoder, Env, Rule, Unencodable
 from tlaverify.encodings.forms import match
-from tlaverify.encodings.rules.by_form import apply, by_cases, enumeration, equal
+from tlaverify.encodings.rules.by_form import apply, by_cases, enumeration, equal, strict
 from tlaverify.encodings.smt import FALSE, Expr
 from tlaverify.encodings.types import ANY, RecT, SeqT, Type, combine, flat, merge
 from tlaverify.encodings.values import FunVal, RecVal, SetVal, StrVal, TupVal, UVal, Value
@@ -21,10 +21,6 @@ def _fields(t: Apply) -> list[tuple[str, int]]:
             raise Unencodable("field name")
         out.append((name.value, i + 1))
     return sorted(out)
-
-
-def _tuple(enc: Encoder, t: Apply, env: Env) -> Value:
-    return TupVal(tuple(enc.value(a, env) for a in t.args))
 
 
 def _record(enc: Encoder, t: Apply, env: Env) -> Value:
@@ -61,12 +57,14 @@ def _record_set(enc: Encoder, t: Apply, env: Env) -> Value:
 
     def types() -> tuple[Type, ...]:
         # A queue in a process's record keeps its form, so that its length is known to be a number.
-        choices = combine(
-            [tuple(t if isinstance(t, SeqT) else flat(t) for t in enc.types(s)) for _, s in sets]
-        )
-        return merge(RecT(tuple(zip(names, c, strict=True))) for c in choices)
+        choices = [tuple(t if isinstance(t, SeqT) else flat(t) for t in enc.types(s)) for _, s in sets]
+        return merge(RecT(tuple(zip(names, c, strict=True))) for c in combine(choices))
 
     return SetVal(member, types)
 
 
-RULES: dict[str, Rule] = {"<<>>": _tuple, "REC": _record, "RECSET": _record_set}
+RULES: dict[str, Rule] = {
+    "<<>>": strict(lambda enc, *items: TupVal(items)),
+    "REC": _record,
+    "RECSET": _record_set,
+}

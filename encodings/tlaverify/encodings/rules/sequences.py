@@ -47,67 +47,46 @@ def _view_u(enc: Encoder, u: Expr) -> SeqVal:
 
 
 def _on_sequences(
-    name: str,
-    use: Callable[[Encoder, tuple[SeqVal, ...], tuple[Value, ...]], Value],
-    count: int,
-    condition: Callable[[tuple[SeqVal, ...]], Expr] | None = None,
+    name: str, use: Callable[..., Value], count: int, condition: Callable[..., Expr] = lambda *_: TRUE
 ) -> Rule:
-    """The rule for an operator whose first ``count`` operands must be sequences."""
+    """The rule for an operator whose first ``count`` operands must be sequences that meet ``condition``."""
 
     def rule(enc: Encoder, t: Apply, env: Env) -> Value:
         return lifted(enc, lambda args: applied(enc, args), tuple(enc.value(a, env) for a in t.args), count)
 
     def applied(enc: Encoder, args: tuple[Value, ...]) -> Value:
         views = [_view(enc, a) for a in args[:count]]
-        guard = smt.conj(g for g, _ in views)
-        seqs = tuple(s for _, s in views)
-        if condition is not None:
-            guard = smt.conj((guard, condition(seqs)))
+        seqs = [s for _, s in views]
+        guard = smt.conj((*(g for g, _ in views), condition(*seqs)))
 
         def made() -> Value:
-            v = use(enc, seqs, args[count:])
-            return replace(v, name=describe) if isinstance(v, SeqVal) else v
-
-        def describe() -> Expr:
-            """The operator's symbol applied to the operands; its axioms are stated at the first use."""
-            params = tuple(var(f"p{n}", U) for n in range(len(args)))
-            shape = enc.call(f"{name}!", params, U)
-            if shape not in enc.described:
-                enc.described[shape] = None
-                with enc.without_assumptions():
-                    _describe(enc, use, shape, count, condition)
-            return enc.to_u(unspecified(enc, name, args))
+            v = use(enc, *seqs, *args[count:])
+            return replace(v, name=lambda: named(enc, args)) if isinstance(v, SeqVal) else v
 
         return enc.ite(guard, made, lambda: unspecified(enc, name, args))
+
+    def named(enc: Encoder, args: tuple[Value, ...]) -> Expr:
+        """The operator's symbol applied to the operands; its axioms are stated at the first use."""
+        shape = enc.call(f"{name}!", tuple(var(f"p{n}", U) for n in range(len(args))), U)
+        if shape not in enc.described:
+            enc.described[shape] = None
+            with enc.without_assumptions():
+                describe(enc, shape)
+        return enc.to_u(unspecified(enc, name, args))
+
+    def describe(enc: Encoder, shape: Expr) -> None:
+        """State the axioms of the operator's symbol, under the condition that its operands are valid."""
+        seqs = [_view_u(enc, p) for p in shape.args[:count]]
+        whole = use(enc, *seqs, *map(UVal, shape.args[count:]))
+        assert isinstance(whole, SeqVal)
+        guard = smt.conj((*map(enc.is_seq_u, shape.args[:count]), condition(*seqs)))
+        i = var("i", INT)
+        enc.describe_sequence(shape, guard, i, whole.length, enc.to_u(whole.at(i)))
 
     return rule
 
 
-def _describe(
-    enc: Encoder,
-    use: Callable[[Encoder, tuple[SeqVal, ...], tuple[Value, ...]], Value],
-    shape: Expr,
-    count: int,
-    condition: Callable[[tuple[SeqVal, ...]], Expr] | None,
-) -> None:
-    """State the axioms of the operator's symbol, under the condition that its operands are valid."""
-    operands = tuple(_view_u(enc, p) for p in shape.args[:count])
-    whole = use(enc, operands, tuple(UVal(p) for p in shape.args[count:]))
-    assert isinstance(whole, SeqVal)
-    guard = [enc.is_seq_u(p) for p in shape.args[:count]]
-    if condition is not None:
-        guard.append(condition(operands))
-    i = var("i", INT)
-    enc.describe_sequence(shape, smt.conj(guard), i, whole.length, enc.to_u(whole.at(i)))
-
-
-def _len(enc: Encoder, seqs: tuple[SeqVal, ...], rest: tuple[Value, ...]) -> Value:
-    return IntVal(seqs[0].length)
-
-
-def _append(enc: Encoder, seqs: tuple[SeqVal, ...], rest: tuple[Value, ...]) -> Value:
-    s, (e,) = seqs[0], rest
-
+def _append(enc: Encoder, s: SeqVal, e: Value) -> Value:
     def at(i: Expr) -> Value:
         return enc.ite(smt.le(i, s.length), lambda: s.at(i), lambda: e)
 
@@ -119,18 +98,15 @@ def _head(enc: Encoder, t: Apply, env: Env) -> Value:
     return apply(enc, enc.value(t.args[0], env), IntVal(smt.integer(1)))
 
 
-def _tail(enc: Encoder, seqs: tuple[SeqVal, ...], rest: tuple[Value, ...]) -> Value:
-    s = seqs[0]
+def _tail(enc: Encoder, s: SeqVal) -> Value:
     return SeqVal(smt.sub(s.length, smt.integer(1)), lambda i: s.at(smt.add(i, smt.integer(1))), s.element)
 
 
-def _nonempty(seqs: tuple[SeqVal, ...]) -> Expr:
-    return smt.le(smt.integer(1), seqs[0].length)
+def _nonempty(s: SeqVal) -> Expr:
+    return smt.le(smt.integer(1), s.length)
 
 
-def _concatenate(enc: Encoder, seqs: tuple[SeqVal, ...], rest: tuple[Value, ...]) -> Value:
-    s, t = seqs
-
+def _concatenate(enc: Encoder, s: SeqVal, t: SeqVal) -> Value:
     def at(i: Expr) -> Value:
         return enc.ite(smt.le(i, s.length), lambda: s.at(i), lambda: t.at(smt.sub(i, s.length)))
 
@@ -198,7 +174,7 @@ def _is_sequence(enc: Encoder, t: Apply, env: Env) -> Value:
 RULES: dict[str, Rule] = {
     IS_SEQUENCE.name: _is_sequence,
     "Seq": strict(_seq),
-    "Len": _on_sequences("Len", _len, 1),
+    "Len": _on_sequences("Len", lambda enc, s: IntVal(s.length), 1),
     "Append": _on_sequences("Append", _append, 1),
     "Head": _head,
     "Tail": _on_sequences("Tail", _tail, 1, _nonempty),

@@ -101,7 +101,7 @@ def _big_union(enc: Encoder, family: Value) -> Value:
     return SetVal(member, types, over)
 
 
-def _product(enc: Encoder, *factors: Value) -> Value:
+def product(enc: Encoder, *factors: Value) -> SetVal:
 
     @by_cases
     def member(x: Value) -> Expr:
@@ -201,6 +201,6 @@ RULES: dict[str, Rule] = {
     "\\": strict(_difference),
     "SUBSET": strict(_powerset),
     "UNION": strict(_big_union),
-    "\\X": strict(_product),
+    "\\X": strict(product),
 }
 BINDERS: dict[str, BindRule] = {"FILTER": _filter, "MAP": _map}

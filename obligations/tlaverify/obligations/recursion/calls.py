@@ -103,9 +103,8 @@ class _Walk:
         return (*given, *(t for t in more if not self._calls(t)))
 
     def _bind(self, term: Bind, given: tuple[Term, ...], inner: tuple[Symbol, ...]) -> Iterator[Call]:
-        for b in term.bounds:
-            if b.domain is not None:
-                yield from self.walk(b.domain, given, inner)
+        for domain in term.domains:
+            yield from self.walk(domain, given, inner)
         if not self._calls(term.body):
             return
         if term.binder.temporal:

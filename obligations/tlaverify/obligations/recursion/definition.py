@@ -23,21 +23,9 @@ class Axiom(Struct, frozen=True):
     """
 
     pattern: Term
-    variables: tuple[Symbol, ...]
     statement: Term
+    variables: tuple[Symbol, ...] = ()
     unfolds: bool = False
-
-    @staticmethod
-    def of(
-        pattern: Term,
-        bounds: tuple[Bound, ...],
-        given: tuple[Term, ...],
-        conclusion: Term,
-        *,
-        unfolds: bool = False,
-    ) -> Axiom:
-        """The axiom ``\\A bounds : given => conclusion`` about ``pattern``."""
-        return Axiom(pattern, (), conclusion, unfolds).under(bounds, given)
 
     def under(self, bounds: tuple[Bound, ...], given: tuple[Term, ...]) -> Axiom:
         """The axiom with more outer variables and premises."""

@@ -12,7 +12,8 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from tlaverify.kernel.binders import bind, fresh, lambda_, open_bind
 from tlaverify.kernel.rewrite import map_children, substitute
-from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.shapes import is_choose, is_function
+from tlaverify.kernel.term import Apply, Bind, Bound, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.obligations.recursion.calls import Call, NotWellFounded, calls_in, conjoined, every
 from tlaverify.obligations.recursion.definition import Axiom, Recursion, Unfolding, bounded
 from tlaverify.obligations.recursion.guess import find_order
@@ -35,7 +36,7 @@ def facts_of_operator(
     if not calls:
         applied = Apply(operator, tuple(map(ref, params)))
         bounds = tuple(Bound(p, None) for p in params)
-        axiom = Axiom.of(applied, bounds, (), builtin("=", applied, body), unfolds=True)
+        axiom = Axiom(applied, builtin("=", applied, body), unfolds=True).under(bounds, ())
         return _unfolding(operator.name, builtin("TRUE"), [axiom])
     order = _order(params, calls, finite)
     bounds, within = bounded(params, order.within())
@@ -58,7 +59,7 @@ def _order(params: tuple[Symbol, ...], calls: tuple[Call, ...], finite: Symbol |
 
 def _equation(recursion: Recursion) -> Axiom:
     equation = builtin("=", recursion.applied, recursion.body)
-    return Axiom.of(recursion.applied, recursion.bounds, recursion.within, equation, unfolds=True)
+    return Axiom(recursion.applied, equation, unfolds=True).under(recursion.bounds, recursion.within)
 
 
 def _unfolding(
@@ -80,17 +81,12 @@ def _unfolding(
 
 def is_recursive_function(term: Term) -> bool:
     """Whether the term is ``CHOOSE f : f = [x \\in S |-> e]``, the meaning of ``f[x \\in S] == e``."""
-    if not isinstance(term, Bind) or term.binder is not Binder.CHOOSE or not is_builtin(term.body, "="):
+    if not is_choose(term) or not is_builtin(term.body, "="):
         return False
     (bound,) = term.bounds
     left, right = term.body.args
-    return (
-        bound.domain is None
-        and left == ref(bound.symbol)
-        and isinstance(right, Bind)
-        and right.binder is Binder.FUNCTION
-        and bound.symbol in right.free
-    )
+    is_recursive = is_function(right) and bound.symbol in right.free
+    return bound.domain is None and left == ref(bound.symbol) and is_recursive
 
 
 def facts_of_function(choice: Bind, finite: Symbol | None) -> Unfolding:
@@ -148,7 +144,7 @@ def _restriction_axioms(choice: Bind, own: Symbol, function: Bind, order: Order)
     other = bind(choice.binder, (Bound(own, None),), builtin("=", ref(own), less))
     value = builtin("APPLY", choice, ref(part))
     same = builtin("=", value, builtin("APPLY", other, ref(part)))
-    yield Axiom.of(value, (Bound(part, domain),), (), same)
+    yield Axiom(value, same).under((Bound(part, domain),), ())
 
 
 def _finite(bounds: tuple[Bound, ...], order: ByInclusion) -> Term:

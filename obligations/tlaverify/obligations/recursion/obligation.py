@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable
 from functools import lru_cache
 from typing import Final
 
 from tlaverify.kernel.binders import lambda_, open_lambda, release
 from tlaverify.kernel.rewrite import canonical, subterms
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_call
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Bind, Bound, Kind, Lambda, Level, Symbol, Term, builtin
+from tlaverify.kernel.term import Apply, Bind, Bound, Kind, Lambda, Level, Symbol, Term, builtin, ref
 from tlaverify.kernel.work import OutOfWork, at_most
 from tlaverify.obligations.distributed import Distributor
 from tlaverify.obligations.opaque import Opaque
@@ -27,16 +28,9 @@ MAX_SUBTERMS: Final = 1_000_000
 Terms share subterms, so their number can be exponential in the memory used."""
 
 
-class TooManySubterms(OutOfWork):
-    """A term has more than ``MAX_SUBTERMS`` subterms."""
-
-    def __init__(self) -> None:
-        super().__init__("with all definitions expanded it has more than a million subterms")
-
-
 def recursive_facts(
     terms: Iterable[Term],
-    definitions: Mapping[Symbol, Definition],
+    definitions: Definitions,
     distributor: Distributor,
     opaque: Opaque,
     specialiser: Specialiser,
@@ -45,7 +39,7 @@ def recursive_facts(
 
     terms  first-order terms; the axioms are first-order, too.
 
-    Raises TooManySubterms.
+    Raises OutOfWork.
     """
     out: list[Unfolding] = []
     seen: set[Symbol | Term] = set()
@@ -90,13 +84,13 @@ def _mapped(unfolding: Unfolding, change: Callable[[Term], Term]) -> Unfolding:
 def _mentioned(term: Term) -> tuple[Symbol | Bind, ...]:
     """The defined operators in the term, which may be recursive, and its recursive functions.
 
-    Raises TooManySubterms.
+    Raises OutOfWork.
     """
     found: dict[Symbol | Bind, None] = {}
     with at_most(4 * MAX_SUBTERMS, "find the recursive definitions"):  # what is kept has its own allowance
         for number, t in enumerate(subterms(term)):
             if number == MAX_SUBTERMS:
-                raise TooManySubterms
+                raise OutOfWork("with all definitions expanded it has more than a million subterms")
             if isinstance(t, Apply):
                 if t.op.kind in (Kind.DEFINED, Kind.OPAQUE):
                     found[t.op] = None
@@ -106,12 +100,12 @@ def _mentioned(term: Term) -> tuple[Symbol | Bind, ...]:
     return tuple(found)
 
 
-def _finite(definitions: Mapping[Symbol, Definition]) -> Symbol | None:
+def _finite(definitions: Definitions) -> Symbol | None:
     """The operator IsFiniteSet, if the module FiniteSets is in use."""
     return next((s for s in definitions if s.name == "IsFiniteSet" and s.scope == "FiniteSets"), None)
 
 
-def _function(choice: Bind, definitions: Mapping[Symbol, Definition]) -> Unfolding | None:
+def _function(choice: Bind, definitions: Definitions) -> Unfolding | None:
     name = choice.bounds[0].symbol.name
     if any(s.arity for s in choice.free):
         return None
@@ -129,10 +123,7 @@ def _function(choice: Bind, definitions: Mapping[Symbol, Definition]) -> Unfoldi
 
 
 def _operator(
-    symbol: Symbol,
-    definitions: Mapping[Symbol, Definition],
-    distributor: Distributor,
-    specialiser: Specialiser,
+    symbol: Symbol, definitions: Definitions, distributor: Distributor, specialiser: Specialiser
 ) -> Unfolding | None:
     """The axioms of a recursive operator; for ``Sum'``, those of Sum in the next state."""
     later = symbol.kind is Kind.OPAQUE
@@ -151,13 +142,8 @@ def _operator(
         return None  # its first-order forms have the axioms
     params, body = open_lambda(operator, rigid=True)
     body = distribute_modalities(distribute_prime(body, definitions))
-    if any(
-        isinstance(t, Apply)
-        and t.op.kind is Kind.DEFINED
-        and t.op != symbol
-        and distributor.reaches(Apply(t.op), origin)
-        for t in subterms(body)
-    ):
+    others = (t.op for t in subterms(body) if is_call(t) and t.op != symbol)
+    if any(distributor.reaches(ref(other), origin) for other in others):
         return _unused(symbol.name, "it is mutually recursive")
     if any(isinstance(t, Lambda) and distributor.reaches(t, symbol) for t in subterms(body)):
         return _unused(symbol.name, "it is called inside an operator that is passed on")

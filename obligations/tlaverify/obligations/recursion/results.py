@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from tlaverify.kernel.binders import fresh, fresh_like
 from tlaverify.kernel.operators import NUMBERS, SEQUENCES
 from tlaverify.kernel.rewrite import substitute, subterms
+from tlaverify.kernel.shapes import split_arms
 from tlaverify.kernel.term import (
     Apply,
     Bound,
@@ -61,8 +62,11 @@ def _sequences(recursion: Recursion) -> Axiom:
     known = tuple(Apply(IS_SEQUENCE, (ref(v),)) for v in values)
     bounds = (*recursion.bounds, *(Bound(v, None) for v in values))
     premise = every(bounds, (*recursion.within, *known), Apply(IS_SEQUENCE, (body,)))
-    result = Apply(IS_SEQUENCE, (recursion.applied,))
-    return Axiom.of(recursion.applied, recursion.bounds, recursion.within, result).under((), (premise,))
+    return _under_premise(recursion, premise, Apply(IS_SEQUENCE, (recursion.applied,)))
+
+
+def _under_premise(recursion: Recursion, premise: Term, result: Term) -> Axiom:
+    return Axiom(recursion.applied, result).under(recursion.bounds, recursion.within).under((), (premise,))
 
 
 def _numbers(recursion: Recursion) -> Iterator[Axiom]:
@@ -98,7 +102,9 @@ def _of_numbers(
     )
     if plain and not recursion.fixed:
         premise = every((*recursion.bounds, *known), recursion.within, inside)
-        return Axiom.of(recursion.applied, recursion.bounds, recursion.within, result).under((), (premise,))
+        return (
+            Axiom(recursion.applied, result).under(recursion.bounds, recursion.within).under((), (premise,))
+        )
     fixed = recursion.fixed
     moving = (p for p in recursion.params if p not in fixed)
     below = {p: ref(fresh_like(p)) for p in moving}
@@ -107,7 +113,7 @@ def _of_numbers(
     integers = recursion.type_premises()
     within = (*(substitute(t, below) for t in (*recursion.within, *integers)), smaller)
     premise = every((*bounds, *known), within, substitute(inside, below))
-    return Axiom.of(recursion.applied, recursion.bounds, (*recursion.within, *integers, premise), result)
+    return Axiom(recursion.applied, result).under(recursion.bounds, (*recursion.within, *integers, premise))
 
 
 def _of_sequences(
@@ -133,13 +139,13 @@ def _of_sequences(
     premises += [
         every(moving, (*within, *c.given), builtin("\\in", c.args[n], domain)) for c in recursion.calls
     ]
-    return Axiom.of(recursion.applied, moving, within, result).under(fixed, tuple(premises))
+    return Axiom(recursion.applied, result).under(moving, within).under(fixed, tuple(premises))
 
 
 def _leaves(term: Term) -> Iterator[Term]:
     """The terms that the value can be, according to the cases of IF and CASE."""
-    if is_builtin_of(term, ("IF", "CASE")):  # IF has the operands of a CASE with one arm and OTHER
-        for value in (*term.args[1::2], *(term.args[-1:] if len(term.args) % 2 else ())):
+    if is_builtin_of(term, ("IF", "CASE")):
+        for value in split_arms(term.args)[1]:
             yield from _leaves(value)
     else:
         yield term

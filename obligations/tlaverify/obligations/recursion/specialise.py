@@ -15,7 +15,6 @@ applies to the variable ``queue``.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from functools import lru_cache
 from typing import Final
 
@@ -24,7 +23,8 @@ from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.rewrite import canonical, children, map_children, substitute, subterms
 from tlaverify.kernel.rigidity import is_rigid
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definition, Definitions
+from tlaverify.kernel.shapes import without_prime
 from tlaverify.kernel.term import Apply, Kind, Lambda, LetDef, Level, Symbol, Term, is_builtin, ref
 from tlaverify.kernel.work import at_most
 from tlaverify.obligations.expand import MAX_STEPS, WRITE_OUT
@@ -41,7 +41,7 @@ class Specialiser:
     origins      the operator of the module that each of them comes from.
     """
 
-    def __init__(self, definitions: Mapping[Symbol, Definition]) -> None:
+    def __init__(self, definitions: Definitions) -> None:
         self.definitions: dict[Symbol, Definition] = {}
         self.origins: dict[Symbol, Symbol] = {}
         self._given = definitions
@@ -176,5 +176,5 @@ def _is_value(term: Term) -> bool:
 
 def _is_name(term: Term) -> bool:
     """Whether the term is a constant, a variable or a bound variable, primed or not."""
-    inner = term.args[0] if is_builtin(term, "'") else term
+    inner = without_prime(term)
     return isinstance(inner, Apply) and not inner.op.arity and inner.op.kind in _NAMES

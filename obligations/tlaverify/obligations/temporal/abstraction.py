@@ -28,15 +28,13 @@ fact holds at all later instants, too (``kernel.hypotheses``).
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
 from msgspec import Struct
 
 from tlaverify.kernel.binders import bind, open_bind
 from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.persistence import Persistence, stays
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.sequent import Definition, Obligation, Sequent
+from tlaverify.kernel.sequent import Definitions, Obligation, Sequent
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -118,7 +116,7 @@ class Abstractor:
     guarded  maps the formula of each ``ENABLED (P /\\ A)`` to its whole action.
     """
 
-    def __init__(self, definitions: Mapping[Symbol, Definition], visible: frozenset[Symbol]) -> None:
+    def __init__(self, definitions: Definitions, visible: frozenset[Symbol]) -> None:
         self.atoms: dict[str, Term] = {}
         self.rigid: set[str] = set()
         self.enabled: dict[str, Term] = {}
@@ -245,12 +243,9 @@ class Abstractor:
 
     def _atom(self, term: Term) -> Formula:
         """The atom for a formula.  If its normal form has a connective at the top, translate that instead."""
-        known = self._names.get(term)
-        if known is not None:
-            return known
-        normal = self._normaliser.formula(term)
-        self._names[term] = out = self._name(normal)
-        return out
+        if term not in self._names:
+            self._names[term] = self._name(self._normaliser.formula(term))
+        return self._names[term]
 
     def _steady(self, out: Formula, truth: Persistence) -> Formula:
         """An atom that never changes is rigid; F equals ``[]F`` if F => []F, and ``<>F`` if ~F => []~F."""

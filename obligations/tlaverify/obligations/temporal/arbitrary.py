@@ -20,19 +20,9 @@ from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.rigidity import is_rigid
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.shapes import build_implication, is_universal, list_memberships
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import (
-    Bind,
-    Binder,
-    Kind,
-    Level,
-    Symbol,
-    Term,
-    builtin,
-    conjunction,
-    is_builtin,
-    ref,
-)
+from tlaverify.kernel.term import Kind, Level, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.obligations.actions import expand_actions
 from tlaverify.obligations.expand import Expander
 from tlaverify.obligations.temporal.distribute import distribute_modalities
@@ -55,15 +45,15 @@ def for_arbitrary_constants(obligation: Obligation) -> Obligation | None:
         if is_builtin(goal, "=>"):
             given, inner = goal.args[0], skolemised(goal.args[1])
             known = [instance for part in conjuncts(given) for instance in _instances(part, new)]
-            return builtin("=>", given, builtin("=>", conjunction(known), inner) if known else inner)
-        if not isinstance(goal, Bind) or goal.binder is not Binder.FORALL:
+            return builtin("=>", given, build_implication(known, inner))
+        if not is_universal(goal):
             return goal
         if any(b.symbol.arity for b in goal.bounds) or levels.of(goal.body) is not Level.TEMPORAL:
             return goal
         bounds, body = open_bind(goal, constant)
-        inside = [builtin("\\in", ref(b.symbol), b.domain) for b in bounds if b.domain is not None]
+        inside = list_memberships(bounds)
         body = skolemised(body)
-        return builtin("=>", conjunction(inside), body) if inside else body
+        return build_implication(inside, body)
 
     goal = skolemised(distribute_modalities(expand_actions(expander.expand(obligation.goal))))
     if not new:
@@ -101,6 +91,6 @@ def with_instances(obligation: Obligation, *, wide: bool) -> Obligation | None:
 
 def _instances(fact: Term, constants: Sequence[Symbol]) -> list[Term]:
     """Instantiate a fact ``\\A i \\in S : P`` with each constant; empty if the fact has another form."""
-    if not isinstance(fact, Bind) or fact.binder is not Binder.FORALL or len(fact.bounds) != 1:
+    if not is_universal(fact) or len(fact.bounds) != 1:
         return []
     return [rules.instantiate(rules.assume(fact), [ref(constant)]).term for constant in constants]

@@ -14,31 +14,19 @@ from tlaverify.kernel.binders import bind, map_body, open_bind
 from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.rewrite import map_children
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Bound,
-    Level,
-    Term,
-    builtin,
-    conjunction,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
+from tlaverify.kernel.shapes import build_implication, is_existential, list_memberships
+from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Level, Term, builtin, is_builtin, is_builtin_of
 
 
 @checked_pass()
 def distribute_modalities(term: Term) -> Term:
     """Move the temporal operators in ``term`` inwards; visible definitions must already be expanded."""
-    levels = Levels()
-    return _Distributor(levels).walk(term) if levels.of(term) is Level.TEMPORAL else term
+    return _Distributor().walk(term)
 
 
 class _Distributor:
-    def __init__(self, levels: Levels) -> None:
-        self._levels = levels
+    def __init__(self) -> None:
+        self._levels = Levels()
 
     def walk(self, term: Term) -> Term:
         if self._levels.of(term) is not Level.TEMPORAL or not _has_rigid_variables(term):
@@ -70,7 +58,7 @@ class _Distributor:
     def _lift(self, term: Apply) -> Term:
         """Replace ``(\\E i \\in S : P) => Q`` by ``\\A i \\in S : P => Q``."""
         premise, conclusion = term.args
-        if not isinstance(premise, Bind) or premise.binder is not Binder.EXISTS:
+        if not is_existential(premise):
             return term
         if not self._levels.has_constant_domains(premise):
             return term
@@ -80,8 +68,8 @@ class _Distributor:
 def unbounded(term: Bind) -> Bind:
     """``\\A i : i \\in S => P`` for ``\\A i \\in S : P``."""
     bounds, body = open_bind(term)
-    inside = [builtin("\\in", ref(b.symbol), b.domain) for b in bounds if b.domain is not None]
-    guarded = builtin("=>", conjunction(inside), body) if inside else body
+    inside = list_memberships(bounds)
+    guarded = build_implication(inside, body)
     return bind(term.binder, (Bound(b.symbol, None) for b in bounds), guarded)
 
 

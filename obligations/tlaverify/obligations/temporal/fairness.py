@@ -11,8 +11,9 @@ from __future__ import annotations
 from tlaverify.kernel.binders import bind, forall, open_bind
 from tlaverify.kernel.rigidity import is_rigid
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.shapes import is_existential, is_universal
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Level, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Apply, Binder, Bound, Level, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.language.semantics.unfold import expand_all
 from tlaverify.obligations.expand import Expander
 
@@ -39,7 +40,7 @@ def reduce_fairness(obligation: Obligation) -> list[Obligation]:
             return builtin(goal.op.name, *(strengthen(part, around) for part in goal.args))
         if is_builtin(goal, "=>"):
             return builtin("=>", goal.args[0], strengthen(goal.args[1], around))
-        if isinstance(goal, Bind) and goal.binder is Binder.FORALL:
+        if is_universal(goal):
             bounds, body = open_bind(goal)
             return bind(Binder.FORALL, bounds, strengthen(body, (*around, *bounds)))
         return goal
@@ -77,8 +78,4 @@ def _under(term: Term, outer: str, inner: str) -> Apply:
 
 def _is_written_out(term: Term) -> bool:
     """Whether the term is an ENABLED that ``semantics.unfold`` expanded: a quantifier over next values."""
-    return (
-        isinstance(term, Bind)
-        and term.binder is Binder.EXISTS
-        and all("$next" in b.symbol.name for b in term.bounds)
-    )
+    return is_existential(term) and all("$next" in b.symbol.name for b in term.bounds)

@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
 from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.operators import OPERATOR_LEVEL
 from tlaverify.kernel.rewrite import children, map_children
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.term import Apply, Bind, Kind, Level, Symbol, Term, is_builtin
 
 
-def unprime(term: Term, definitions: Mapping[Symbol, Definition]) -> Term | None:
+def unprime(term: Term, definitions: Definitions) -> Term | None:
     """The state-level term e with ``e' = term``, or None if no such e is found.
 
     ``term`` is of action level, and its primes are distributed.  It has the form ``e'`` if all its
@@ -37,7 +35,7 @@ def unprime(term: Term, definitions: Mapping[Symbol, Definition]) -> Term | None
     return remove_primes(term) if is_primed(term) else None
 
 
-def _commutes(op: Symbol, definitions: Mapping[Symbol, Definition]) -> bool:
+def _commutes(op: Symbol, definitions: Definitions) -> bool:
     """Whether ``op(e')`` equals ``op(e)'``."""
     if op.kind is Kind.BUILTIN:
         return op.name not in OPERATOR_LEVEL

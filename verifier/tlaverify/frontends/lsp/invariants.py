@@ -16,7 +16,7 @@ from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.explain.render.trace_text import PrintedAction, PrintedTrace, print_trace
 from tlaverify.frontends.lsp.proposals import NothingFound, Search
 from tlaverify.frontends.lsp.state import EditorStatus, StepCursor, StepState
-from tlaverify.induction.problem.formulas import is_call
+from tlaverify.kernel.shapes import is_call
 from tlaverify.kernel.term import Term, is_builtin
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.language.syntax import ast

@@ -6,9 +6,10 @@ from collections.abc import Iterator
 from itertools import zip_longest
 from typing import Final
 
-from tlaverify.induction.problem.formulas import is_constant, is_function, unite
+from tlaverify.induction.problem.formulas import is_constant, unite
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import children
+from tlaverify.kernel.shapes import is_function
 from tlaverify.kernel.term import Num, Str, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.language.semantics.annotations import AnnotatedType, Annotations
 from tlaverify.language.semantics.program import Program

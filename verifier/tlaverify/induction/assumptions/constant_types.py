@@ -10,9 +10,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 
 from tlaverify.induction.assumptions.types_from_states import ConstantSets, infer_type
-from tlaverify.induction.problem.formulas import is_function
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import children, map_children, subterms
+from tlaverify.kernel.shapes import is_function
 from tlaverify.kernel.term import Num, Str, Symbol, Term, builtin, conjunction, is_builtin, is_builtin_of, ref
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples

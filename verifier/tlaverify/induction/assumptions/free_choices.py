@@ -8,7 +8,7 @@ An occurrence that cannot be moved stays as it is, and the caller must refuse it
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from functools import partial, reduce
 from itertools import chain
 from typing import Final
@@ -19,7 +19,8 @@ from tlaverify.induction.problem.finiteness import CARDINALITY, IS_FINITE
 from tlaverify.kernel.binders import bind, exists, fresh, inline_first, open_bind, open_first
 from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.rewrite import expand_call, substitute, subterms
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_existential, is_function, is_variable, without_prime
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
@@ -51,7 +52,7 @@ _ABOUT_OTHER_STATES: Final = ("'", "ENABLED", "UNCHANGED", "[]_", "<<>>_", "\\cd
 
 
 def hoist_free_choices(
-    system: TransitionSystem, program: Program, definitions: Mapping[Symbol, Definition]
+    system: TransitionSystem, program: Program, definitions: Definitions
 ) -> tuple[TransitionSystem, tuple[str, ...]]:
     """The rewritten system, and each ``Gen(n)`` that limits a size.  Only these definitions are expanded."""
     if not any(map(is_guess, symbols_under([system.init, system.next], definitions))):
@@ -65,7 +66,7 @@ def hoist_free_choices(
 
 class _Hoister:
     def __init__(
-        self, definitions: Mapping[Symbol, Definition], annotations: TypeAnnotations, system: TransitionSystem
+        self, definitions: Definitions, annotations: TypeAnnotations, system: TransitionSystem
     ) -> None:
         self._definitions, self._annotations, self._written = definitions, annotations, system.definitions
         self.bounds: Final[list[str]] = []
@@ -79,10 +80,8 @@ class _Hoister:
         elif is_builtin(term, "\\/"):
             for disjunct in term.args:
                 yield from self.split(replace(action, formula=disjunct))
-        elif (
-            isinstance(term, Bind)
-            and term.binder is Binder.EXISTS
-            and not any(bound.domain and self._has_choice(bound.domain) for bound in term.bounds)
+        elif is_existential(term) and not any(
+            bound.domain and self._has_choice(bound.domain) for bound in term.bounds
         ):
             bounds, inner = open_bind(term)
             yield from self.split(replace(action, parameters=(*action.parameters, *bounds), formula=inner))
@@ -141,7 +140,7 @@ class _Hoister:
             return term
         if isinstance(term, Let) and (rest := self._inline(choices, term)):
             return self._extract(choices, rest, type_)
-        if isinstance(term, Bind) and term.binder is Binder.FUNCTION and len(term.bounds) == 1:
+        if is_function(term) and len(term.bounds) == 1:
             return self._extract_pointwise(choices, term, type_)
         if not isinstance(term, Apply):
             return term
@@ -250,11 +249,8 @@ class _Hoister:
     def _type_arguments(self, term: Apply, type_: AnnotatedType | None) -> list[AnnotatedType | None]:
         name, count = term.op.name, len(term.args)
         if name == "=":
-            sides = (side.args[0] if is_builtin(side, "'") else side for side in reversed(term.args))
-            return [
-                self._find_type(s.op) if isinstance(s, Apply) and s.op.kind is Kind.VARIABLE else None
-                for s in sides
-            ]
+            sides = (without_prime(side) for side in reversed(term.args))
+            return [self._find_type(s.op) if is_variable(s) else None for s in sides]
         if name == "IF":
             return [AnnotatedType("Bool"), type_, type_]
         if name == "REC" and type_ is not None and type_.kind == "{":

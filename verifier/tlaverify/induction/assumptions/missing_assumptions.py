@@ -8,10 +8,11 @@ from typing import Final
 
 from tlaverify.induction.problem.finiteness import IS_FINITE, list_counted_sets
 from tlaverify.induction.problem.folds import find_folds
-from tlaverify.induction.problem.formulas import is_declared, state_empty
+from tlaverify.induction.problem.formulas import state_empty
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import conjuncts, subterms
+from tlaverify.kernel.shapes import is_declared
 from tlaverify.kernel.term import Apply, Bind, Num, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.constants.sorts import sorts_of

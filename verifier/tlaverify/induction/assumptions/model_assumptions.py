@@ -16,11 +16,12 @@ from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.families import state_pairwise_intersection
 from tlaverify.induction.problem.finiteness import IS_FINITE, find_cardinality
 from tlaverify.induction.problem.folds import find_folds
-from tlaverify.induction.problem.formulas import is_choose, list_bounds, state_empty, state_nonempty
+from tlaverify.induction.problem.formulas import list_bounds, state_empty, state_nonempty
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.kernel.binders import forall, fresh
 from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.rewrite import beta, conjuncts, map_children, subterms
+from tlaverify.kernel.shapes import is_choose
 from tlaverify.kernel.term import (
     Apply,
     Bound,

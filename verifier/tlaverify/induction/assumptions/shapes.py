@@ -2,13 +2,12 @@ r"""Read the types that a formula states in other words than ``v \in S``."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
-from tlaverify.induction.problem.formulas import is_constant, is_existential, is_universal, unfold_conjuncts
+from tlaverify.induction.problem.formulas import is_constant, unfold_conjuncts
 from tlaverify.induction.problem.types import extract_typing
 from tlaverify.kernel.binders import fresh, instantiate, open_bind
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_existential, is_universal
 from tlaverify.kernel.term import Num, Symbol, Term, builtin, conjunction, is_builtin, is_builtin_of, ref
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
@@ -39,7 +38,7 @@ def list_assigned(system: TransitionSystem, formula: Term) -> dict[Symbol, Term]
     return found
 
 
-def find_domain(value: Term, formula: Term, definitions: Mapping[Symbol, Definition]) -> Term | None:
+def find_domain(value: Term, formula: Term, definitions: Definitions) -> Term | None:
     r"""The constant S of a conjunct ``DOMAIN value = S`` or ``value \in [S -> T]``."""
     sets: list[Term] = []
     for part in unfold_conjuncts(formula, definitions):

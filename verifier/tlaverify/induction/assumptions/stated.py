@@ -13,9 +13,10 @@ from collections.abc import Iterator
 from typing import Final
 
 from tlaverify.induction.assumptions.model_assumptions import holds_in_model
-from tlaverify.induction.problem.formulas import is_declared, list_constants
+from tlaverify.induction.problem.formulas import list_constants
 from tlaverify.kernel.mentions import reached, reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import children
+from tlaverify.kernel.shapes import is_declared
 from tlaverify.kernel.term import Apply, Bind, Num, Str, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.models.evaluate.values import Model
 from tlaverify.models.states.constants.modelled import SystemWithExamples

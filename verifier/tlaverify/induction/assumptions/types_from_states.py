@@ -17,12 +17,13 @@ from functools import partial
 from operator import le
 from typing import Final, TypeAlias
 
-from tlaverify.induction.problem.formulas import is_declared, list_bounds, unite
+from tlaverify.induction.problem.formulas import list_bounds, unite
 from tlaverify.induction.problem.types import INDICES, Typing, extract_typing, make_typing
 from tlaverify.kernel.binders import bind, fresh
 from tlaverify.kernel.mentions import reached, reached_subterms
 from tlaverify.kernel.meter import METER, SECOND
 from tlaverify.kernel.rewrite import children, subterms
+from tlaverify.kernel.shapes import is_declared
 from tlaverify.kernel.term import (
     Apply,
     Binder,

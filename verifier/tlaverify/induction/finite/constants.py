@@ -20,11 +20,10 @@ from tlaverify.induction.problem.finiteness import list_counted_sets
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.hypotheses import module_assumption
 from tlaverify.kernel.mentions import reached_subterms, symbols_in
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_choose
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
-    Bind,
-    Binder,
     Kind,
     Num,
     Symbol,
@@ -327,7 +326,7 @@ def _read_model(system: TransitionSystem, model: TlcModel, formula: Term) -> Fix
     )
 
 
-def interpret_instance(instance: Instance, definitions: Mapping[Symbol, Definition]) -> Interpretation:
+def interpret_instance(instance: Instance, definitions: Definitions) -> Interpretation:
     """The meaning of constant formulas in the instance."""
     known = {symbol: own for symbol, own in definitions.items() if symbol not in instance.constants}
     return FixedSystem((), known, instance.constants, instance.order).interpret({}, None, ())
@@ -415,7 +414,7 @@ def _list_choices(part: Term, system: TransitionSystem, values: _Values) -> Iter
 def _evaluate_exactly(term: Term, system: TransitionSystem, values: _Values) -> Value | None:
     """The value, unless TLA+ leaves it open.  The evaluator alone would pick one for a CHOOSE."""
     terms = reached_subterms([term], system.own)
-    if any(isinstance(part, Bind) and part.binder is Binder.CHOOSE for part in terms):
+    if any(is_choose(part) for part in terms):
         return None
     library = {
         s.scope for s in symbols_in(term, system.own) if s.kind is Kind.DEFINED and s not in system.own

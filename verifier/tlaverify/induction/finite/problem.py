@@ -14,12 +14,11 @@ from tlaverify.encodings.finite.symbolic import Ternary, TooLarge, or_undefined
 from tlaverify.kernel.binders import exists, fresh, open_bind
 from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.rewrite import map_children, subterms
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_existential
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
-    Bind,
-    Binder,
     Bound,
     Kind,
     Lambda,
@@ -75,7 +74,7 @@ class FixedSystem:
     """
 
     variables: tuple[Symbol, ...]
-    definitions: Mapping[Symbol, Definition]
+    definitions: Definitions
     constants: Mapping[Symbol, Value]
     order: Order = ORDER
     budget: float = 1.0
@@ -88,11 +87,7 @@ class FixedSystem:
 
     @classmethod
     def of(
-        cls,
-        instance: Instance,
-        terms: Iterable[Term],
-        options: Options,
-        more: Mapping[Symbol, Definition] | None = None,
+        cls, instance: Instance, terms: Iterable[Term], options: Options, more: Definitions | None = None
     ) -> FixedSystem:
         """The part of an instance that these terms need.  ``more``: definitions that its module lacks."""
         every = {**(more or {}), **instance.system.definitions, **instance.replaced}
@@ -171,7 +166,7 @@ class FixedSystem:
 
 
 def list_tlc_operators(
-    terms: Sequence[Term], instance: Instance, definitions: Mapping[Symbol, Definition], is_exact: bool
+    terms: Sequence[Term], instance: Instance, definitions: Definitions, is_exact: bool
 ) -> list[str]:
     """The operators, such as RandomElement, for which a circuit may not compute what TLC does.
 
@@ -195,7 +190,7 @@ def list_tlc_operators(
     return found
 
 
-def _may_have_ties(call: Apply, definitions: Mapping[Symbol, Definition]) -> bool:
+def _may_have_ties(call: Apply, definitions: Definitions) -> bool:
     """Whether it is a SortSeq that may rank different elements alike.  Its definition leaves ties open."""
     if name_in_tlc(call.op) != ("TLC", "SortSeq"):
         return False
@@ -234,7 +229,7 @@ def evaluate_claim(claim: Term, meaning: Interpretation) -> bool | Undefined:
         head = unfold_head(formula, meaning.definitions)
         if is_builtin_of(head, ("/\\", "\\/")):
             return builtin(head.op.name, *map(narrow, head.args))
-        if not isinstance(head, Bind) or head.binder is not Binder.EXISTS:
+        if not is_existential(head):
             return formula
         bounds, body = open_bind(head)
         large = {b.symbol: b.domain for b in bounds if is_builtin(b.domain, "SUBSET")}

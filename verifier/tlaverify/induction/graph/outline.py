@@ -13,10 +13,11 @@ from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.spelling import assumption_text
 from tlaverify.induction.graph.cells import AuxiliaryUnits
 from tlaverify.induction.graph.graph import print_formula
-from tlaverify.induction.problem.formulas import is_universal, list_constants
+from tlaverify.induction.problem.formulas import list_constants
 from tlaverify.induction.problem.fresh_names import pick_unused_name, take_first_words, to_camel_case
 from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.rewrite import canonical, conjuncts, map_children, subterms
+from tlaverify.kernel.shapes import is_universal
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Term, conjunction, is_builtin, is_builtin_of
 from tlaverify.language.semantics.program import ModuleInfo

@@ -30,12 +30,13 @@ from tlaverify.induction.graph.outline import (
 from tlaverify.induction.graph.sizes import mentions_sizes
 from tlaverify.induction.problem.finiteness import find_cardinality
 from tlaverify.induction.problem.folds import find_folds
-from tlaverify.induction.problem.formulas import is_call, is_choose, list_constants
+from tlaverify.induction.problem.formulas import list_constants
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.binders import instantiate
 from tlaverify.kernel.mentions import reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import children
+from tlaverify.kernel.shapes import is_call, is_choose
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, conjunction, is_builtin, negation, ref
 from tlaverify.language.semantics.clashes import COPY
 from tlaverify.language.semantics.load import library_modules

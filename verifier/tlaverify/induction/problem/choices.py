@@ -2,24 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from functools import lru_cache
 
 from msgspec import Struct
 
-from tlaverify.induction.problem.formulas import is_choose, is_filter, is_quantified, state_nonempty
+from tlaverify.induction.problem.formulas import state_nonempty
 from tlaverify.induction.problem.sites import Site, find_sites, walk
 from tlaverify.kernel.binders import bind, exists, forall, fresh, instantiate, lambda_, open_bind
 from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.rewrite import beta, conjuncts, expand_call, subterms
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_choose, is_filter, is_quantified
 from tlaverify.kernel.term import (
     Apply,
     Bind,
     Binder,
     Bound,
     Lambda,
-    Symbol,
     Term,
     builtin,
     conjunction,
@@ -72,13 +72,13 @@ class ChoiceOperator(Struct, frozen=True):
             whole = whole.bounds[0].domain
         return whole
 
-    def list_limits(self, definitions: Mapping[Symbol, Definition], types: Sequence[Term]) -> list[Term]:
+    def list_limits(self, definitions: Definitions, types: Sequence[Term]) -> list[Term]:
         """Possible upper bounds of the candidates, from their filters and from the intervals of the types."""
         parts = walk([self.candidates, *types], definitions, lambda _: True, lambda _: True, domains=True)
         limits = (term.args[1] for term, _ in parts if is_builtin_of(term, ("<", "<=", "..")))
         return list(dict.fromkeys(limit for limit in limits if limit.free <= self.choose.free))
 
-    def list_orders(self, definitions: Mapping[Symbol, Definition]) -> Iterator[tuple[Lambda, bool]]:
+    def list_orders(self, definitions: Definitions) -> Iterator[tuple[Lambda, bool]]:
         """The last two arguments of ``choose_extremum``, for each number that the CHOOSE compares."""
         (bound,), condition = open_bind(self.choose)
         parts = (term for term, _ in walk([condition], definitions, lambda _: True, lambda _: True))

@@ -10,6 +10,7 @@ from typing import Final
 from tlaverify.kernel.binders import free_variables
 from tlaverify.kernel.mentions import mentions_next, reached, reached_subterms, variables_in
 from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.shapes import is_variable
 from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
@@ -125,7 +126,7 @@ def _is_type(fact: Term) -> bool:
     r"""Whether the formula is ``v \in S`` for a variable v."""
     if not is_builtin(fact, "\\in"):
         return False
-    return isinstance(fact.args[0], Apply) and fact.args[0].op.kind is Kind.VARIABLE
+    return is_variable(fact.args[0])
 
 
 def _find_changed_variables(system: TransitionSystem) -> set[Symbol] | None:

@@ -10,18 +10,13 @@ from contextlib import suppress
 from functools import partial
 
 from tlaverify.induction.problem.finiteness import find_cardinality
-from tlaverify.induction.problem.formulas import (
-    is_constant,
-    is_declared,
-    is_filter,
-    list_bounds,
-    state_nonempty,
-)
+from tlaverify.induction.problem.formulas import is_constant, list_bounds, state_nonempty
 from tlaverify.induction.problem.fresh_names import choose_noun, pick_unused_name
 from tlaverify.induction.problem.type_structure import Template
 from tlaverify.kernel.binders import forall, fresh, instantiate
 from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.shapes import is_declared, is_filter
 from tlaverify.kernel.term import Apply, Bind, Bound, Num, Symbol, Term, builtin, conjunction, is_builtin, ref
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import UNDEFINED, NotExplored

@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from itertools import chain
 from typing import Final
 
-from tlaverify.induction.problem.formulas import is_filter, is_image, is_quantified
 from tlaverify.kernel.binders import bind, forall, fresh, instantiate
 from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.rewrite import map_parts, subterms
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_filter, is_image, is_quantified
 from tlaverify.kernel.term import (
     Apply,
     Binder,
@@ -92,7 +92,7 @@ def list_finiteness_premises(shown: Term, wanted: Term, finite: Callable[[Term],
     return ()
 
 
-def eliminate_counting(formula: Term, definitions: Mapping[Symbol, Definition]) -> Term | None:
+def eliminate_counting(formula: Term, definitions: Definitions) -> Term | None:
     r"""Restate "at most one element" without cardinalities, which are hard for the search and the solvers.
 
     Cardinality({p \in Proc : pc[p] = "cs"}) <= 1
@@ -105,18 +105,18 @@ def eliminate_counting(formula: Term, definitions: Mapping[Symbol, Definition]) 
     return None if found == formula else found
 
 
-def counts_state(formula: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+def counts_state(formula: Term, definitions: Definitions) -> bool:
     """Whether the formula mentions the cardinality of a set in the state."""
     return any(variables_in(s, definitions) for s in list_counted_sets(formula, definitions))
 
 
-def list_counted_sets(formula: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
+def list_counted_sets(formula: Term, definitions: Definitions) -> Iterator[Term]:
     """The sets whose cardinality the formula mentions, directly or through definitions."""
     terms = reached_subterms([formula], definitions)
     return (term.args[0] for term in terms if isinstance(term, Apply) and term.op == CARDINALITY)
 
 
-def _rewrite(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+def _rewrite(term: Term, definitions: Definitions) -> Term:
     if CARDINALITY not in symbols_in(term, definitions):
         return term
     found = unfold_head(term, definitions)

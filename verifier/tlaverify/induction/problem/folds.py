@@ -5,9 +5,9 @@ Nothing here is trusted: ``graph/facts`` states what follows as theorems with pr
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from functools import lru_cache, partial
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct
 
@@ -16,24 +16,11 @@ from tlaverify.induction.problem.sites import Site, find_sites
 from tlaverify.kernel.binders import instantiate, open_bind, placeholder
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import beta, children, expand_call, map_children, substitute, subterms
-from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Lambda,
-    Num,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.term import Apply, Bind, Lambda, Num, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.recursion.facts import is_recursive_function
-
-_Definitions: TypeAlias = Mapping[Symbol, Definition]
 
 FOLD_LEFT: Final = "SequencesExt", "FoldLeft"
 
@@ -157,7 +144,7 @@ def unroll_function(call: Apply, body: Term) -> tuple[int, Term] | None:
     return (place, unrolled) if unrolled.free.isdisjoint(itself.free) else None
 
 
-def _inline_helpers(term: Term, collection: Term, definitions: _Definitions) -> Term:
+def _inline_helpers(term: Term, collection: Term, definitions: Definitions) -> Term:
     """Expand LETs, ``Front(q)``, and ``Empty`` in ``q = Empty``.  The facts keep all other names."""
     term = unfold_head(term, {})
     if isinstance(term, Apply) and collection in term.args:

@@ -2,72 +2,32 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator
 from functools import partial, reduce
-from typing import Final, TypeGuard
+from typing import Final
 
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_universal
+from tlaverify.kernel.term import Bind, Bound, Kind, Symbol, Term, builtin, is_builtin
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 
 NUMBERS: Final = ("Nat", "Int")
 
 
-def is_universal(term: object) -> TypeGuard[Bind]:
-    return isinstance(term, Bind) and term.binder is Binder.FORALL
-
-
-def is_existential(term: object) -> TypeGuard[Bind]:
-    return isinstance(term, Bind) and term.binder is Binder.EXISTS
-
-
-def is_quantified(term: object) -> TypeGuard[Bind]:
-    return is_universal(term) or is_existential(term)
-
-
-def is_choose(term: object) -> TypeGuard[Bind]:
-    return isinstance(term, Bind) and term.binder is Binder.CHOOSE
-
-
-def is_filter(term: object) -> TypeGuard[Bind]:
-    r"""Whether it is ``{x \in S : P}``."""
-    return isinstance(term, Bind) and term.binder is Binder.FILTER
-
-
-def is_image(term: object) -> TypeGuard[Bind]:
-    r"""Whether it is ``{e : x \in S}``."""
-    return isinstance(term, Bind) and term.binder is Binder.MAP
-
-
-def is_function(term: object) -> TypeGuard[Bind]:
-    r"""Whether it is ``[x \in S |-> e]``."""
-    return isinstance(term, Bind) and term.binder is Binder.FUNCTION
-
-
-def is_declared(term: object) -> TypeGuard[Apply]:
-    """Whether it is a declared constant, or a call of one."""
-    return isinstance(term, Apply) and term.op.kind is Kind.CONSTANT
-
-
-def is_call(term: object) -> TypeGuard[Apply]:
-    """Whether it applies a definition, with or without arguments."""
-    return isinstance(term, Apply) and term.op.kind is Kind.DEFINED
-
-
-def is_constant(term: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+def is_constant(term: Term, definitions: Definitions) -> bool:
     """Whether the term mentions neither variables nor parameters."""
     return not term.free and not variables_in(term, definitions)
 
 
-def list_constants(term: Term, definitions: Mapping[Symbol, Definition]) -> list[Symbol]:
+def list_constants(term: Term, definitions: Definitions) -> list[Symbol]:
     """The declared constants that the term mentions, also through definitions."""
     return [symbol for symbol in symbols_in(term, definitions) if symbol.kind is Kind.CONSTANT]
 
 
-def unfold_conjuncts(formula: Term, definitions: Mapping[Symbol, Definition]) -> list[Term]:
+def unfold_conjuncts(formula: Term, definitions: Definitions) -> list[Term]:
     """The conjuncts, also behind definitions, each unfolded until its form shows."""
     return [unfold_head(part, definitions) for part in all_conjuncts(formula, definitions)]
 
@@ -94,7 +54,7 @@ def unite(sets: Iterable[Term]) -> Term | None:
 def split_clause(lemma: Term) -> tuple[list[Bound], list[Term], list[Term]]:
     """The variables of the leading quantifiers, the premises, and the formulas one of which they imply."""
     bounds: list[Bound] = []
-    while isinstance(lemma, Bind) and lemma.binder is Binder.FORALL:
+    while is_universal(lemma):
         own, lemma = open_bind(lemma)
         bounds += own
     return bounds, *_split_sides(lemma)

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from msgspec import Struct
 
-from tlaverify.induction.problem.formulas import is_call
 from tlaverify.kernel.binders import forall, open_bind, placeholder
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.rewrite import canonical, expand_call
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_call
 from tlaverify.kernel.term import Apply, Bind, Bound, Let, Symbol, Term, free_name
 from tlaverify.language.semantics.unfold import without_let
 from tlaverify.models.systems.unfold import unfold_head
@@ -34,7 +34,7 @@ class Site(Struct, frozen=True):
 
 
 def find_sites(
-    texts: Iterable[Term], definitions: Mapping[Symbol, Definition], is_wanted: Callable[[Term], object]
+    texts: Iterable[Term], definitions: Definitions, is_wanted: Callable[[Term], object]
 ) -> list[Site]:
     """The wanted subterms that read the state, also in definitions.  A wanted call is not expanded."""
     seen: set[Term] = set()
@@ -82,7 +82,7 @@ def select_needed(scope: Sequence[Bound], term: Term) -> tuple[Bound, ...]:
 
 def walk(
     texts: Iterable[Term],
-    definitions: Mapping[Symbol, Definition],
+    definitions: Definitions,
     unfold: Callable[[Apply], object],
     enter: Callable[[Term], bool],
     domains: bool = False,

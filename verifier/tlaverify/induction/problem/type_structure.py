@@ -8,11 +8,12 @@ from typing import Final
 
 from msgspec import Struct
 
-from tlaverify.induction.problem.formulas import is_constant, is_filter, is_image
+from tlaverify.induction.problem.formulas import is_constant
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.operators import BUILDERS
 from tlaverify.kernel.rewrite import substitute
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_filter, is_image
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -53,7 +54,7 @@ def read_fields(records: Term) -> dict[Term, Term]:
 class TypeStructure:
     """The structure of values in a constant set."""
 
-    def __init__(self, definitions: Mapping[Symbol, Definition]) -> None:
+    def __init__(self, definitions: Definitions) -> None:
         self.definitions: Final = definitions
         self._numbers: Final = count()
 

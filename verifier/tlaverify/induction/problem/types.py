@@ -11,7 +11,7 @@ from tlaverify.induction.problem.formulas import unfold_conjuncts
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
@@ -68,9 +68,7 @@ class Typing(Struct, frozen=True):
         """The type invariant for these variables only, without further facts."""
         return make_typing({v: t for v, t in self.types.items() if v in variables})
 
-    def widen(
-        self, definitions: Mapping[Symbol, Definition], below: bool = False, sets: bool = False
-    ) -> Typing:
+    def widen(self, definitions: Definitions, below: bool = False, sets: bool = False) -> Typing:
         """The type invariant with Nat or Int in place of intervals.
 
         A proof that a number stays in an interval may need lemmas, but the type invariant must be inductive
@@ -92,7 +90,7 @@ def make_typing(types: Mapping[Symbol, Term]) -> Typing:
     return Typing(types, conjunction([builtin("\\in", ref(v), t) for v, t in types.items()]))
 
 
-def widen(type_: Term, definitions: Mapping[Symbol, Definition], to_int: bool, sets: bool = False) -> Term:
+def widen(type_: Term, definitions: Definitions, to_int: bool, sets: bool = False) -> Term:
     """Replace intervals by Nat or Int; see ``Typing.widen``."""
     found = unfold_head(type_, definitions)
     if to_int and is_builtin(found, "Nat"):
@@ -115,7 +113,7 @@ def widen(type_: Term, definitions: Mapping[Symbol, Definition], to_int: bool, s
     return type_ if inner == found.args else builtin(found.op.name, *inner)
 
 
-def _widen_elements(type_: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+def _widen_elements(type_: Term, definitions: Definitions) -> Term:
     r"""Like ``widen``, for the elements of a set.
 
     ``1 .. n`` becomes ``Nat \ {0}``, so that lemmas do not confuse an index with other numbers.

@@ -6,7 +6,7 @@ Every step of the relation is a step of some column.  A result for fixed constan
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from typing import Literal
 
@@ -14,9 +14,10 @@ from msgspec import Struct
 
 from tlaverify.kernel.mentions import mentions_next, symbols_in
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_call
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, conjunction, is_builtin, ref
+from tlaverify.kernel.term import Apply, Term, builtin, conjunction, is_builtin, ref
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.systems.actions import disjuncts
 from tlaverify.models.systems.system import Action, TransitionSystem
@@ -55,12 +56,10 @@ def _name_action(action: Action) -> str:
 
 def _show_call(action: Action) -> str:
     call = action.formula
-    return show(call, ONE_LINE) if isinstance(call, Apply) and call.op.kind is Kind.DEFINED else ""
+    return show(call, ONE_LINE) if is_call(call) else ""
 
 
-def with_finer_actions(
-    system: TransitionSystem, definitions: Mapping[Symbol, Definition]
-) -> TransitionSystem:
+def with_finer_actions(system: TransitionSystem, definitions: Definitions) -> TransitionSystem:
     """Also split through conjunctions, IF and CASE.  Only these definitions are expanded.
 
     If the guards of a CASE overlap, the parts allow more steps than Next, so nobody may explore them.
@@ -78,7 +77,7 @@ def list_parts(action: Action, system: TransitionSystem) -> list[Action]:
     return _split(action, system.definitions, len(system.actions) == 1)
 
 
-def _split(action: Action, definitions: Mapping[Symbol, Definition], is_only: bool) -> list[Action]:
+def _split(action: Action, definitions: Definitions, is_only: bool) -> list[Action]:
     """An action with a name stays whole, unless it is the only one.  Any other is split into named parts."""
     if not is_only and _show_call(action):
         return [action]
@@ -106,7 +105,7 @@ _Branch = tuple[Sequence[Term], Term | None, Sequence[Term]]
 """A conjunction with the one conjunct to split further, if any."""
 
 
-def _list_branchings(formula: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[list[_Branch]]:
+def _list_branchings(formula: Term, definitions: Definitions) -> Iterator[list[_Branch]]:
     if is_builtin(formula, "/\\"):
         parts = list(conjuncts(formula))
         for index, part in enumerate(parts):

@@ -19,6 +19,7 @@ from tlaverify.induction.graph.graph import Conjunct
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.kernel.binders import bind, open_bind
 from tlaverify.kernel.rewrite import conjuncts, expand_call, subterms
+from tlaverify.kernel.shapes import is_universal
 from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, conjunction, is_builtin
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import called
@@ -106,7 +107,7 @@ class _Splitter:
             for conjunct in conjuncts(term):
                 parts += [conjunct] if self.name_of(conjunct) else self._expand_into_parts(conjunct)
             return parts
-        if isinstance(term, Bind) and term.binder is Binder.FORALL:
+        if is_universal(term):
             bounds, body = open_bind(term)
             parts = self._expand_into_parts(body)
             return [bind(Binder.FORALL, bounds, part) for part in parts] if len(parts) > 1 else [term]

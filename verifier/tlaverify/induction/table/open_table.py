@@ -15,12 +15,12 @@ from tlaverify.induction.graph.graph import ProofGraph
 from tlaverify.induction.graph.prover import CellProver
 from tlaverify.induction.problem.families import guess_family_facts, guess_family_operator_facts
 from tlaverify.induction.problem.finiteness import IS_FINITE
-from tlaverify.induction.problem.formulas import is_existential, is_quantified
 from tlaverify.induction.table.fixed_cells import FixedCells
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.rounds import Round
 from tlaverify.induction.table.written.theorems import UserTheorems
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.shapes import is_existential, is_quantified
 from tlaverify.kernel.term import Term, is_builtin, is_builtin_of
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.problems import NotExplored

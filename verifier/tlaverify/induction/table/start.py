@@ -15,19 +15,9 @@ from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.mentions import symbols_under, variables_in
 from tlaverify.kernel.rewrite import canonical
+from tlaverify.kernel.shapes import is_existential, is_function
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Level,
-    Symbol,
-    Term,
-    builtin,
-    conjunction,
-    is_builtin,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Level, Symbol, Term, builtin, conjunction, is_builtin, ref
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.printing import show
 from tlaverify.language.semantics.readings import name_in_tlc
@@ -182,7 +172,7 @@ def _list_parts(formula: Term, system: TransitionSystem) -> set[Term]:
     for part in (unfold_head(part, system.own) for part in all_conjuncts(formula, system.own)):
         if variables_in(part, system.own) and not part.free:
             found.add(canonical(part))
-        if isinstance(part, Bind) and part.binder is Binder.EXISTS:
+        if is_existential(part):
             found |= _list_parts(open_bind(part)[1], system)
     return found
 
@@ -192,7 +182,7 @@ def _list_generated(system: TransitionSystem) -> dict[Symbol, Term]:
     found = {}
     for variable, value in list_assigned(system, system.init).items():
         head = unfold_head(value, system.own)
-        while isinstance(head, Bind) and head.binder is Binder.FUNCTION:
+        while is_function(head):
             head = unfold_head(head.body, system.own)
         if isinstance(head, Apply) and name_in_tlc(head.op) == ("Apalache", "Gen") and not head.free:
             found[variable] = head.args[0]

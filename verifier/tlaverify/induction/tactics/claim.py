@@ -12,13 +12,13 @@ from msgspec import Struct
 
 from tlaverify.induction.graph.cells import INIT, CellKey, CellPlan, CellProof
 from tlaverify.induction.graph.graph import Role
-from tlaverify.induction.problem.formulas import is_existential
 from tlaverify.induction.tactics.forms import Form
 from tlaverify.induction.tactics.instances import Instantiator
 from tlaverify.induction.tactics.supersets import find_base
 from tlaverify.induction.tactics.theory import Theory
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import conjuncts, substitute
+from tlaverify.kernel.shapes import is_existential, list_memberships
 from tlaverify.kernel.term import Apply, Bound, Symbol, Term, builtin, conjunction, is_builtin, negation, ref
 from tlaverify.models.systems.unfold import all_conjuncts, components
 
@@ -139,7 +139,7 @@ class StructuredClaim:
         goal = substitute(self.form.call, self._values) if is_early else self.goal
         if case == GoalCase():
             return goal
-        inside = (builtin("\\in", ref(b.symbol), b.domain) for b in self.constants if b.domain)
+        inside = list_memberships(self.constants)
         return case.apply(builtin("=>", conjunction([*inside, *case.conditions]), goal))
 
     def choose_instances(self, case: GoalCase, reach: InstanceReach) -> tuple[list[Term], list[Term]]:

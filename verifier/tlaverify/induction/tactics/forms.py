@@ -16,12 +16,12 @@ from msgspec import Struct
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep
 from tlaverify.induction.graph.cells import INIT, deduplicate, join_steps
 from tlaverify.induction.graph.graph import Role
-from tlaverify.induction.problem.formulas import is_existential, is_universal
 from tlaverify.induction.tactics.notation import Notation
 from tlaverify.induction.tactics.sets import SetNames
 from tlaverify.induction.tactics.variants import list_variant_symbols, read_generated
 from tlaverify.kernel.binders import exists, forall, lambda_, open_bind, placeholder
 from tlaverify.kernel.rewrite import map_children, substitute
+from tlaverify.kernel.shapes import is_existential, is_universal
 from tlaverify.kernel.term import Apply, Bound, Symbol, Term, builtin, conjunction, is_builtin, ref
 from tlaverify.models.systems.unfold import all_conjuncts
 

@@ -20,7 +20,6 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.induction.problem.finiteness import CARDINALITY
-from tlaverify.induction.problem.formulas import is_existential, is_quantified
 from tlaverify.induction.problem.sites import Site, select_needed
 from tlaverify.induction.tactics.sets import is_size
 from tlaverify.induction.tactics.supersets import Domains, find_base
@@ -28,6 +27,7 @@ from tlaverify.induction.tactics.theory import Theory
 from tlaverify.kernel.binders import forall, fresh, fresh_like, instantiate
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import children, map_children, substitute, subterms
+from tlaverify.kernel.shapes import is_existential, is_quantified, without_prime
 from tlaverify.kernel.term import Apply, Bind, Bound, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 
 _MAX_COMPARED: Final = 8
@@ -262,7 +262,7 @@ class LawChoice:
 
 
 def _have_one_shape(first: Term, second: Term) -> bool:
-    first, second = (term.args[0] if is_builtin(term, "'") else term for term in (first, second))
+    first, second = (without_prime(term) for term in (first, second))
     return isinstance(first, Apply) and isinstance(second, Apply) and first.op == second.op
 
 

@@ -12,10 +12,10 @@ from collections.abc import Container, Iterable, Sequence
 from typing import Final, TypeGuard
 
 from tlaverify.induction.problem.finiteness import CARDINALITY, IS_FINITE
-from tlaverify.induction.problem.formulas import is_filter
 from tlaverify.induction.tactics.notation import Notation, find_module_name
 from tlaverify.kernel.binders import abstract_subterms, instantiate
 from tlaverify.kernel.rewrite import map_children, replace_terms, subterms
+from tlaverify.kernel.shapes import is_filter
 from tlaverify.kernel.term import (
     Apply,
     Kind,

@@ -18,13 +18,14 @@ from tlaverify.induction.problem.finiteness import (
     find_finite_sets,
     list_finiteness_premises,
 )
-from tlaverify.induction.problem.formulas import is_filter, is_image, state_empty, unite
+from tlaverify.induction.problem.formulas import state_empty, unite
 from tlaverify.induction.problem.type_structure import read_fields
 from tlaverify.induction.tactics.notation import Notation
 from tlaverify.induction.tactics.sets import SetNames, is_size
 from tlaverify.induction.tactics.variants import is_explicit_function, list_variant_symbols, read_generated
 from tlaverify.kernel.binders import bind, forall, instantiate, open_bind
 from tlaverify.kernel.rewrite import children, conjuncts, subterms
+from tlaverify.kernel.shapes import is_filter, is_image, without_prime
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
@@ -97,7 +98,7 @@ class Supersets:
         if is_builtin(path, "APPLY") and (whole := self._find_largest(path.args[0])):
             function = self._notation.unfold(whole)
             return instantiate(function, path.args[1:]) if is_explicit_function(function) else None
-        return self._largest.get(path.args[0] if is_builtin(path, "'") else path)
+        return self._largest.get(without_prime(path))
 
     def _find_type(self, path: Term, domains: Domains) -> Term | None:
         found = None

@@ -9,12 +9,12 @@ from typing import TypeGuard
 from msgspec import Struct
 
 from tlaverify.check.proofs.draft import ByProof
-from tlaverify.induction.problem.formulas import is_existential, is_function
 from tlaverify.induction.tactics.notation import Notation, find_module_name
 from tlaverify.induction.tactics.sets import VARIANTS
 from tlaverify.kernel.binders import bind, forall, fresh, open_bind
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import substitute
+from tlaverify.kernel.shapes import is_existential, is_function
 from tlaverify.kernel.term import (
     Apply,
     Bind,

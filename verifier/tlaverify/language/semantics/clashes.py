@@ -12,7 +12,7 @@ from typing import Final
 
 from tlaverify.kernel.declarations import map_terms
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Symbol, Term
 from tlaverify.kernel.work import OutOfWork, at_most
@@ -40,8 +40,6 @@ COPY: Final = " (file)"
 
 TWO_MEANINGS: Final = "has two different meanings"
 _MAX_STEPS: Final = 20_000
-
-Definitions = Mapping[Symbol, Definition]
 
 
 def imported_names(entries: Mapping[str, Entry], scope: Scope, span: ast.Span) -> dict[str, Entry]:

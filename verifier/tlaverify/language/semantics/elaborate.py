@@ -18,6 +18,7 @@ from msgspec import Struct
 from tlaverify.kernel.declarations import local_constant
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.sequent import Definition, New, Sequent
+from tlaverify.kernel.shapes import list_memberships
 from tlaverify.kernel.term import Lambda, Symbol, Term, builtin, ref
 from tlaverify.kernel.work import at_most
 from tlaverify.language.semantics import statements
@@ -55,7 +56,7 @@ class Introduced(Struct, frozen=True):
     @property
     def memberships(self) -> list[Term]:
         """``x \\in S`` for each of the ``news`` that has a domain."""
-        return [builtin("\\in", ref(new.symbol), new.domain) for new in self.news if new.domain is not None]
+        return list_memberships(self.news)
 
 
 class NamedFact(Struct, frozen=True):

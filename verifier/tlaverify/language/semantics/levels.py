@@ -13,7 +13,7 @@ from typing import Final, NamedTuple
 from tlaverify.kernel.binders import let, open_let
 from tlaverify.kernel.operators import OPERATOR_LEVEL, OPERATORS, is_formula
 from tlaverify.kernel.rewrite import expand_call, subterms
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.term import Apply, Bind, Kind, Lambda, Let, LetDef, Level, Symbol, Term
 from tlaverify.language.semantics.scope import OperatorInfo
 
@@ -136,7 +136,7 @@ class Analysis:
         limits = self.of(operator.body).limits
         return any(p in limits for p in operator.params)
 
-    def exceeds(self, term: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+    def exceeds(self, term: Term, definitions: Definitions) -> bool:
         """Whether a part of the term has a higher level than its place allows.
 
         If an operator is applied to an operator, the definition is expanded to check this.
@@ -291,7 +291,7 @@ def info_of(body: Info, params: tuple[Symbol, ...]) -> OperatorInfo:
     )
 
 
-def level_of(term: Term, definitions: Mapping[Symbol, Definition]) -> Level:
+def level_of(term: Term, definitions: Definitions) -> Level:
     """The level of a term if its free BOUND symbols are constants.
 
     An argument of a defined operator counts only if the definition uses the parameter.

@@ -9,6 +9,7 @@ from collections.abc import Callable, Sequence
 from typing import Final
 
 from tlaverify.kernel.sequent import Path
+from tlaverify.kernel.shapes import is_universal
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term
 from tlaverify.language.semantics.one_line import PREFIX, SEVERAL, Names, OneLine, field_name, range_of
 
@@ -52,7 +53,7 @@ class ManyLines(OneLine):
     def clause_lines(self, term: Term, names: Names, indent: int) -> list[str]:
         """Like ``lines``, but leading universal quantifiers share a line instead of forming a staircase."""
         heads: list[str] = []
-        while isinstance(term, Bind) and term.binder is Binder.FORALL:
+        while is_universal(term):
             if self._fits(self.flat(term, names), indent + 3 if heads else indent):
                 break
             inner, shown = self.fresh([b.symbol for b in term.bounds], names)

@@ -11,7 +11,7 @@ from msgspec import Struct, field
 
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.identity import Identity, identity_of
-from tlaverify.kernel.sequent import Definition, New, Place, Sequent
+from tlaverify.kernel.sequent import Definition, Definitions, New, Place, Sequent
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Level, Symbol, Term
 from tlaverify.language.semantics.levels import level_of
@@ -205,7 +205,7 @@ class ModuleInfo(Struct, frozen=True, eq=False, weakref=True):
         return (*self.appended[: self.before], self, *self.appended[self.before :])
 
     @property
-    def definitions(self) -> Mapping[Symbol, Definition]:
+    def definitions(self) -> Definitions:
         """All definitions known at the module's end, including those that other definitions use."""
         return self.scope.definitions
 

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 from msgspec import Struct, field
 
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
-from tlaverify.kernel.sequent import Definition, Place, Sequent
+from tlaverify.kernel.sequent import Definition, Definitions, Place, Sequent
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Lambda, Level, Symbol, Term
 from tlaverify.language.semantics.table import Table
@@ -357,9 +357,7 @@ class Scope(Struct, frozen=True, eq=False):
             {e.definition.symbol: e.info for e in defined},
         )
 
-    def with_definitions(
-        self, definitions: Mapping[Symbol, Definition], operators: Mapping[Symbol, OperatorInfo]
-    ) -> Scope:
+    def with_definitions(self, definitions: Definitions, operators: Mapping[Symbol, OperatorInfo]) -> Scope:
         """The scope with definitions that need not have a name here (those that other definitions use).
 
         Raises ValueError if a symbol already has another definition: two operators must never share a symbol.

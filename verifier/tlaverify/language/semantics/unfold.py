@@ -13,7 +13,7 @@ Source: "Specifying Systems", sections 16.2.3 and 17.6.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence, Set
+from collections.abc import Callable, Sequence, Set
 from contextlib import suppress
 
 from tlaverify.kernel.binders import (
@@ -30,7 +30,8 @@ from tlaverify.kernel.instantiation import BINDS_VARIABLES
 from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.operators import OPERATOR_LEVEL, is_formula
 from tlaverify.kernel.rewrite import beta, expand_call, map_children, subterms
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_call
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -53,7 +54,7 @@ class CannotUnfold(Exception):
     """The formula mentions an operator that cannot be expanded."""
 
 
-def unfold_enabled(term: Term, definitions: Mapping[Symbol, Definition], binding: Set[Symbol]) -> Term:
+def unfold_enabled(term: Term, definitions: Definitions, binding: Set[Symbol]) -> Term:
     """An equivalent term without ENABLED, WF and SF.  Those that cannot be expanded stay.
 
     binding  the operators that may put an argument under ENABLED; their calls are expanded.
@@ -90,7 +91,7 @@ def _fairness(name: str, disabled: Term, step: Term) -> Term:
     return builtin("\\/", builtin(outer, builtin(inner, disabled)), again)
 
 
-def expand_all(term: Term, definitions: Mapping[Symbol, Definition], *, keep_recursive: bool = False) -> Term:
+def expand_all(term: Term, definitions: Definitions, *, keep_recursive: bool = False) -> Term:
     """Expand all definitions and LETs.  Raises CannotUnfold at a recursive one, unless it is to be kept."""
 
     def expand(part: Term) -> Term:
@@ -101,7 +102,7 @@ def expand_all(term: Term, definitions: Mapping[Symbol, Definition], *, keep_rec
                 raise CannotUnfold(part.defs[0].symbol.name)
             first, rest = open_first(part)
             return let((LetDef(first.symbol, first.params, expand(first.body), True),), expand(rest))
-        if not isinstance(part, Apply) or part.op.kind is not Kind.DEFINED:
+        if not is_call(part):
             return map_children(part, expand)
         d = definitions.get(part.op)
         if d is None or (d.recursive and not keep_recursive):
@@ -132,7 +133,7 @@ def _exists(variables: Sequence[Symbol], body: Term) -> Term:
 
 def quantify_next_state(
     action: Term,
-    definitions: Mapping[Symbol, Definition],
+    definitions: Definitions,
     quantify: Callable[[Sequence[Symbol], Term], Term] = _exists,
     suffix: str = "$next1",
 ) -> Term:
@@ -161,7 +162,7 @@ def quantify_next_state(
 class _Step:
     """Replaces the primed variables of an action by bound variables, which it collects in ``next_values``."""
 
-    def __init__(self, definitions: Mapping[Symbol, Definition], suffix: str) -> None:
+    def __init__(self, definitions: Definitions, suffix: str) -> None:
         self._suffix = suffix
         self.next_values: dict[Symbol, Symbol] = {}
         self._definitions = definitions

@@ -15,7 +15,8 @@ from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.rewrite import conjuncts, subterms
-from tlaverify.kernel.term import Apply, Bind, Binder, Num, Symbol, Term, is_builtin
+from tlaverify.kernel.shapes import is_function
+from tlaverify.kernel.term import Apply, Bind, Num, Symbol, Term, is_builtin
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.frames import Env, Frame
 from tlaverify.models.evaluate.kinds import all_alike
@@ -138,7 +139,7 @@ def _recursive_function(machine: Machine, term: Bind, env: Env, frame: Frame) ->
     right = body.args[1]
     if f not in right.free:
         return machine.value(right, env, frame)
-    if not isinstance(right, Bind) or right.binder is not Binder.FUNCTION:
+    if not is_function(right):
         return None
     domains = []
     for b in right.bounds:

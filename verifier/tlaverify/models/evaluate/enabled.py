@@ -14,18 +14,8 @@ from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Kind,
-    Let,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    is_builtin_of,
-)
+from tlaverify.kernel.shapes import is_call, is_existential, is_universal, is_variable
+from tlaverify.kernel.term import Apply, Bind, Kind, Let, Symbol, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.frames import Closure, Env, Frame
 from tlaverify.models.evaluate.kleene import any_of
@@ -78,7 +68,7 @@ def _search(
         if is_builtin(term, "/\\"):
             todo = [(a, env) for a in term.args] + todo
             continue
-        if isinstance(term, Bind) and term.binder is Binder.FORALL:
+        if is_universal(term):
             instances = _instances(machine, term, env, frame)
             if instances is not None:
                 todo = instances + todo
@@ -117,7 +107,7 @@ def _some_value(machine: Machine, later: Sequence[Task], frame: Frame) -> bool:
         t.args[0].op
         for term, _ in later
         for t in subterms(term)
-        if is_builtin(t, "'") and isinstance(t.args[0], Apply) and t.args[0].op.kind is Kind.VARIABLE
+        if is_builtin(t, "'") and is_variable(t.args[0])
     }
     left = [s for s in primed if s not in frame.following.state]
     if len(left) != 1:
@@ -157,7 +147,7 @@ def open_root(machine: Machine, term: Term, env: Env) -> Task | None:
             inside = term.args[0]
             if is_builtin(inside, "<<>>"):
                 term = builtin("/\\", *(builtin("UNCHANGED", a) for a in inside.args))
-            elif isinstance(inside, Apply) and inside.op.kind is Kind.DEFINED and not inside.args:
+            elif is_call(inside) and not inside.args:
                 if inside.op not in machine.definitions:
                     break
                 term = builtin("UNCHANGED", machine.definitions[inside.op].body)
@@ -176,7 +166,7 @@ def _branches(machine: Machine, term: Term, env: Env, frame: Frame) -> list[Task
     if is_builtin(term, "IF"):
         test = machine.truth(term.args[0], env, frame)
         return None if isinstance(test, Undefined) else [(term.args[1 if test else 2], env)]
-    if isinstance(term, Bind) and term.binder is Binder.EXISTS:
+    if is_existential(term):
         return _instances(machine, term, env, frame)
     return None
 

@@ -15,7 +15,7 @@ from msgspec import Struct, field
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.term import Lambda, Num, Symbol, Term
 from tlaverify.models.evaluate.frames import Frame
 from tlaverify.models.evaluate.machine import Implementation, Machine, as_truth
@@ -49,7 +49,7 @@ class Interpretation(Struct, frozen=True):
     constants: Mapping[Symbol, Value | Lambda | Operator] = field(default_factory=dict)
     state: Mapping[Symbol, Value] = field(default_factory=dict)
     next_state: Mapping[Symbol, Value] | None = None
-    definitions: Mapping[Symbol, Definition] = field(default_factory=dict)
+    definitions: Definitions = field(default_factory=dict)
     descending: bool = False
     steps: int = 2_000_000
     witnesses: tuple[Value, ...] = ()

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Final
 
 from tlaverify.kernel.operators import OPERATORS, PREDICATES
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Let, Num, Str, Symbol, Term
 
 _MAX_INLINED_TERMS: Final = 200_000
@@ -111,7 +111,7 @@ Env = Mapping[Symbol, Meaning]
 class Sorts:
     """The sorts of declared symbols, inferred from the terms given to ``analyse``."""
 
-    def __init__(self, definitions: Mapping[Symbol, Definition]) -> None:
+    def __init__(self, definitions: Definitions) -> None:
         self._definitions = definitions
         self._symbols: dict[Symbol, Sort] = {}
         self._bodies: dict[Symbol, tuple[tuple[Sort, ...], Sort]] = {}

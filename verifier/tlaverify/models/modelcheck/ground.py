@@ -17,6 +17,7 @@ from msgspec import Struct
 
 from tlaverify.kernel.binders import forall, fresh, open_bind
 from tlaverify.kernel.rewrite import expand_call, subterms
+from tlaverify.kernel.shapes import is_variable
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -34,7 +35,7 @@ from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.keys import KeySpace
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.models.systems.unfold import is_variable, unfold_head
+from tlaverify.models.systems.unfold import unfold_head
 
 Bindings: TypeAlias = tuple[tuple[Symbol, Value], ...]
 """Values for the free variables of a term."""

@@ -13,7 +13,8 @@ from textwrap import shorten
 from typing import Final
 
 from tlaverify.kernel.sequent import Place
-from tlaverify.kernel.term import Apply, Kind, Term, is_builtin
+from tlaverify.kernel.shapes import is_call
+from tlaverify.kernel.term import Apply, Term, is_builtin
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.evaluate.enabled import FalseConjunct, false_conjuncts
 from tlaverify.models.evaluate.frames import Env, Frame
@@ -69,7 +70,7 @@ class _LogReader(Machine):
 
     def value(self, term: Term, env: Env, frame: Frame) -> Result:
         instance = self._instance
-        is_name = isinstance(term, Apply) and term.op.kind is Kind.DEFINED and not term.args
+        is_name = is_call(term) and not term.args
         if is_name and instance.reads(term) == NOTHING and instance.is_trackable(term):
             with suppress(NotExplored):  # filtering the log again would touch every line
                 return instance.value(term)

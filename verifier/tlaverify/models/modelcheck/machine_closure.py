@@ -11,18 +11,8 @@ from typing import Final, TypeAlias
 from tlaverify.kernel.binders import exists, open_bind
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.rewrite import canonical, conjuncts
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Bound,
-    Kind,
-    Level,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin_of,
-)
+from tlaverify.kernel.shapes import is_call, is_universal
+from tlaverify.kernel.term import Bound, Level, Symbol, Term, builtin, is_builtin_of
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.instance import Instance
@@ -43,7 +33,7 @@ def may_need_fairness(formulas: Iterable[Term | None], system: TransitionSystem)
         if level_of(formula, system.definitions) is not Level.TEMPORAL:
             return True
         inner = unfold_head(formula, system.definitions)
-        if isinstance(inner, Bind) and inner.binder is Binder.FORALL:
+        if is_universal(inner):
             return is_safety(open_bind(inner)[1])
         return is_builtin_of(inner, ("/\\", "[]")) and all(map(is_safety, inner.args))
 
@@ -107,7 +97,7 @@ def _ground_calls(
     instance: Instance, action: Term, bounds: Sequence[Bound], values: dict[Symbol, Value]
 ) -> list[_GroundCall] | None:
     """The calls for all values of the bounds; None unless the action is a call with constant arguments."""
-    if not isinstance(action, Apply) or action.op.kind is not Kind.DEFINED:
+    if not is_call(action):
         return None
     # At the end, the arguments are evaluated as the only element of a set.
     domain = bounds[0].domain if bounds else builtin("{}", builtin("<<>>", *action.args))
@@ -130,7 +120,7 @@ def _ground_calls(
 
 def action_name(action: Term) -> Symbol | Term:
     """The definition that the action calls, or else the action itself."""
-    return action.op if isinstance(action, Apply) and action.op.kind is Kind.DEFINED else action
+    return action.op if is_call(action) else action
 
 
 def _closed_form(action: Action, around: tuple[Bound, ...]) -> Term:

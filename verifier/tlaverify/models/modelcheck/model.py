@@ -13,7 +13,7 @@ from msgspec import Struct, field
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.rewrite import children, conjuncts, expand_call
-from tlaverify.kernel.sequent import Definition, Place
+from tlaverify.kernel.sequent import Definition, Definitions, Place
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Let, Level, Symbol, Term, builtin, is_builtin, negation, ref
 from tlaverify.language.semantics.levels import level_of
@@ -80,7 +80,7 @@ class FiniteModel(Struct, frozen=True):
         return tuple(dict.fromkeys(s.name for s in changed))
 
 
-def _temporal_calls(term: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Symbol]:
+def _temporal_calls(term: Term, definitions: Definitions) -> Iterator[Symbol]:
     """The operators of the temporal formulas under the term, also of ``Either([]A, []B)``."""
     if level_of(term, definitions) is Level.TEMPORAL:
         parts = list(children(term))

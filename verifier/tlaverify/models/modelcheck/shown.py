@@ -7,6 +7,7 @@ from contextlib import suppress
 
 from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.rewrite import children
+from tlaverify.kernel.shapes import is_variable
 from tlaverify.kernel.term import Apply, Level, Symbol, Term
 from tlaverify.language.semantics.readings import original_name
 from tlaverify.models.evaluate.values import Function, Value
@@ -14,7 +15,6 @@ from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.models.systems.unfold import is_variable
 from tlaverify.models.traces.trace import Trace
 
 

@@ -17,6 +17,7 @@ from weakref import WeakKeyDictionary
 from msgspec import Struct
 
 from tlaverify.kernel.binders import open_bind
+from tlaverify.kernel.shapes import is_declared, is_quantified
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.kleene import all_of, any_of, negate
@@ -160,7 +161,7 @@ class _Translation:
             term = inner if is_builtin_of(inner, ("[]_", "<<>>_")) else term
             return StepAtom(term, tuple((s, v) for s, v in dict(bindings).items() if s in term.free))
         term = unfold_head(term, self._instance.own_definitions)
-        if isinstance(term, Bind) and term.binder in (Binder.FORALL, Binder.EXISTS):
+        if is_quantified(term):
             names = tuple(bound.symbol.name for bound in term.bounds)
             bounds, body = self._opened.setdefault((term, names), open_bind(term))
             cases = [self.of(body, (*bindings, *row)) for row in self._rows(bounds, bindings)]
@@ -178,7 +179,7 @@ class _Translation:
 
     def _replaced(self, term: Term) -> Term:
         """The definition of a constant that the configuration replaces; other terms are unchanged."""
-        if isinstance(term, Apply) and term.op.kind is Kind.CONSTANT and not term.args:
+        if is_declared(term) and not term.args:
             definition = self._instance.definitions.get(term.op)
             return term if definition is None else definition.body
         return term

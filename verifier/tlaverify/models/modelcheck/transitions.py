@@ -8,7 +8,7 @@ are the same either way.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cached_property
 from itertools import repeat
 from math import ceil
@@ -18,8 +18,9 @@ from msgspec import Struct, field
 
 from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.rewrite import children, expand_call
-from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, is_builtin, is_builtin_of
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_existential, is_variable
+from tlaverify.kernel.term import Apply, Kind, Let, Term, is_builtin, is_builtin_of
 from tlaverify.models.modelcheck.ground import (
     GroundCode,
     GroundTerm,
@@ -35,7 +36,7 @@ from tlaverify.models.states.memo import Memo
 from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.states.problems import FAILURES, NotExplored
 from tlaverify.models.states.tracking import TrackedState
-from tlaverify.models.systems.unfold import components, is_variable
+from tlaverify.models.systems.unfold import components
 
 OnFailure: TypeAlias = Callable[[int, NotExplored], None]
 
@@ -379,7 +380,7 @@ def _alike(cases: Iterable[_Case]) -> list[list[GroundCode]]:
     return runs
 
 
-def _active_parts(action: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
+def _active_parts(action: Term, definitions: Definitions) -> Iterator[Term]:
     """The parts of the action, without the variables in its UNCHANGED conjuncts.
 
     Every step keeps a variable that none of these parts mentions, and its value does not affect the step.
@@ -393,7 +394,7 @@ def _active_parts(action: Term, definitions: Mapping[Symbol, Definition]) -> Ite
         steps = action.args
     elif is_builtin(action, "IF"):
         tests, steps = action.args[:1], action.args[1:]
-    elif isinstance(action, Let) or (isinstance(action, Bind) and action.binder is Binder.EXISTS):
+    elif isinstance(action, Let) or is_existential(action):
         tests, steps = [c for c in children(action) if c is not action.body], (action.body,)
     elif is_builtin(action, "UNCHANGED"):
         parts = components(action.args[0], definitions)

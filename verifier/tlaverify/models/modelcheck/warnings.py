@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator
 from pathlib import Path
 from typing import Final
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, warn_of
 from tlaverify.kernel.mentions import symbols_in, symbols_under, variables_in
 from tlaverify.kernel.rewrite import children
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_variable
 from tlaverify.kernel.term import Kind, Level, Symbol, Term, is_builtin
 from tlaverify.language.semantics.copies import differences
 from tlaverify.language.semantics.elaborate import FormulaFact, resolve_fact
@@ -31,7 +32,7 @@ from tlaverify.models.states.overrides.run import MAX_PRINTED
 from tlaverify.models.states.overrides.table import AS_DEFINED, override_of
 from tlaverify.models.states.problems import INFINITE, OUTSIDE_DOMAIN
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.models.systems.unfold import is_variable, unfold_head
+from tlaverify.models.systems.unfold import unfold_head
 
 _COMMUNITY_MODULES: Final = frozenset(
     [
@@ -128,7 +129,7 @@ def subscript_problem(system: TransitionSystem) -> str:
     return f"the subscript of [][{relation}]_{subscript} {how} {', '.join(v.name for v in missing)}"
 
 
-def _kept_by(subscript: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Symbol]:
+def _kept_by(subscript: Term, definitions: Definitions) -> Iterator[Symbol]:
     """The variables whose values the value of the subscript determines."""
     term = unfold_head(subscript, definitions)
     if is_variable(term):
@@ -138,7 +139,7 @@ def _kept_by(subscript: Term, definitions: Mapping[Symbol, Definition]) -> Itera
             yield from _kept_by(part, definitions)
 
 
-def _is_tuple(term: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+def _is_tuple(term: Term, definitions: Definitions) -> bool:
     term = unfold_head(term, definitions)
     if is_builtin(term, "\\o"):
         return all(_is_tuple(part, definitions) for part in term.args)
@@ -195,9 +196,7 @@ def _unused_overrides(model: TlcModel | None, module: ModuleInfo) -> Iterator[Di
             yield warn_of("other-question", message, hint=hint)
 
 
-def stub_problem(
-    terms: Iterable[Term], definitions: Mapping[Symbol, Definition], replaced: Container[Symbol] = ()
-) -> str:
+def stub_problem(terms: Iterable[Term], definitions: Definitions, replaced: Container[Symbol] = ()) -> str:
     """Why no check may pass if the terms use Gen or Guess; empty if they do not."""
     stub = next((s for s in symbols_under(terms, definitions) if is_guess(s) and s not in replaced), None)
     return f"{stub.name} is a free choice in Apalache, but one fixed value here" if stub else ""

@@ -13,7 +13,7 @@ from typing import Any, Final, NamedTuple, TypeVar
 from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.meter import Operation, charge, uninterrupted
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.sequent import Definition, Place
+from tlaverify.kernel.sequent import Definitions, Place
 from tlaverify.kernel.term import Kind, Str, Symbol, Term, is_builtin, ref
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.places import Places
@@ -96,7 +96,7 @@ class Instance:
         self,
         system: TransitionSystem,
         constants: Mapping[Symbol, Value],
-        replaced: Mapping[Symbol, Definition] | None = None,
+        replaced: Definitions | None = None,
         reach: Reach | None = None,
         names: Iterable[str] = (),
         in_order: bool = False,
@@ -141,7 +141,7 @@ class Instance:
     def for_system(
         self,
         system: TransitionSystem,
-        more: Mapping[Symbol, Definition] | None = None,
+        more: Definitions | None = None,
         *,
         constants: Mapping[Symbol, Value] | None = None,
         reach: Reach | None = None,
@@ -332,12 +332,12 @@ class Instance:
         return remembered
 
     @property
-    def definitions(self) -> Mapping[Symbol, Definition]:
+    def definitions(self) -> Definitions:
         """The system's definitions after the replacements, without those with a value or an override."""
         return self.facts.definitions
 
     @cached_property
-    def own_definitions(self) -> Mapping[Symbol, Definition]:
+    def own_definitions(self) -> Definitions:
         """``definitions`` without the library's.  Those would only confuse a report."""
         library = library_modules()
         return {s: d for s, d in self.definitions.items() if s.scope not in library or s in self.replaced}

@@ -10,8 +10,9 @@ from __future__ import annotations
 from typing import TypeAlias
 
 from tlaverify.kernel.mentions import reached_subterms, variables_in
+from tlaverify.kernel.shapes import is_choose
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Bind, Binder, Symbol, Term
+from tlaverify.kernel.term import Symbol, Term
 from tlaverify.models.evaluate.values import ORDER, Model, Value, atoms_of, replace_models
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
@@ -25,7 +26,7 @@ def symmetric_values(instance: Instance, goal: Term) -> Classes:
     """Group the model values that no constant distinguishes. Empty if a CHOOSE may break the symmetry."""
     system = instance.system
     terms = reached_subterms([system.next, goal], system.definitions)
-    if any(isinstance(t, Bind) and t.binder is Binder.CHOOSE and t.bounds[0].domain for t in terms):
+    if any(is_choose(t) and t.bounds[0].domain for t in terms):
         return []
     if any(c.arity for c in system.constants):
         return []

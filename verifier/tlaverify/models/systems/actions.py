@@ -2,19 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence, Set
+from collections.abc import Callable, Iterator, Sequence, Set
 
 from tlaverify.kernel.binders import open_bind, placeholder
 from tlaverify.kernel.mentions import mentions_next, reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.sequent import Definition, Place
+from tlaverify.kernel.sequent import Definitions, Place
+from tlaverify.kernel.shapes import is_call, is_existential, is_universal
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Bind,
-    Binder,
     Bound,
-    Kind,
     Let,
     Level,
     Symbol,
@@ -44,7 +43,7 @@ def actions_of(module: ModuleInfo, relation: Term, place: Place) -> tuple[Action
 
 def disjuncts(
     relation: Term,
-    definitions: Mapping[Symbol, Definition],
+    definitions: Definitions,
     place: Place,
     place_of: Callable[[Term, Symbol], Place | None] = lambda term, inside: None,
 ) -> tuple[Action, ...]:
@@ -53,9 +52,9 @@ def disjuncts(
     place_of  the place of a term in the text of a definition.
     """
     splitter = _Splitter(definitions, place, place_of, {symbol.name for symbol in relation.free})
-    if isinstance(relation, Apply) and relation.op.kind is Kind.DEFINED:
+    if is_call(relation):
         body = unfold_head(relation, definitions)
-        if is_builtin(body, "\\/") or (isinstance(body, Bind) and body.binder is Binder.EXISTS):
+        if is_builtin(body, "\\/") or is_existential(body):
             return tuple(splitter.split(body, (), relation.op))
     if is_builtin(relation, "/\\"):  # [][Next /\ c]_v restricts each action of Next
         first, *conditions = conjuncts(relation)
@@ -65,9 +64,7 @@ def disjuncts(
     return tuple(splitter.split(relation, (), None))
 
 
-def above_actions(
-    relation: Term, actions: Sequence[Action], definitions: Mapping[Symbol, Definition]
-) -> list[Symbol]:
+def above_actions(relation: Term, actions: Sequence[Action], definitions: Definitions) -> list[Symbol]:
     """The definitions to unfold in order to see that the relation is the disjunction of its actions."""
     named = {symbol for action in actions for symbol in _list_calls(action.formula)}
     above = {s: d for s, d in definitions.items() if s.level is Level.ACTION and s not in named}
@@ -84,16 +81,16 @@ def _list_calls(formula: Term) -> Iterator[Symbol]:
     for part in conjuncts(formula):
         if isinstance(part, Apply):
             yield part.op
-        elif isinstance(part, Bind) and part.binder is Binder.EXISTS:
+        elif is_existential(part):
             yield from _list_calls(part.body)
 
 
 def is_about_one_action(formula: Term, system: TransitionSystem) -> bool:
     """Whether the formula has the form ``\\A p : A(p) => ...`` for an action A that Next calls."""
-    while isinstance(formula, Bind) and formula.binder is Binder.FORALL:
+    while is_universal(formula):
         formula = formula.body
     step = formula.args[0] if is_builtin(formula, "=>") else None
-    if not isinstance(step, Apply) or step.op.kind is not Kind.DEFINED or step.op.level is not Level.ACTION:
+    if not is_call(step) or step.op.level is not Level.ACTION:
         return False
     return any(step.op in symbols_in(action.formula, system.definitions) for action in system.actions)
 
@@ -101,7 +98,7 @@ def is_about_one_action(formula: Term, system: TransitionSystem) -> bool:
 class _Splitter:
     def __init__(
         self,
-        definitions: Mapping[Symbol, Definition],
+        definitions: Definitions,
         place: Place,
         place_of: Callable[[Term, Symbol], Place | None],
         outer: Set[str],
@@ -117,11 +114,11 @@ class _Splitter:
         if is_builtin(term, "\\/"):
             for part in term.args:
                 yield from self.split(part, bounds, inside)
-        elif isinstance(term, Bind) and term.binder is Binder.EXISTS:
+        elif is_existential(term):
             yield from self._bound(term, bounds, inside)
         elif isinstance(term, Let) and not any(d.recursive for d in term.defs):
             yield from self.split(without_let(term), bounds, inside)
-        elif isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
+        elif is_call(term):
             definition = self._definitions.get(term.op)
             place = (definition and definition.place) or self._place
             body = unfold_head(term, self._definitions)
@@ -148,22 +145,22 @@ class _Splitter:
         if len(parts) < 2 or len(steps) != 1:
             return None
         step = steps[0]
-        while isinstance(step, Bind) and step.binder is Binder.EXISTS:
+        while is_existential(step):
             step = step.body
-        if not isinstance(step, Apply) or step.op.kind is not Kind.DEFINED:
+        if not is_call(step):
             return None
         definition = self._definitions.get(step.op)
         return Action(step.op.name, bounds, term, (definition and definition.place) or self._place)
 
     def _groups(self, body: Term) -> bool:
         """Whether a definition only combines other named actions; otherwise it is an action itself."""
-        if isinstance(body, Bind) and body.binder is Binder.EXISTS:
+        if is_existential(body):
             return self._groups(body.body)
         if isinstance(body, Let):
             return self._groups(body.body)
         if is_builtin(body, "\\/"):
             return any(self._groups(a) for a in body.args)
-        return isinstance(body, Apply) and body.op.kind is Kind.DEFINED and body.op.level is Level.ACTION
+        return is_call(body) and body.op.level is Level.ACTION
 
     def _bound(self, term: Bind, bounds: tuple[Bound, ...], inside: Symbol | None) -> Iterator[Action]:
         """Split the body of \\E.  The parameters of an action get different names."""

@@ -5,7 +5,8 @@ from __future__ import annotations
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import mentions_next, symbols_in, variables_in
 from tlaverify.kernel.rewrite import map_children
-from tlaverify.kernel.term import Level, Term, conjunction, is_builtin, is_builtin_of, ref
+from tlaverify.kernel.shapes import without_prime
+from tlaverify.kernel.term import Level, Term, conjunction, is_builtin_of, ref
 from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.readings import is_guess
@@ -34,7 +35,7 @@ def _drop_primes(term: Term, module: ModuleInfo) -> Term:
     if not mentions_next(term, module.definitions):
         return term
     inner = map_children(unfold_head(term, module.definitions), lambda part: _drop_primes(part, module))
-    return inner.args[0] if is_builtin(inner, "'") else inner
+    return without_prime(inner)
 
 
 def list_initialisers(system: TransitionSystem) -> tuple[str, ...]:

@@ -5,14 +5,15 @@ Source of the form ``Init /\\ [][Next]_v /\\ Fairness``: L. Lamport, "Specifying
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 
 from msgspec import Struct, field
 
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.sequent import Definition, Place, Sequent
+from tlaverify.kernel.sequent import Definitions, Place, Sequent
+from tlaverify.kernel.shapes import is_quantified
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
@@ -20,7 +21,6 @@ from tlaverify.kernel.term import (
     Binder,
     Kind,
     Level,
-    Symbol,
     Term,
     builtin,
     conjunction,
@@ -91,7 +91,7 @@ def in_module(system: TransitionSystem, module: ModuleInfo) -> TransitionSystem:
     return replace(system, module=module, assumptions=_assumptions(module))
 
 
-def with_replacements(system: TransitionSystem, replaced: Mapping[Symbol, Definition]) -> TransitionSystem:
+def with_replacements(system: TransitionSystem, replaced: Definitions) -> TransitionSystem:
     """Split the specification again, with other definitions for its temporal parts. It keeps its module.
 
     Raises DiagnosticError if the result specifies no transition system.
@@ -287,7 +287,7 @@ def _is_liveness(module: ModuleInfo, term: Term) -> bool:
     inner = unfold_head(term, module.definitions)
     if is_builtin(inner, "~"):
         return _is_prefix_independent(module, inner.args[0])
-    if isinstance(inner, Bind) and inner.binder in (Binder.FORALL, Binder.EXISTS):
+    if is_quantified(inner):
         return _is_liveness(module, inner.body)
     if not isinstance(inner, Apply) or inner.op.kind is not Kind.BUILTIN:
         return False

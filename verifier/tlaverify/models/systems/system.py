@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import groupby
@@ -11,7 +10,7 @@ from msgspec import Struct
 
 from tlaverify.kernel.binders import exists
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.sequent import Definition, Place
+from tlaverify.kernel.sequent import Definitions, Place
 from tlaverify.kernel.term import Bound, Symbol, Term, builtin, ref
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.program import ModuleInfo
@@ -87,11 +86,11 @@ class TransitionSystem(Struct, frozen=True, eq=False, dict=True, weakref=True):
         return self.module.variables
 
     @property
-    def definitions(self) -> Mapping[Symbol, Definition]:
+    def definitions(self) -> Definitions:
         return self.module.definitions
 
     @cached_property
-    def own(self) -> Mapping[Symbol, Definition]:
+    def own(self) -> Definitions:
         """The definitions of the specification's own modules, without the package library."""
         library = library_modules()
         return {s: d for s, d in self.definitions.items() if s.scope not in library}

@@ -2,28 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from typing import TypeGuard
 
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.rewrite import conjuncts, expand_call
-from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Bound,
-    Kind,
-    Let,
-    Symbol,
-    Term,
-    is_builtin,
-    is_builtin_of,
-)
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_call, is_choose, is_universal, is_variable
+from tlaverify.kernel.term import Bind, Bound, Let, Term, is_builtin, is_builtin_of
 from tlaverify.language.semantics.unfold import CannotUnfold, without_let
 
 
-def unfold_head(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+def unfold_head(term: Term, definitions: Definitions) -> Term:
     """Expand definitions and LETs at the top of the term until a built-in operator is reached.
 
     Spec   becomes   Init /\\ [][Next]_vars
@@ -34,7 +24,7 @@ def unfold_head(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
                 term = without_let(term)
             except CannotUnfold:
                 return term
-        elif isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
+        elif is_call(term):
             definition = definitions.get(term.op)
             if definition is None or definition.recursive:
                 return term
@@ -43,7 +33,7 @@ def unfold_head(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
             return term
 
 
-def all_conjuncts(formula: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
+def all_conjuncts(formula: Term, definitions: Definitions) -> Iterator[Term]:
     """The parts of nested conjunctions; definitions that are conjunctions are expanded, others are not."""
     for part in conjuncts(unfold_head(formula, definitions)):
         inner = unfold_head(part, definitions)
@@ -54,11 +44,11 @@ def all_conjuncts(formula: Term, definitions: Mapping[Symbol, Definition]) -> It
 
 
 def universal_conjuncts(
-    formula: Term, definitions: Mapping[Symbol, Definition], around: tuple[Bound, ...] = ()
+    formula: Term, definitions: Definitions, around: tuple[Bound, ...] = ()
 ) -> Iterator[tuple[Term, tuple[Bound, ...]]]:
     r"""The unfolded parts under ``/\`` and ``\A``, each with the variables that are bound around it."""
     inner = unfold_head(formula, definitions)
-    if isinstance(inner, Bind) and inner.binder is Binder.FORALL:
+    if is_universal(inner):
         bounds, body = open_bind(inner)
         yield from universal_conjuncts(body, definitions, (*around, *bounds))
     elif is_builtin(inner, "/\\"):
@@ -68,14 +58,12 @@ def universal_conjuncts(
         yield inner, around
 
 
-def is_fairness(formula: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+def is_fairness(formula: Term, definitions: Definitions) -> bool:
     """Whether the formula consists of WF and SF, of any actions."""
     return all(is_builtin_of(part, ("WF_", "SF_")) for part, _ in universal_conjuncts(formula, definitions))
 
 
-def components(
-    term: Term, definitions: Mapping[Symbol, Definition], keep_names: bool = False
-) -> Iterator[Term]:
+def components(term: Term, definitions: Definitions, keep_names: bool = False) -> Iterator[Term]:
     """The parts of nested tuples, with definitions expanded: the variables of ``vars``.
 
     keep_names  whether a part that is no variable stays as it is written.
@@ -90,11 +78,6 @@ def components(
         yield inner
 
 
-def is_variable(term: Term) -> TypeGuard[Apply]:
-    """Whether the term is a VARIABLE of the module."""
-    return isinstance(term, Apply) and term.op.kind is Kind.VARIABLE
-
-
 def is_unbounded_choice(term: Term | None) -> TypeGuard[Bind]:
     r"""Whether the term is a CHOOSE without a set, as in ``None == CHOOSE v : v \notin S``."""
-    return isinstance(term, Bind) and term.binder is Binder.CHOOSE and term.bounds[0].domain is None
+    return is_choose(term) and term.bounds[0].domain is None

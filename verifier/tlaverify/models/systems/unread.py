@@ -20,11 +20,11 @@ from tlaverify.kernel.binders import exists, open_bind
 from tlaverify.kernel.mentions import mentions_next, reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.rewrite import map_children, replace_terms, subterms
 from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.shapes import is_existential
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
     Bind,
-    Binder,
     Kind,
     Let,
     Level,
@@ -138,7 +138,7 @@ class _Eraser:
     def _in_init(self, term: Term) -> Term:
         if is_builtin_of(term, ("=", "\\in")) and term.args[0] in self._variables:
             return builtin("TRUE")
-        is_choice = isinstance(term, Bind) and term.binder is Binder.EXISTS
+        is_choice = is_existential(term)
         if is_choice or isinstance(term, Let) or is_builtin_of(term, ("/\\", "\\/")):
             return map_children(term, self._in_init)
         if isinstance(term, Apply) and (known := self._definitions.get(term.op)) and not known.recursive:
@@ -184,7 +184,7 @@ class _Slicer(_Eraser):
             return map_children(term, self._in_action)
         if not mentions_next(term, self._definitions):
             return builtin("TRUE")
-        if isinstance(term, Bind) and term.binder is Binder.EXISTS:
+        if is_existential(term):
             bounds, body = open_bind(term)
             body = self._in_action(body)
             return exists(bounds, body) if any(b.symbol in body.free for b in bounds) else body

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import cache
 from itertools import islice, takewhile
@@ -12,7 +12,7 @@ from typing import Any, Final
 
 from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.meter import METER, SECOND, Operation, charge
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.term import Apply, Bind, Let, Symbol, Term, is_builtin
 from tlaverify.models.evaluate.values import ORDER, TRUE, LazySet, Value
 from tlaverify.models.states.explore import State, is_huge
@@ -51,7 +51,7 @@ _EVALUATIONS_PER_VALUE: Final = 5
 """The meter's charge for building a state or a function, which copies several values."""
 
 
-def _may_loop(term: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+def _may_loop(term: Term, definitions: Definitions) -> bool:
     """Whether the term has a binder or a recursion."""
     for part in reached_subterms([term], definitions):
         if isinstance(part, Bind) or (isinstance(part, Let) and any(d.recursive for d in part.defs)):

@@ -27,8 +27,9 @@ from tlaverify.induction.graph.written import WrittenGraph, WrittenRow
 from tlaverify.induction.problem.formulas import NUMBERS
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import canonical, subterms
+from tlaverify.kernel.shapes import is_call
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Term, builtin, is_builtin, is_builtin_of
 from tlaverify.language.semantics.printing import ONE_LINE
 from tlaverify.search.answers.answer import ProvedAttempt
 from tlaverify.search.invariance.outcome import Synthesised
@@ -170,7 +171,7 @@ class _Entry:
         if is_free and is_builtin(formula, "TRUE") and not is_required:
             return ""
         text = print_formula(formula, self._proof.problem.system)
-        if is_free and isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED and text.isidentifier():
+        if is_free and is_call(formula) and text.isidentifier():
             return text
         preferred, comment = "Types" if role is Role.TYPES else unit.name, unit.comment
         if role is Role.GOAL:

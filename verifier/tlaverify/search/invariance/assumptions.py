@@ -12,8 +12,9 @@ from tlaverify.induction.problem.families import state_pairwise_intersection
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.hypotheses import module_assumption
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.shapes import is_declared
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Kind, Symbol, Term, is_builtin, ref
+from tlaverify.kernel.term import Apply, Symbol, Term, is_builtin, ref
 from tlaverify.models.evaluate.evaluate import Interpretation, truth
 from tlaverify.models.evaluate.reach import Reach
 from tlaverify.models.evaluate.values import ORDER, Value
@@ -102,7 +103,7 @@ def _choose_instances_with(system: TransitionSystem, element: Term, family: Term
         if not isinstance(known, frozenset):
             return []
         given: dict[Symbol, Value] = {family.op: frozenset([value, *ORDER.sorted(known)[1:]])}
-        if isinstance(element, Apply) and element.op.kind is Kind.CONSTANT:
+        if is_declared(element):
             given[element.op] = value
         constants = small_instances(system, 2, given)[0].constants
         if _is_allowed(system, constants, family.op):

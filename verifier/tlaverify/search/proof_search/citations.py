@@ -15,9 +15,9 @@ from tlaverify.check.proofs.draft import ByProof
 from tlaverify.explain.citations.additions import with_additions
 from tlaverify.explain.refute import Refutation
 from tlaverify.induction.engine.effort import Effort
-from tlaverify.induction.problem.formulas import is_quantified
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import Hypothesis, Obligation
+from tlaverify.kernel.shapes import is_quantified
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Level, Symbol, is_builtin
 from tlaverify.language.semantics.levels import level_of

@@ -14,10 +14,10 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.check.proofs.draft import StepsProof
-from tlaverify.induction.problem.formulas import is_existential, is_universal
 from tlaverify.kernel.binders import instantiate
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Obligation, Sequent
+from tlaverify.kernel.shapes import is_existential, is_universal
 from tlaverify.kernel.term import Bind, Level, Term, builtin, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.printing import show

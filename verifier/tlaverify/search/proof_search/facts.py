@@ -18,12 +18,12 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.check.proofs.spelling import assumption_text
-from tlaverify.induction.problem.formulas import is_universal
 from tlaverify.kernel import mentions
 from tlaverify.kernel.binders import open_bind, placeholder
 from tlaverify.kernel.operators import RELATIONS
 from tlaverify.kernel.rewrite import conjuncts, replace_symbols
 from tlaverify.kernel.sequent import Hypothesis, New, Sequent
+from tlaverify.kernel.shapes import is_universal
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,

@@ -6,11 +6,11 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 from typing import Final, TypeAlias
 
 from tlaverify.explain.citations.additions import Addition, definitions_around, worth_expanding
-from tlaverify.induction.problem.formulas import is_call, is_choose, is_declared
 from tlaverify.kernel import mentions
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
+from tlaverify.kernel.shapes import is_call, is_choose, is_declared
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, conjunction, is_builtin
 from tlaverify.language.semantics.levels import level_of

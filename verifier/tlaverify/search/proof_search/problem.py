@@ -17,7 +17,8 @@ from tlaverify.kernel.binders import bind, fresh, open_bind
 from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
+from tlaverify.kernel.sequent import Definitions, Hypothesis, Obligation, Sequent
+from tlaverify.kernel.shapes import build_implication
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Bind,
@@ -42,9 +43,7 @@ from tlaverify.search.proof_search.minimisation import LEAF_SHARE, CitationHisto
 from tlaverify.search.proof_search.premise_selection import select_helpful_steps
 from tlaverify.search.proof_search.prover import QUICK, BudgetedProver
 from tlaverify.search.proof_search.shapes import (
-    Definitions,
     TemporalGoal,
-    build_implication,
     claim_of,
     list_assumed_terms,
     list_given,

@@ -7,23 +7,17 @@ divisible goal therefore gets only a few short queries; the thorough search for 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
 
 from msgspec import Struct
 
-from tlaverify.induction.problem.formulas import (
-    is_call,
-    is_existential,
-    is_image,
-    is_quantified,
-    is_universal,
-)
 from tlaverify.kernel.binders import map_body, open_bind
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.operators import CONNECTIVES
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.sequent import Definition, Hypothesis, New, Obligation, Sequent
+from tlaverify.kernel.sequent import Definition, Definitions, Hypothesis, New, Obligation, Sequent
+from tlaverify.kernel.shapes import is_call, is_existential, is_image, is_quantified, is_universal
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
@@ -34,7 +28,6 @@ from tlaverify.kernel.term import (
     Symbol,
     Term,
     builtin,
-    conjunction,
     free_name,
     is_builtin,
     is_builtin_of,
@@ -42,8 +35,6 @@ from tlaverify.kernel.term import (
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.recursion.facts import is_recursive_function
-
-Definitions = Mapping[Symbol, Definition]
 
 
 class TemporalGoal(Struct, frozen=True):
@@ -183,11 +174,6 @@ def declare_constant(symbol: Symbol, taken: Callable[[str], bool], used: set[str
     name = free_name(symbol.name.split("$")[0], lambda n: n in used or taken(n))
     used.add(name)
     return Symbol(name, Kind.CONSTANT, scope="draft")
-
-
-def build_implication(given: Sequence[Term], conclusion: Term) -> Term:
-    """``a /\\ b => c``."""
-    return builtin("=>", conjunction(given), conclusion) if given else conclusion
 
 
 def list_assumed_terms(obligation: Obligation) -> tuple[Term, ...]:

@@ -2,24 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.mentions import mentions_next, reached_subterms
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import (
-    Bind,
-    Binder,
-    Symbol,
-    Term,
-    builtin,
-    conjunction,
-    disjunction,
-    is_builtin,
-    is_builtin_of,
-    negation,
-)
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_existential
+from tlaverify.kernel.term import Term, builtin, conjunction, disjunction, is_builtin, is_builtin_of, negation
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.enabled import expand_enabled
 from tlaverify.obligations.expand import Expander
@@ -28,7 +16,7 @@ from tlaverify.search.infer.mining.backwards import list_arms
 from tlaverify.search.properties.parts import FALSE, TRUE, for_some
 
 
-def extract_guard(action: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+def extract_guard(action: Term, definitions: Definitions) -> Term:
     r"""The action without its primed conjuncts. Each step of the action begins in a state with this guard.
 
     pc = "a" /\ IF x = 0 THEN ~lock /\ lock' ELSE UNCHANGED lock    gives    pc = "a" /\ (x = 0 => ~lock)
@@ -47,7 +35,7 @@ def extract_guard(action: Term, definitions: Mapping[Symbol, Definition]) -> Ter
     if is_builtin_of(term, ("IF", "CASE")):
         guards = ((test, extract_guard(arm, definitions)) for test, arm in list_arms(term))
         return conjunction([builtin("=>", test, guard) for test, guard in guards if guard != TRUE])
-    if isinstance(term, Bind) and term.binder is Binder.EXISTS:
+    if is_existential(term):
         bounds, body = open_bind(term)
         if all(b.domain is not None and not mentions_next(b.domain, definitions) for b in bounds):
             return for_some(bounds, extract_guard(body, definitions))
@@ -56,11 +44,11 @@ def extract_guard(action: Term, definitions: Mapping[Symbol, Definition]) -> Ter
     return TRUE
 
 
-def eliminate_enabled(formula: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+def eliminate_enabled(formula: Term, definitions: Definitions) -> Term:
     """An equivalent formula that can be evaluated: without ENABLED, and without its unbounded quantifiers."""
 
     def is_opaque(term: Term) -> bool:
-        unbounded = isinstance(term, Bind) and term.binder is Binder.EXISTS and term.bounds[0].domain is None
+        unbounded = is_existential(term) and term.bounds[0].domain is None
         return unbounded or is_builtin(term, "ENABLED")
 
     def has_opaque(term: Term) -> bool:

@@ -16,6 +16,7 @@ from msgspec import Struct, field
 from tlaverify.kernel.binders import bind, fresh, open_bind
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.rigidity import is_rigid
+from tlaverify.kernel.shapes import build_implication, is_universal
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
@@ -36,7 +37,7 @@ from tlaverify.kernel.term import (
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.proof_search.shapes import build_implication, state_fair_step
+from tlaverify.search.proof_search.shapes import state_fair_step
 
 TRUE: Final = builtin("TRUE")
 FALSE: Final = builtin("FALSE")
@@ -167,7 +168,7 @@ class TemporalReader:
             for part in inner.args:
                 yield from self.list_parts(builtin("[]", part), bounds, given)
         else:
-            formula = builtin("=>", conjunction(given), head) if given else head
+            formula = build_implication(given, head)
             yield PropertyPart(
                 bounds, formula, self._read_safety(head, given) or self._read_liveness(formula)
             )
@@ -288,7 +289,7 @@ class TemporalReader:
 
     def _open_universal(self, term: Term) -> tuple[tuple[Bound, ...], Term] | None:
         """Open a universal quantifier with constant domains around a temporal formula."""
-        if not isinstance(term, Bind) or term.binder is not Binder.FORALL or not self._is_temporal(term):
+        if not is_universal(term) or not self._is_temporal(term):
             return None
         constant = all(
             b.domain is not None and self._find_level(b.domain) is Level.CONSTANT for b in term.bounds
@@ -300,7 +301,7 @@ class TemporalReader:
         if not self._is_temporal(term):
             return term
         head = unfold_head(term, self._system.definitions)
-        if not isinstance(head, Bind) or head.binder is not Binder.FORALL:
+        if not is_universal(head):
             return head
         (first, *rest), body = open_bind(head)
         inner = for_all(tuple(rest), body)

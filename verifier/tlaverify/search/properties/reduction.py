@@ -13,6 +13,7 @@ from tlaverify.induction.problem.choices import choose_extremum
 from tlaverify.kernel.binders import bind, lambda_
 from tlaverify.kernel.mentions import mentions_next, reached_subterms, variables_in
 from tlaverify.kernel.rewrite import conjuncts, substitute
+from tlaverify.kernel.shapes import is_choose
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -220,7 +221,7 @@ class Reducer:
         found: dict[Apply, None] = {}
         for call in (c for c in calls if len(c.args) == 1 and c.op in definitions):
             body = definitions[call.op].body
-            is_choice = isinstance(body, Bind) and body.binder is Binder.CHOOSE
+            is_choice = is_choose(body)
             if is_choice and not variables_in(body, definitions):
                 for label, values in self._vocabulary.labels:
                     if variables_in(label.term, definitions) == variables_in(call.args[0], definitions):

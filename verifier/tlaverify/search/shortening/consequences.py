@@ -21,8 +21,9 @@ from tlaverify.induction.problem.formulas import split_clause
 from tlaverify.kernel.binders import exists, forall, open_bind, placeholder
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import conjuncts, substitute
+from tlaverify.kernel.shapes import is_existential
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, conjunction, ref
+from tlaverify.kernel.term import Bound, Term, builtin, conjunction, ref
 from tlaverify.search.shortening.names import name_lemma, suggest_titles
 from tlaverify.search.shortening.simplify import negate
 from tlaverify.search.shortening.steps import check_edits
@@ -212,7 +213,7 @@ def add_guard(lemma: Term, domain: Term, guard: Term) -> Term | None:
     def lacks_guard(formula: Term) -> bool:
         return set(variables_in(guard, {})).isdisjoint(variables_in(formula, {}))
 
-    if isinstance(result, Bind) and result.binder is Binder.EXISTS:
+    if is_existential(result):
         witnesses, body = open_bind(result)
         if not lacks_guard(lemma) or not (guards := list_guards(witnesses)):
             return None

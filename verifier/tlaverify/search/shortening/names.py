@@ -11,6 +11,7 @@ from tlaverify.induction.problem.formulas import split_clause
 from tlaverify.induction.problem.fresh_names import pick_unused_name, take_first_words, to_camel_case
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.shapes import is_declared, is_variable
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -50,9 +51,7 @@ def _generate_titles(lemma: Term) -> Iterator[str]:
     if not shown:
         given, shown = given[:-1], [negation(given[-1])]
     sets = ((b.symbol, b.domain) for b in bounds if b.domain is not None)
-    words = _Words(
-        {s: to_camel_case(d.op.name) for s, d in sets if isinstance(d, Apply) and d.op.kind is Kind.VARIABLE}
-    )
+    words = _Words({s: to_camel_case(d.op.name) for s, d in sets if is_variable(d)})
     conditions = [*dict.fromkeys(words.claim(t) for t in given if not _compares_variables(t))]
     subjects = [to_camel_case(variable.name) for variable in variables_in(lemma, {})]
     simple = [c for c in conditions if c and not _RELATION.search(c)]
@@ -145,7 +144,7 @@ class _Words:
             return one and f"{one}{sign}Empty"
         if not one or not two:
             return (one or two) and sign + (self.name_field(left) or self.name_field(right) or one or two)
-        if isinstance(right, Num) or (isinstance(right, Apply) and right.op.kind is Kind.CONSTANT):
+        if isinstance(right, Num) or is_declared(right):
             return (self.name_field(left) or one) + sign + (two.capitalize() if two.isupper() else two)
         if one == two:
             return f"Same{one}" if holds else f"Distinct{one}"

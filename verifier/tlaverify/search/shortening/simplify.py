@@ -14,6 +14,7 @@ from typing import Final
 from tlaverify.induction.problem.formulas import NUMBERS, split_clause
 from tlaverify.kernel.binders import bind, fresh, open_bind
 from tlaverify.kernel.rewrite import map_children, substitute, subterms
+from tlaverify.kernel.shapes import build_implication, is_universal
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -54,7 +55,7 @@ def simplify_lemma(lemma: Term, types: Sequence[Term] = (), fewer_variables: boo
                 bounds.remove(bound)
     given, shown = _put_conditions_first(_merge_inequalities(given), shown)
     given, shown = ([_name_other_label(t, types) for t in side] for side in (given, shown))
-    body = builtin("=>", conjunction(given), disjunction(shown)) if given else disjunction(shown)
+    body = build_implication(given, disjunction(shown))
     return _quantify(bounds, body)
 
 
@@ -72,7 +73,7 @@ def _push_negations(formula: Term) -> Term:
     r"""Move negations inwards: ``\E q : b <= a`` for ``~\A q : a < b``."""
     if is_builtin(formula, "~"):
         inner = formula.args[0]
-        if isinstance(inner, Bind) and inner.binder is Binder.FORALL:
+        if is_universal(inner):
             bounds, body = open_bind(inner)
             return bind(Binder.EXISTS, bounds, _push_negations(negation(body)))
         return negate(inner)
@@ -187,7 +188,7 @@ def _find_decisive_value(bound: Bound, given: list[Term], shown: list[Term]) -> 
 
 
 def _drop_true(term: Term) -> Term:
-    if isinstance(term, Bind) and term.binder is Binder.FORALL:
+    if is_universal(term):
         term = map_children(term, _drop_true)
         return _TRUE if isinstance(term, Bind) and term.body == _TRUE else term
     if not is_builtin_of(term, ("/\\", "\\/", "=>")):

@@ -15,8 +15,9 @@ from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.shapes import is_call, is_universal
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Term, builtin, is_builtin
+from tlaverify.kernel.term import Apply, Level, Term, builtin, is_builtin
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.systems.actions import disjuncts
 from tlaverify.models.systems.unfold import unfold_head
@@ -130,7 +131,7 @@ def _conjuncts(obligation: Obligation, deep: bool) -> _Cases:
 
     def parts(goal: Term) -> Iterator[tuple[str, Term]]:
         whole = unfold_head(goal, visible)
-        if deep and isinstance(whole, Bind) and whole.binder is Binder.FORALL:
+        if deep and is_universal(whole):
             bounds, body = open_bind(whole)
             yield from ((name, forall(bounds, part)) for name, part in parts(body))
         elif deep and whole != goal and is_builtin(whole, "=>"):
@@ -147,7 +148,7 @@ def _conjuncts(obligation: Obligation, deep: bool) -> _Cases:
 
 def _name(term: Term, name: str = "") -> str:
     """The name of a defined formula, else its text, shortened if it is long."""
-    if isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
+    if is_call(term):
         return name or term.op.name
     text = " ".join(show(term).split())
     return text if len(text) <= _MAX_NAME_CHARS else f"{text[: _MAX_NAME_CHARS - 3]}..."

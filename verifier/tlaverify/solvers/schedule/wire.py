@@ -13,15 +13,13 @@ from __future__ import annotations
 
 import io
 import pickle
-from collections.abc import Mapping
 from typing import Final
 
 from msgspec import Struct
 
 from tlaverify.kernel.deep import deeply
-from tlaverify.kernel.sequent import Definition, Obligation
+from tlaverify.kernel.sequent import Definitions, Obligation
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Symbol
 from tlaverify.language.semantics.table import Table
 
 MAX_STREAM_BYTES: Final = 1 << 20
@@ -103,8 +101,8 @@ class Receiver:
     def __init__(self) -> None:
         self._buffer: Final = io.BytesIO()
         self._unpickler = pickle.Unpickler(self._buffer)
-        self._scope: Mapping[Symbol, Definition] = {}
-        self._definitions: Mapping[Symbol, Definition] = {}
+        self._scope: Definitions = {}
+        self._definitions: Definitions = {}
 
     def unpack(self, message: PackedObligation) -> Obligation:
         """Restore the obligation.  The theorems and steps among its ``unused`` facts are missing."""

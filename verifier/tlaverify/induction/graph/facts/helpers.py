@@ -15,13 +15,14 @@ from functools import lru_cache
 from typing import Final
 
 from tlaverify.induction.problem.dependencies import get_dependencies
-from tlaverify.induction.problem.formulas import is_choose, is_constant
+from tlaverify.induction.problem.formulas import is_constant
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.kernel.binders import forall, fresh
 from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.rewrite import children, expand_call
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definition, Definitions
+from tlaverify.kernel.shapes import is_choose
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -142,9 +143,7 @@ def _is_helper(symbol: Symbol, system: TransitionSystem) -> bool:
     return is_builtin(body, "CASE") or any(symbol in symbols_in(caller.body) for caller in callers)
 
 
-def measure_written_size(
-    term: Term, definitions: Mapping[Symbol, Definition], symbols: Container[Symbol]
-) -> int:
+def measure_written_size(term: Term, definitions: Definitions, symbols: Container[Symbol]) -> int:
     """The number of nodes of the term if LETs and all definitions except ``symbols`` are written out."""
     known: dict[tuple[Symbol, tuple[int, ...]], int] = {}
 

@@ -21,11 +21,11 @@ from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.problem.choices import ChoiceOperator, find_choices
 from tlaverify.induction.problem.finiteness import find_cardinality, is_known_finite
 from tlaverify.induction.problem.folds import FOLD_LEFT, FoldCall, find_folds
-from tlaverify.induction.problem.formulas import is_filter
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.sites import Site, find_sites
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.rewrite import canonical
+from tlaverify.kernel.shapes import is_filter
 from tlaverify.kernel.term import Apply, Bind, Term
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head

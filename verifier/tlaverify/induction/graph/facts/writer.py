@@ -13,11 +13,11 @@ from tlaverify.check.proofs.rename import words_in
 from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.induction.graph.cells import join_steps
 from tlaverify.induction.graph.outline import write_instance
-from tlaverify.induction.problem.formulas import is_call
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.sites import Site
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.rewrite import substitute
+from tlaverify.kernel.shapes import build_implication, is_call
 from tlaverify.kernel.term import (
     Apply,
     Kind,
@@ -131,7 +131,7 @@ class FactWriter:
         in_step  an instance of the claim for a term of the next state.
         """
         names = self.names
-        statement = self.site.close(builtin("=>", conjunction(given), claim) if given else claim)
+        statement = self.site.close(build_implication(given, claim))
         helpers = (names["Facts"], *self.list_definitions([statement], folded))
         bounds = ((self.print(ref(b.symbol)), self.print(b.domain)) for b in self.site.scope if b.domain)
         assumed = ", ".join(
@@ -145,7 +145,7 @@ class FactWriter:
         proof: Draft = ByProof((names["Value"], "PTL"))
         if in_step is not None:
             proof = join_steps([DraftStep("1", both, proof)], [names["Facts"]])
-            instance = self.site.close(builtin("=>", conjunction(given), in_step) if given else in_step)
+            instance = self.site.close(build_implication(given, in_step))
             both += f" /\\ {self.print(instance)}"
         units = (
             *(write_instance(names[key], module) for key, module in rules.items()),

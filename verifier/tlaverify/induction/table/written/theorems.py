@@ -25,7 +25,6 @@ from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import AND, INIT, CellKey, CellPlan, deduplicate
 from tlaverify.induction.graph.trials import CellTrials, list_obligations
 from tlaverify.induction.graph.writer import write_fact
-from tlaverify.induction.problem.formulas import is_universal
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.table.conjuncts import split_candidate
 from tlaverify.induction.table.fixed_cells import FixedCells
@@ -34,6 +33,7 @@ from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import canonical, conjuncts
 from tlaverify.kernel.sequent import Obligation, Sequent
+from tlaverify.kernel.shapes import is_universal, without_prime
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bind, Bound, Kind, Level, Symbol, Term, builtin, conjunction, is_builtin
 from tlaverify.language.semantics.levels import level_of
@@ -238,7 +238,7 @@ class UserTheorems:
         matches = {part: self._match_rows(part, opened) for part in hypotheses}
         rows = deduplicate(row for found in matches.values() if all(found) for row in found)
         rest = implication(tuple(part for part, found in matches.items() if not all(found)), formula)
-        shown = (part.args[0] if is_builtin(part, "'") else part for part in conjuncts(formula))
+        shown = (without_prime(part) for part in conjuncts(formula))
         goals = deduplicate(row for part in shown for row in self._match_rows(part, opened))
         yield _Theorem(name, level, rows, rest=forall(bounds, rest), goals=goals, opened=deduplicate(opened))
 

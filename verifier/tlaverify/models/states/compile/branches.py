@@ -12,9 +12,10 @@ from typing import TYPE_CHECKING, cast
 
 from tlaverify.kernel.binders import open_first
 from tlaverify.kernel.rewrite import expand_call
+from tlaverify.kernel.shapes import is_existential, is_quantified, split_arms
 from tlaverify.kernel.term import Apply, Bind, Binder, Let, Symbol, Term, is_builtin, is_builtin_of
 from tlaverify.models.states.compile import binders, lets
-from tlaverify.models.states.compile.cases import split_arms, write_case
+from tlaverify.models.states.compile.cases import write_case
 from tlaverify.models.states.compile.loop_caches import with_cache
 from tlaverify.models.states.compile.sieves import decide_by_sieve
 from tlaverify.models.states.compile.views import CodeScope
@@ -34,7 +35,7 @@ def has_branches(w: TermCompiler, term: Term) -> bool:
 
 
 def _is_choice(term: Term) -> bool:
-    return is_builtin(term, "\\/") or (isinstance(term, Bind) and term.binder is Binder.EXISTS)
+    return is_builtin(term, "\\/") or is_existential(term)
 
 
 def _parts(w: TermCompiler, term: Term) -> tuple[Term, ...]:
@@ -61,7 +62,7 @@ def _is_only_split(operator: Symbol, term: Term) -> bool:
     if operator not in term.free:
         return True
     split: tuple[Term, ...] = ()
-    if isinstance(term, Bind) and term.binder in (Binder.FORALL, Binder.EXISTS):
+    if is_quantified(term):
         split, whole = (term.body,), term.domains
     elif is_builtin_of(term, ("/\\", "\\/")):
         split, whole = term.args, []

@@ -4,16 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from tlaverify.kernel.shapes import split_arms
 from tlaverify.kernel.term import Term
 from tlaverify.models.states.compile.views import CodeScope
 
 if TYPE_CHECKING:
     from tlaverify.models.states.compile.expressions import TermCompiler, Write
-
-
-def split_arms(args: tuple[Term, ...]) -> tuple[tuple[Term, ...], tuple[Term, ...]]:
-    """The tests and the values of a CASE.  IF is a CASE with one arm and OTHER."""
-    return args[:-1:2], (*args[1::2], *args[len(args) // 2 * 2 :])
 
 
 def write_case(w: TermCompiler, args: tuple[Term, ...], here: CodeScope, write: Write) -> str:

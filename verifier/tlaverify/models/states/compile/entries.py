@@ -11,10 +11,10 @@ from typing import TYPE_CHECKING
 
 from tlaverify.kernel.binders import open_first
 from tlaverify.kernel.rewrite import expand_call
+from tlaverify.kernel.shapes import is_function, split_arms
 from tlaverify.kernel.term import Apply, Kind, Let, Term, is_builtin, is_builtin_of
 from tlaverify.models.states.compile import binders, lets
-from tlaverify.models.states.compile.cases import split_arms, write_case
-from tlaverify.models.states.compile.facts import is_constructor
+from tlaverify.models.states.compile.cases import write_case
 from tlaverify.models.states.compile.views import CodeScope
 
 if TYPE_CHECKING:
@@ -27,7 +27,7 @@ def has_lazy_entries(w: TermCompiler, term: Term, here: CodeScope) -> bool:
         return term.op in here.bound and here.bound[term.op].entries
     if w.facts.formula(term) or w.constant(term) is not None:
         return False
-    if is_constructor(term):
+    if is_function(term):
         return True
     if isinstance(term, Let):
         first, rest = open_first(term)
@@ -67,7 +67,7 @@ def lazily(w: TermCompiler, term: Term, here: CodeScope) -> str:
     write = w.lazily
     if not has_lazy_entries(w, term, here):
         return w.raw(term, here)
-    if is_constructor(term):
+    if is_function(term):
         return binders.lazy_function(w, term, here, "_", write)
     if isinstance(term, Let):
         return lets.let(w, term, here, write)

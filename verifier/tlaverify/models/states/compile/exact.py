@@ -13,7 +13,7 @@ from typing import Any, Final
 
 from msgspec import Struct
 
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definition, Definitions
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Symbol, Term, ref
 from tlaverify.language.semantics.readings import is_project_copy
@@ -52,7 +52,7 @@ class SymbolValues:
     def __init__(
         self,
         constants: Mapping[Symbol, Value],
-        definitions: Mapping[Symbol, Definition],
+        definitions: Definitions,
         count: Callable[[], None],
         run: TlcRun,
         facts: TermProperties,

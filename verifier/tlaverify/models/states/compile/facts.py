@@ -14,7 +14,8 @@ from tlaverify.kernel.binders import open_first
 from tlaverify.kernel.mentions import reached_subterms, symbols_under, variables_in
 from tlaverify.kernel.operators import PREDICATES
 from tlaverify.kernel.rewrite import children, conjuncts, expand_call, subterms
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definition, Definitions
+from tlaverify.kernel.shapes import is_call, is_image, split_arms
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -34,7 +35,6 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.language.semantics.readings import is_project_copy
 from tlaverify.models.evaluate.recursive_functions import recursive_constructor
-from tlaverify.models.states.compile.cases import split_arms
 from tlaverify.models.states.compile.lets import inline, must_inline
 from tlaverify.models.states.overrides.run import FIXED_KEYS
 from tlaverify.models.states.overrides.table import OVERRIDES, Effect, Override, override_of
@@ -72,14 +72,9 @@ class Reads(Struct, frozen=True):
 NOTHING: Final = Reads()
 
 
-def is_constructor(term: Term) -> TypeGuard[Bind]:
-    r"""Whether the term has the form ``[x \in S |-> e]``."""
-    return isinstance(term, Bind) and term.binder is Binder.FUNCTION
-
-
 def function_of_range(term: Term) -> Term | None:
     r"""The function f if the term is ``{f[x] : x \in DOMAIN f}`` for a variable f."""
-    if not isinstance(term, Bind) or term.binder is not Binder.MAP or len(term.bounds) > 1:
+    if not is_image(term) or len(term.bounds) > 1:
         return None
     x, domain = ref(term.bounds[0].symbol), term.bounds[0].domain
     if not is_builtin(domain, "DOMAIN") or (function := domain.args[0]) == x:
@@ -128,7 +123,7 @@ class TermProperties:
 
     def __init__(
         self,
-        definitions: Mapping[Symbol, Definition],
+        definitions: Definitions,
         in_order: bool = False,
         replaced: Collection[Symbol] = (),
         like_tlc: bool = False,
@@ -167,7 +162,7 @@ class TermProperties:
 
     def override(self, term: Term) -> Override | None:
         """The implementation of the term's outermost operator; None if its definition applies."""
-        if isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
+        if is_call(term):
             return self.override_of(term.op)
         return None
 
@@ -383,7 +378,7 @@ class TermProperties:
             part = term.args[0]
             if is_builtin(part, "{}"):
                 return self.lists_infinite_type(part)
-            return isinstance(part, Bind) and part.binder is Binder.MAP and self.lazy(part.body)
+            return is_image(part) and self.lazy(part.body)
         return is_builtin_of(term, _LAZY)
 
     def _is_body_lazy(self, definition: Definition) -> bool:

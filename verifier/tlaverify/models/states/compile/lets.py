@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from functools import lru_cache
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.binders import fresh_like, lambda_, open_first
 from tlaverify.kernel.binders import let as let_term
 from tlaverify.kernel.rewrite import children, substitute, subterms
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definition, Definitions
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Lambda, Let, LetDef, Symbol, Term, is_builtin_of, ref
 from tlaverify.language.semantics.readings import name_in_tlc
@@ -35,7 +34,7 @@ def let(w: TermCompiler, term: Let, here: CodeScope, write: Write, write_truth: 
     return f"(lambda {var.text}: {write(rest, here.binding({first.symbol: var}))})({text})"
 
 
-def must_inline(d: LetDef, rest: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+def must_inline(d: LetDef, rest: Term, definitions: Definitions) -> bool:
     """Whether the definition must be inlined in ``rest``, because it cannot be passed by value.
 
     This is the case if a parameter is an operator or is primed, or if the defined symbol is primed.
@@ -53,7 +52,7 @@ def _calls_tlc(term: Term, name: str) -> bool:
     return isinstance(term, Apply) and name_in_tlc(term.op) == ("TLC", name)
 
 
-def _primed(term: Term, definitions: Mapping[Symbol, Definition]) -> set[Symbol]:
+def _primed(term: Term, definitions: Definitions) -> set[Symbol]:
     """The bound symbols that the term may evaluate in another state, also through its own LETs."""
     found: set[Symbol] = set()
     # Each of many nested LETs asks about all inside it, and mostly nothing with a bound symbol is primed.
@@ -93,13 +92,13 @@ def _list_open_calls(term: Term) -> frozenset[Symbol]:
     return frozenset(own).union(*map(_list_open_calls, children(term)))
 
 
-def _primes_parameter(operator: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+def _primes_parameter(operator: Term, definitions: Definitions) -> bool:
     return isinstance(operator, Lambda) and not _primed(operator.body, definitions).isdisjoint(
         operator.params
     )
 
 
-def hides_primed_parameter(d: Definition | LetDef, definitions: Mapping[Symbol, Definition]) -> bool:
+def hides_primed_parameter(d: Definition | LetDef, definitions: Definitions) -> bool:
     """Whether a parameter reaches a LAMBDA that primes it.  SANY's rule for recursions overlooks that."""
     calls = (part for part in subterms(d.body) if isinstance(part, Apply) and part.free)
     return any(_primes_parameter(argument, definitions) for call in calls for argument in call.args)

@@ -18,6 +18,7 @@ from operator import itemgetter
 from typing import TYPE_CHECKING, Any, Final
 
 from tlaverify.kernel.rewrite import children, subterms
+from tlaverify.kernel.shapes import is_variable
 from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term, is_builtin, is_builtin_of, ref
 from tlaverify.models.evaluate.values import Function, Value, pairs
 from tlaverify.models.states.compile.facts import TermProperties, function_of_range
@@ -25,7 +26,6 @@ from tlaverify.models.states.compile.lets import ON_STEPS
 from tlaverify.models.states.compile.updates import bound_by, new_entry
 from tlaverify.models.states.compile.views import CodeScope, Var
 from tlaverify.models.states.problems import FAILURES
-from tlaverify.models.systems.unfold import is_variable
 
 if TYPE_CHECKING:
     from tlaverify.models.states.compile.expressions import TermCompiler

@@ -7,18 +7,8 @@ from collections.abc import Callable
 from functools import lru_cache
 from typing import TYPE_CHECKING, Final, TypeAlias
 
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Kind,
-    Num,
-    Str,
-    Term,
-    builtin,
-    is_builtin,
-    is_builtin_of,
-)
+from tlaverify.kernel.shapes import is_image, is_variable
+from tlaverify.kernel.term import Apply, Kind, Num, Str, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.models.evaluate.rules import STRICT
 from tlaverify.models.evaluate.values import LazySet, Value, function
 from tlaverify.models.states.compile import tracked
@@ -29,7 +19,7 @@ from tlaverify.models.states.compile.membership import kind_in, member_of
 from tlaverify.models.states.compile.updates import update
 from tlaverify.models.states.compile.views import SIMPLE, CodeScope
 from tlaverify.models.states.memo import Memo
-from tlaverify.models.systems.unfold import components, is_variable
+from tlaverify.models.systems.unfold import components
 
 if TYPE_CHECKING:
     from tlaverify.models.states.compile.expressions import TermCompiler
@@ -270,7 +260,7 @@ def _cup(w: TermCompiler, args: Args, here: CodeScope) -> str:
 
 def _union(w: TermCompiler, args: Args, here: CodeScope) -> str:
     part = args[0]
-    if isinstance(part, Bind) and part.binder is Binder.MAP and w.facts.lazy(part.body):
+    if is_image(part) and w.facts.lazy(part.body):
         return f"BigUnion(frozenset({comprehension(w, part, here, w.raw)}))"
     if is_builtin(part, "{}") and w.facts.lists_infinite_type(part):
         return f"BigUnion(frozenset([{', '.join(w.raw(member, here) for member in part.args)}]))"

@@ -5,17 +5,14 @@ Among the functions of ``[S -> Nat]``, only ``[x \in S |-> e]`` satisfies ``\A x
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
 from tlaverify.kernel.binders import bind, forall, open_bind
-from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Bind, Binder, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_universal
+from tlaverify.kernel.term import Binder, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.models.systems.unfold import unfold_head
 
 
-def find_only_value(
-    target: Term, type_: Term, formula: Term, definitions: Mapping[Symbol, Definition]
-) -> Term | None:
+def find_only_value(target: Term, type_: Term, formula: Term, definitions: Definitions) -> Term | None:
     r"""The value that ``target \in type_ /\ formula`` implies for the target; None if it shows none.
 
     Also None unless the entries come from a set that TLC never lists.  Another set may be empty, and then
@@ -24,7 +21,7 @@ def find_only_value(
     values = unfold_head(type_, definitions)
     if is_builtin(formula, "=") and formula.args[0] == target:
         return formula.args[1] if is_builtin_of(values, ("Nat", "Int", "STRING", "Seq")) else None
-    if not (isinstance(formula, Bind) and formula.binder is Binder.FORALL and is_builtin(values, "[->]")):
+    if not (is_universal(formula) and is_builtin(values, "[->]")):
         return None
     (bound, *others), body = open_bind(formula)
     domain, entries = values.args

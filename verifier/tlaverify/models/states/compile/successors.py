@@ -18,19 +18,19 @@ from msgspec import Struct, field
 from tlaverify.kernel.binders import fresh_like, instantiate, map_body, open_first
 from tlaverify.kernel.rewrite import conjuncts, expand_call, subterms
 from tlaverify.kernel.sequent import Definition, Place
+from tlaverify.kernel.shapes import is_function, is_universal, is_variable, split_arms
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Bind, Binder, Let, Str, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.evaluate.values import FALSE, TRUE
 from tlaverify.models.states.compile import binders, lets, tracked
 from tlaverify.models.states.compile.branches import has_branches, in_all_branches
-from tlaverify.models.states.compile.cases import split_arms
-from tlaverify.models.states.compile.facts import Reads, is_constructor
+from tlaverify.models.states.compile.facts import Reads
 from tlaverify.models.states.compile.loop_caches import cache_by_inputs
 from tlaverify.models.states.compile.membership import element_of
 from tlaverify.models.states.compile.pointwise import find_only_value
 from tlaverify.models.states.compile.views import CodeScope, StateView, Var
 from tlaverify.models.states.problems import INFINITE, LEVEL_DOMAIN, REORDERED, NotExplored
-from tlaverify.models.systems.unfold import components, is_variable, unfold_head
+from tlaverify.models.systems.unfold import components, unfold_head
 
 if TYPE_CHECKING:
     from tlaverify.models.states.compile.expressions import TermCompiler
@@ -307,7 +307,7 @@ class _Writer:
     def _entry(self, function: Term, argument: Term) -> Term | None:
         r"""The action ``f[a]`` for ``f[x \in S] == A``; None for other functions."""
         function = unfold_head(function, self.w.facts.definitions)
-        if not is_constructor(function) or len(function.bounds) > 1 or function.bounds[0].domain is None:
+        if not is_function(function) or len(function.bounds) > 1 or function.bounds[0].domain is None:
             return None
         inside = builtin("\\in", argument, function.bounds[0].domain)
         return builtin("CASE", inside, instantiate(function, (argument,)))
@@ -446,7 +446,7 @@ class _Writer:
         variables; it takes an element, and calls the generator that fits for the next one.
         """
         term = item.term
-        if not isinstance(term, Bind) or term.binder is not Binder.FORALL:
+        if not is_universal(term):
             return False
         here = self._here(item, state)
         domains = [bound.domain for bound in term.bounds]

@@ -12,10 +12,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, TypeAlias
 
+from tlaverify.kernel.shapes import is_variable, without_prime
 from tlaverify.kernel.term import Apply, Kind, Num, Str, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.states.compile.updates import new_entry
 from tlaverify.models.states.compile.views import CodeScope
-from tlaverify.models.systems.unfold import is_variable
 
 if TYPE_CHECKING:
     from tlaverify.models.states.compile.expressions import TermCompiler
@@ -30,7 +30,7 @@ def _path(term: Term) -> tuple[Symbol, bool, tuple[Term, ...]] | None:
     while is_builtin(term, "APPLY"):
         arguments = (term.args[1], *arguments)
         term = term.args[0]
-    root = term.args[0] if is_builtin(term, "'") else term
+    root = without_prime(term)
     if is_variable(root):
         return root.op, root is not term, arguments
     return None

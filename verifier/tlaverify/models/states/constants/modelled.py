@@ -12,7 +12,7 @@ from typing import Any
 from msgspec import field
 
 from tlaverify.kernel.binders import placeholder
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definition, Definitions
 from tlaverify.kernel.structs import list_fields
 from tlaverify.kernel.term import Kind, Num, Str, Symbol, Term, builtin, ref
 from tlaverify.models.evaluate.values import ORDER, Boolean, Function, Model, Value, to_text
@@ -32,12 +32,12 @@ class SystemWithExamples(TransitionSystem, frozen=True, eq=False, dict=True):
 
     examples: Mapping[Symbol, Value] = field(default_factory=dict)
     computed: Mapping[Symbol, Term] = field(default_factory=dict)
-    operators: Mapping[Symbol, Definition] = field(default_factory=dict)
+    operators: Definitions = field(default_factory=dict)
     atoms: Mapping[Symbol, Value] = field(default_factory=dict)
     names: tuple[str, ...] = ()
 
     @cached_property
-    def definitions(self) -> Mapping[Symbol, Definition]:
+    def definitions(self) -> Definitions:
         """The module's definitions, and those of constant operators."""
         return {**self.module.definitions, **self.operators} if self.operators else self.module.definitions
 

@@ -7,6 +7,7 @@ from typing import Final
 
 from tlaverify.kernel.binders import instantiate, open_bind
 from tlaverify.kernel.mentions import reached_subterms, symbols_in
+from tlaverify.kernel.shapes import is_filter, is_function
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -69,11 +70,7 @@ def list_bounded(formula: Term, system: TransitionSystem, holds: bool = True) ->
         return [*dict.fromkeys(c for part in parts for c in part)] if is_conjunction or all(parts) else []
     if is_builtin(formula, "\\in"):
         members = unfold_head(formula.args[1], system.own)
-        if (
-            isinstance(members, Bind)
-            and members.binder is Binder.FILTER
-            and (base := members.bounds[0].domain)
-        ):
+        if is_filter(members) and (base := members.bounds[0].domain):
             both = builtin("\\in", formula.args[0], base), instantiate(members, formula.args[:1])
             return list_bounded(builtin("/\\", *both), system, holds)
     sides: list[tuple[Term, ...]] = []
@@ -157,7 +154,7 @@ def _list_fixed_domains(system: TransitionSystem) -> Iterator[tuple[str, Term]]:
     if any(symbol.kind is Kind.CONSTANT for symbol in used):  # then the others are most likely labels
         domains = []
     for term in reached_subterms([system.init], system.own):
-        if isinstance(term, Bind) and term.binder is Binder.FUNCTION:
+        if is_function(term):
             domains += (bound.domain for bound in term.bounds)
         elif is_builtin(term, "[->]"):
             domains.append(term.args[0])

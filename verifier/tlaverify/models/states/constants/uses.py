@@ -8,6 +8,7 @@ from typing import Final
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import children, subterms
 from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.shapes import is_call
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -91,7 +92,7 @@ class Uses:
             elif isinstance(term, Apply) and term.op in self._own:
                 places = self._typed_parameters(self._own[term.op])
                 found = [a for i, a in enumerate(term.args) if i in places]
-            elif isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
+            elif is_call(term):
                 found = list(term.args)
             yield from (t.op for t in found if isinstance(t, Apply) and not t.args)
 

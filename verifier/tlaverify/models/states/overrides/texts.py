@@ -10,8 +10,8 @@ from collections.abc import Iterable, Mapping
 from typing import Final
 
 from tlaverify.kernel.rewrite import children
-from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Symbol, Term
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.term import Apply, Term
 from tlaverify.language.semantics.readings import name_in_tlc
 from tlaverify.models.states.overrides.table import Effect, override_of
 
@@ -22,7 +22,7 @@ _CONTENTS: Final = {"JsonSerialize": 1, "ndJsonSerialize": 1, "CSVWrite": 1, "CS
 """The same for the operators that write files."""
 
 
-def only_shows_texts(terms: Iterable[Term], definitions: Mapping[Symbol, Definition]) -> bool:
+def only_shows_texts(terms: Iterable[Term], definitions: Definitions) -> bool:
     """Whether the terms call ToString and ToJson only inside output, which they do not read back."""
     terms = [*terms]
     used = _find_overrides(terms, definitions, _MESSAGES)
@@ -32,7 +32,7 @@ def only_shows_texts(terms: Iterable[Term], definitions: Mapping[Symbol, Definit
 
 
 def _find_overrides(
-    terms: list[Term], definitions: Mapping[Symbol, Definition], skipped: Mapping[str, int]
+    terms: list[Term], definitions: Definitions, skipped: Mapping[str, int]
 ) -> dict[str, Effect]:
     """The overrides that the terms call outside the ``skipped`` arguments, by name."""
     found: dict[str, Effect] = {}

@@ -11,9 +11,9 @@ from tlaverify.induction.problem.formulas import NUMBERS
 from tlaverify.induction.problem.types import INDICES
 from tlaverify.kernel.binders import forall, map_body, open_bind
 from tlaverify.kernel.rewrite import conjuncts, substitute
+from tlaverify.kernel.shapes import is_quantified, is_universal
 from tlaverify.kernel.term import (
     Bind,
-    Binder,
     Bound,
     Num,
     Symbol,
@@ -51,7 +51,7 @@ def make_readable(formula: Term, holds: Callable[[Term], bool]) -> Term:
 
 def _open_clause(formula: Term) -> tuple[list[Bound], list[Term], list[Term]] | None:
     """The variables, the premises and the conclusions of a quantified implication or negation."""
-    if not isinstance(formula, Bind) or formula.binder is not Binder.FORALL:
+    if not is_universal(formula):
         return None
     bounds, body = open_bind(formula)
     if not is_builtin_of(body, ("=>", "~")):
@@ -110,7 +110,7 @@ def _find_slopes(number: Symbol, formula: Term) -> set[int]:
     """The polarities of ``number`` in the formula: 1 for increasing, -1 for decreasing."""
     if number not in formula.free:
         return set()
-    if isinstance(formula, Bind) and formula.binder in (Binder.FORALL, Binder.EXISTS):
+    if is_quantified(formula):
         in_domain = any(b.domain is not None and number in b.domain.free for b in formula.bounds)
         return {1, -1} if in_domain else _find_slopes(number, formula.body)
     if is_builtin_of(formula, ("/\\", "\\/", "~", "=>")):
@@ -141,7 +141,7 @@ def _instantiate_greatest(number: Symbol, given: list[Term], shown: list[Term]) 
     near = [builtin("<=", term, builtin("+", bound, Num(1))) for bound in upper]  # t - 1 <= u
 
     def make_strict(premise: Term) -> Term:
-        if isinstance(premise, Bind) and premise.binder in (Binder.FORALL, Binder.EXISTS):
+        if is_quantified(premise):
             return map_body(premise, make_strict)
         lower = _lower_bound(number, premise)
         return premise if lower is None else builtin("<", lower, term)

@@ -8,7 +8,8 @@ from typing import Any
 
 from tlaverify.kernel.binders import instantiate, placeholder
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, free_name, is_builtin, ref
+from tlaverify.kernel.shapes import is_existential
+from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, free_name, is_builtin, ref
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import UNDEFINED
@@ -54,7 +55,7 @@ def list_parts_of_step(
                 condition, yes = builtin("~", condition), no
             yield condition, values
             yield from list_parts(yes, values)
-        elif isinstance(term, Bind) and term.binder is Binder.EXISTS and (domain := term.bounds[0].domain):
+        elif is_existential(term) and (domain := term.bounds[0].domain):
             taken = {s.name for s in values}
             symbol = placeholder(free_name(term.bounds[0].symbol.name, taken.__contains__, "$"))
             inner, elements = instantiate(term, (ref(symbol),)), evaluate(instance.members, domain, values)

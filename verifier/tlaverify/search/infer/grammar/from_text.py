@@ -15,10 +15,10 @@ A variant exchanges a part of the state and a parameter.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from itertools import product
-from typing import Final, TypeGuard
+from typing import Final
 
 from tlaverify.induction.problem.sites import Domains, walk
 from tlaverify.induction.problem.type_structure import Template, read_fields
@@ -26,22 +26,10 @@ from tlaverify.kernel.binders import bind, open_bind
 from tlaverify.kernel.mentions import mentions_next, reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.operators import NUMBERS, RELATIONS
 from tlaverify.kernel.rewrite import expand_call, map_children, replace_terms, substitute, subterms
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_call, is_declared, is_filter, is_quantified
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Bound,
-    Kind,
-    Let,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Bind, Bound, Kind, Let, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.language.semantics.unfold import CannotUnfold, without_let
 from tlaverify.models.systems.numerals import numerals_in
 from tlaverify.models.systems.system import TransitionSystem
@@ -86,10 +74,6 @@ def _unfold_names(term: Term, system: TransitionSystem) -> Term:
     return map_children(term, lambda t: _unfold_names(t, system))
 
 
-def _is_quantified(term: Term) -> TypeGuard[Bind]:
-    return isinstance(term, Bind) and term.binder in (Binder.FORALL, Binder.EXISTS)
-
-
 def _list_predicates(typed: TypedSystem, texts: Sequence[Term]) -> Iterator[Template]:
     """The comparisons, quantified formulas and named predicates under the connectives of the texts."""
     definitions = typed.definitions
@@ -99,9 +83,9 @@ def _list_predicates(typed: TypedSystem, texts: Sequence[Term]) -> Iterator[Temp
         return bool(defined and variables_in(term, definitions))
 
     for term, sorts in walk(
-        texts, definitions, is_named, lambda t: _is_quantified(t) or is_builtin_of(t, _CONNECTIVES)
+        texts, definitions, is_named, lambda t: is_quantified(t) or is_builtin_of(t, _CONNECTIVES)
     ):
-        if _is_quantified(term) or is_named(term) or is_builtin_of(term, RELATIONS):
+        if is_quantified(term) or is_named(term) or is_builtin_of(term, RELATIONS):
             yield from read_off(term, sorts, definitions)
             if not mentions_next(term, definitions):
                 yield from _abstract_fields(typed, term, sorts)
@@ -131,7 +115,7 @@ def _abstract_fields(typed: TypedSystem, term: Term, sorts: Domains) -> Iterator
 
 def _find_element_type(typed: TypedSystem, domain: Term | None, sorts: Domains) -> Term | None:
     """The constant set that contains the elements of a set, if the types determine it."""
-    if isinstance(domain, Bind) and domain.binder is Binder.FILTER:
+    if is_filter(domain):
         return _find_element_type(typed, domain.bounds[0].domain, sorts)
     if not isinstance(domain, Apply) or domain.args:
         return None
@@ -216,13 +200,13 @@ def propose_guards(typed: TypedSystem) -> Iterator[Template]:
                     yield from _insert_parameters(typed, formula)
 
 
-def _list_conjuncts(formula: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
+def _list_conjuncts(formula: Term, definitions: Definitions) -> Iterator[Term]:
     """Distribute quantifiers over conjunctions, and yield the unprimed conjuncts."""
     term = unfold_head(formula, definitions)
     if is_builtin(term, "/\\"):
         for part in term.args:
             yield from _list_conjuncts(part, definitions)
-    elif _is_quantified(term):
+    elif is_quantified(term):
         every, body = open_bind(term)
         for part in _list_conjuncts(body, definitions):
             bounds = [b for b in every if b.symbol in part.free]
@@ -255,10 +239,10 @@ def _find_arithmetic(system: TransitionSystem, texts: Sequence[Term]) -> Iterato
     own = system.own
 
     def enter(term: Term) -> bool:
-        return not isinstance(term, Apply) or term.op.kind is not Kind.DEFINED
+        return not is_call(term)
 
     for term, sorts in walk(texts, own, lambda call: call.op in own and variables_in(call, own), enter):
         if is_builtin_of(term, NUMBERS) and variables_in(term, own):
             yield from read_off(term, sorts, own)
         elif is_builtin_of(term, ("<", "<=")):
-            yield from (Template(a) for a in term.args if isinstance(a, Apply) and a.op.kind is Kind.CONSTANT)
+            yield from (Template(a) for a in term.args if is_declared(a))

@@ -13,20 +13,9 @@ from typing import Final
 from tlaverify.induction.problem.type_structure import Template
 from tlaverify.kernel.binders import bind, fresh, placeholder
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Bound,
-    Kind,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_variable
+from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.samples.atoms import Atom
 
@@ -34,7 +23,7 @@ _MAX_PARAMETERS: Final = 3
 """The number of an atom's ground instances grows exponentially with its parameters."""
 
 
-def is_bounded(term: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+def is_bounded(term: Term, definitions: Definitions) -> bool:
     r"""Whether each variable with an infinite domain occurs on the left of a conjunct ``e \in S``.
 
     A small instance has only some elements of an infinite set, so it cannot evaluate other quantifiers.
@@ -88,7 +77,7 @@ def _is_plain(term: Term) -> bool:
     if not isinstance(term, Bind):
         return True
     parts = [t for b in term.bounds if b.domain is not None for t in subterms(b.domain)]
-    return any(isinstance(t, Apply) and t.op.kind is Kind.VARIABLE for t in parts)
+    return any(is_variable(t) for t in parts)
 
 
 _X: Final = fresh("x")

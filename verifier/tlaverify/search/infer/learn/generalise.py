@@ -16,8 +16,9 @@ from math import inf
 from typing import Any, Final
 
 from tlaverify.kernel.meter import Operation, charge
+from tlaverify.kernel.shapes import is_declared
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Kind, Str, Term, builtin, is_builtin
+from tlaverify.kernel.term import Str, Term, builtin, is_builtin
 from tlaverify.search.infer.clauses.lemma import Guard, Lemma, Literal
 from tlaverify.search.infer.grammar.vocabulary import AtomTable
 from tlaverify.search.infer.learn.cover import NoMoreCovers, Refute
@@ -237,5 +238,5 @@ def _split_comparison(atom: Atom) -> tuple[Term, Term] | None:
     if not is_builtin(atom.term, "="):
         return None
     subject, label = atom.term.args
-    constant = isinstance(label, Apply) and label.op.kind is Kind.CONSTANT and not label.args
+    constant = is_declared(label) and not label.args
     return (subject, label) if isinstance(label, Str) or constant else None

@@ -19,6 +19,7 @@ from typing import Final, NamedTuple
 from tlaverify.kernel.binders import exists, forall, fresh, instantiate, open_bind
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.rewrite import map_children, replace_terms, substitute, subterms
+from tlaverify.kernel.shapes import is_filter, is_function, is_variable
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -238,7 +239,7 @@ def _list_witnesses(bound: Bound, body: Term, system: TransitionSystem) -> Itera
     symbol, domain = bound.symbol, bound.domain and unfold_head(bound.domain, system.own)
     cases: list[tuple[Term, Term]] = []
     if domain is not None and (domain.free or variables_in(domain, system.definitions)):
-        if isinstance(domain, Bind) and domain.binder is Binder.FILTER and domain.bounds[0].domain:
+        if is_filter(domain) and domain.bounds[0].domain:
             cases = [(instantiate(domain, [ref(symbol)]), domain.bounds[0].domain)]
         elif is_builtin(domain, "\\cup"):
             cases = [(builtin("TRUE"), part) for part in domain.args]
@@ -307,7 +308,7 @@ def _substitute(term: Term, values: Mapping[Term, Term], system: TransitionSyste
     """The term in the next state, as a term about the present one."""
     if values.keys().isdisjoint(map(ref, variables_in(term, system.definitions))):
         return term
-    if isinstance(term, Apply) and term.op.kind is Kind.VARIABLE:
+    if is_variable(term):
         return values[term]
     inner = map_children(unfold_head(term, system.own), lambda part: _substitute(part, values, system))
     return _read_over_write(inner, system)
@@ -336,7 +337,7 @@ def _read_over_write(term: Term, system: TransitionSystem) -> Term:
             if isinstance(key, Str) and isinstance(changed, Str) and key != changed:
                 return other
             return value if key == changed else builtin("IF", builtin("=", key, changed), value, other)
-        if isinstance(function, Bind) and function.binder is Binder.FUNCTION and len(function.bounds) == 1:
+        if is_function(function) and len(function.bounds) == 1:
             return instantiate(function, [key])
         if is_builtin(function, "<<>>") and isinstance(key, Num) and 0 < key.value <= len(function.args):
             return function.args[key.value - 1]

@@ -19,6 +19,7 @@ from tlaverify.induction.evidence.splicing import Spliced
 from tlaverify.induction.problem.sites import select_needed
 from tlaverify.kernel.binders import forall
 from tlaverify.kernel.meter import Operation, charge
+from tlaverify.kernel.shapes import build_implication
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Str, Symbol, Term, builtin, conjunction, ref
 from tlaverify.search.infer.mining.literals import LiteralSet
@@ -203,7 +204,7 @@ def _state_clause(cube: _Cube) -> Term:
     *given, last = sorted(cube.literals, key=rank)
     shown = last.comparison.build_formula(not last.positive)
     premises = [literal.comparison.build_formula(literal.positive) for literal in given]
-    return forall(cube.table.scope, builtin("=>", conjunction(premises), shown) if premises else shown)
+    return forall(cube.table.scope, build_implication(premises, shown))
 
 
 class ClauseMiner:

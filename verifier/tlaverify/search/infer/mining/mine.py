@@ -14,7 +14,8 @@ from tlaverify.induction.evidence.splicing import Spliced, Splicer
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.kernel.binders import forall, fresh, instantiate, open_bind
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Num, Term, builtin, is_builtin, ref
+from tlaverify.kernel.shapes import is_image, is_universal
+from tlaverify.kernel.term import Apply, Bind, Bound, Num, Term, builtin, is_builtin, ref
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.walks import Walks
@@ -107,14 +108,14 @@ class Mine:
 
 
 def _states_interval(formula: Term, system: TransitionSystem) -> bool:
-    while isinstance(formula, Bind) and formula.binder is Binder.FORALL:
+    while is_universal(formula):
         formula = formula.body
     return is_builtin(formula, "\\in") and is_builtin(unfold_head(formula.args[1], system.own), "..")
 
 
 def split_universal(formula: Term) -> Iterator[Term]:
     r"""``\A x : P`` and ``\A x : Q`` for ``\A x : P /\ Q``.  A needless part would need lemmas of its own."""
-    if isinstance(formula, Bind) and formula.binder is Binder.FORALL and is_builtin(formula.body, "/\\"):
+    if is_universal(formula) and is_builtin(formula.body, "/\\"):
         bounds, body = open_bind(formula)
         yield from (forall(bounds, part) for whole in conjuncts(body) for part in split_universal(whole))
     else:
@@ -133,7 +134,7 @@ def _guess_stronger_forms(goal: Term, system: TransitionSystem) -> Iterator[Term
     for side in claim.args if is_builtin(claim, "=") else ():
         if isinstance(side, Apply) and side.op.name == "Cardinality":
             image = unfold_head(side.args[0], system.definitions)
-            if isinstance(image, Bind) and image.binder is Binder.MAP and len(image.bounds) == 1:
+            if is_image(image) and len(image.bounds) == 1:
                 yield _state_injective(image)
 
 
@@ -146,7 +147,7 @@ def _state_injective(image: Bind) -> Term:
 
 def add_positions(lemma: Term) -> Term:
     r"""Let ``\A i \in D : n = i + s[i]`` also say where each value stands.  No trigger finds ``n - v``."""
-    if not isinstance(lemma, Bind) or lemma.binder is not Binder.FORALL or len(lemma.bounds) > 1:
+    if not is_universal(lemma) or len(lemma.bounds) > 1:
         return lemma
     (index,), law = open_bind(lemma)
     if not is_builtin(law, "=") or index.domain is None:

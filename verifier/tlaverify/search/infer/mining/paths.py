@@ -16,20 +16,9 @@ from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.problem.types import widen
 from tlaverify.kernel.binders import bind, forall, fresh
 from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.shapes import build_implication
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import (
-    Apply,
-    Binder,
-    Bound,
-    Num,
-    Str,
-    Symbol,
-    Term,
-    builtin,
-    conjunction,
-    is_builtin,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Binder, Bound, Num, Str, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.evaluate.values import ORDER, FiniteFunction, Model, Value, pairs
 from tlaverify.models.traces.walks import Walks
 
@@ -68,7 +57,7 @@ class Path(Struct, eq=False):
 
     def quantify(self, formula: Term) -> Term:
         """The claim that the formula holds wherever the path has a value."""
-        guarded = builtin("=>", conjunction(self.guards), formula) if self.guards else formula
+        guarded = build_implication(self.guards, formula)
         return forall(self.scope, guarded)
 
     def list_type_facts(self) -> list[Term]:

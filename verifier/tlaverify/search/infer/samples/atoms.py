@@ -10,7 +10,7 @@ from tlaverify.induction.problem.type_structure import Template
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.rewrite import substitute
-from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.term import Bind, Bound, Symbol, Term, ref
 
 
@@ -45,9 +45,7 @@ def normalise(formula: Template) -> Template:
     return Template(term, tuple(Bound(names[b.symbol], b.domain) for b in used))
 
 
-def read_off(
-    term: Term, sorts: Mapping[Symbol, Term], definitions: Mapping[Symbol, Definition]
-) -> Iterator[Template]:
+def read_off(term: Term, sorts: Mapping[Symbol, Term], definitions: Definitions) -> Iterator[Template]:
     """Turn a subformula of the specification into a template. Its free variables become parameters.
 
     sorts  the domains of these variables.

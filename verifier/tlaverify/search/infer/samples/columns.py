@@ -19,7 +19,8 @@ from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import replace_terms
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_builtin, is_builtin_of, ref
+from tlaverify.kernel.shapes import is_call
+from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, is_builtin, is_builtin_of, ref
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import UNDEFINED, NotExplored
@@ -128,7 +129,7 @@ class Columns:
                 return self._compile_shared(term, slots, self._compile_quantifier)
             if len(domains) == len(term.bounds) == 1 and term.binder in (Binder.FORALL, Binder.EXISTS):
                 return self._compile_over_state(term, domains[0], slots, depth)
-        elif isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
+        elif is_call(term):
             body = unfold_head(term, self._definitions)
             if body != term:
                 return self._compile_formula(body, slots, depth)

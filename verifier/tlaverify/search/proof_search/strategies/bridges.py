@@ -17,16 +17,13 @@ from typing import Final
 
 from tlaverify.check.proofs.draft import StepsProof
 from tlaverify.kernel.hypotheses import theorem
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import build_implication
 from tlaverify.kernel.term import Apply, Level, Term, builtin, is_builtin, is_builtin_of, negation
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.proof_search.problem import Subgoal, number_steps
-from tlaverify.search.proof_search.shapes import (
-    Definitions,
-    build_implication,
-    list_assumed_terms,
-    state_fair_step,
-)
+from tlaverify.search.proof_search.shapes import list_assumed_terms, state_fair_step
 from tlaverify.search.proof_search.strategies.liveness import leads_to_operands, list_invariants
 
 _MAX_THEOREMS: Final = 4

@@ -10,7 +10,7 @@ image, the composition of two functions, and a function that chooses a witness f
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator
 from itertools import chain, count, islice, permutations
 from typing import Final
 
@@ -18,10 +18,10 @@ from msgspec import Struct
 
 from tlaverify.check.proofs.draft import DraftStep, StepsProof
 from tlaverify.encodings.matching import match
-from tlaverify.induction.problem.formulas import is_existential, is_filter, is_universal
 from tlaverify.kernel.binders import bind, fresh, instantiate, open_bind
 from tlaverify.kernel.rewrite import conjuncts, substitute, subterms
-from tlaverify.kernel.sequent import Definition, Obligation
+from tlaverify.kernel.sequent import Definitions, Obligation
+from tlaverify.kernel.shapes import is_existential, is_filter, is_universal
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
@@ -158,11 +158,11 @@ def collect_building_blocks(obligation: Obligation) -> BuildingBlocks:
     )
 
 
-def _is_function_space(domain: Term | None, definitions: Mapping[Symbol, Definition]) -> bool:
+def _is_function_space(domain: Term | None, definitions: Definitions) -> bool:
     return is_builtin(find_space(domain, definitions), "[->]")
 
 
-def find_space(domain: Term | None, definitions: Mapping[Symbol, Definition]) -> Apply | None:
+def find_space(domain: Term | None, definitions: Definitions) -> Apply | None:
     """The powerset or function space that ``domain`` is a subset of, after expanding definitions.
 
     {f \\in [S -> T] : P(f)}   gives   [S -> T]
@@ -294,7 +294,7 @@ def _find_in_facts(problem: Subgoal) -> Iterator[WitnessPlace]:
                 yield WitnessPlace(bound.symbol, space, body, False)
 
 
-def _find_space(bound: Bound, body: Term, definitions: Mapping[Symbol, Definition]) -> Apply | None:
+def _find_space(bound: Bound, body: Term, definitions: Definitions) -> Apply | None:
     """The space of a bound variable; without a domain, that of a condition ``x \\in [S -> T]`` or test."""
     if bound.domain is not None:
         return find_space(bound.domain, definitions)

@@ -17,10 +17,10 @@ from typing import Final
 from tlaverify.check.proofs.draft import StepsProof
 from tlaverify.induction.problem.finiteness import list_finiteness_premises
 from tlaverify.kernel.rewrite import expand_call
+from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin, ref
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
-from tlaverify.search.proof_search.shapes import Definitions
 
 _MAX_PARTS: Final = 4
 """The largest number of finite sets, and of elements, that supersets are built from.

@@ -13,11 +13,11 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.check.proofs.draft import ByProof, StepsProof
-from tlaverify.induction.problem.formulas import is_call, is_declared, is_universal
 from tlaverify.kernel.binders import bind, forall, fresh, open_bind
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import replace_symbols, substitute, subterms
-from tlaverify.kernel.sequent import New, Sequent
+from tlaverify.kernel.sequent import Definitions, New, Sequent
+from tlaverify.kernel.shapes import build_implication, is_call, is_declared, is_universal
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
@@ -37,13 +37,7 @@ from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.replace import symbols_of
 from tlaverify.search.proof_search.problem import Subgoal, number_steps
-from tlaverify.search.proof_search.shapes import (
-    Definitions,
-    build_implication,
-    expose_head,
-    is_recursive,
-    list_assumed_terms,
-)
+from tlaverify.search.proof_search.shapes import expose_head, is_recursive, list_assumed_terms
 from tlaverify.search.proof_search.strategies.finiteness import state_finite
 
 _STRONG: Final = "GeneralNatInduction"

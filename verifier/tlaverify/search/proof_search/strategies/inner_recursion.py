@@ -12,11 +12,11 @@ from collections.abc import Iterator
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, StepsProof
-from tlaverify.induction.problem.formulas import is_choose
 from tlaverify.kernel.binders import bind, fresh, instantiate, open_bind
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import children, conjuncts, replace_symbols, replace_terms, substitute, subterms
 from tlaverify.kernel.sequent import New, Sequent
+from tlaverify.kernel.shapes import build_implication, is_choose
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -32,7 +32,7 @@ from tlaverify.kernel.term import (
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
-from tlaverify.search.proof_search.shapes import build_implication, list_assumed_terms
+from tlaverify.search.proof_search.shapes import list_assumed_terms
 
 _RULE: Final = "FS_WFInduction"
 

@@ -13,10 +13,11 @@ from typing import Final
 from tlaverify.check.proofs.draft import DraftStep, StepsProof
 from tlaverify.encodings.matching import match
 from tlaverify.explain.citations.additions import with_additions, worth_expanding
-from tlaverify.induction.problem.formulas import is_call
 from tlaverify.induction.problem.sites import Site, select_needed
 from tlaverify.kernel.binders import forall, open_bind, placeholder
 from tlaverify.kernel.rewrite import substitute, subterms
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_call
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Bind, Bound, Kind, Level, Term, builtin, conjunction, free_name, ref
 from tlaverify.language.semantics.levels import level_of
@@ -26,7 +27,7 @@ from tlaverify.search.proof_search.facts import Citable, HornClause, collect_sym
 from tlaverify.search.proof_search.premise_selection import Selection, list_folded
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
 from tlaverify.search.proof_search.prover import BRIEF
-from tlaverify.search.proof_search.shapes import Definitions, find_assumed_action, strip_context
+from tlaverify.search.proof_search.shapes import find_assumed_action, strip_context
 
 _MAX_LEMMAS: Final = 8
 _MAX_INSTANCES: Final = 4

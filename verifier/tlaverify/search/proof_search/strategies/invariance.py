@@ -16,9 +16,11 @@ from itertools import islice
 from typing import Final
 
 from tlaverify.check.proofs.draft import DraftStep, OpenLeaf, StepsProof
-from tlaverify.induction.problem.formulas import is_constant, is_declared, unfold_conjuncts
+from tlaverify.induction.problem.formulas import is_constant, unfold_conjuncts
 from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.rewrite import children, conjuncts, expand_call, replace_terms, subterms
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import build_implication, is_declared
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
@@ -38,7 +40,6 @@ from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.search.proof_search.inferred import GuessedInvariant
 from tlaverify.search.proof_search.problem import Subgoal, number_steps
 from tlaverify.search.proof_search.prover import OutOfBudget
-from tlaverify.search.proof_search.shapes import Definitions, build_implication
 from tlaverify.search.proof_search.strategies.strengthen import (
     add_primed,
     close_under_steps,

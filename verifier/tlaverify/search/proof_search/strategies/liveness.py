@@ -16,10 +16,10 @@ from typing import Final, NamedTuple
 from msgspec import Struct
 
 from tlaverify.check.proofs.draft import ByProof, DraftStep, StepsProof
-from tlaverify.induction.problem.formulas import is_universal
 from tlaverify.kernel.binders import forall, fresh, instantiate, map_body, open_bind
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import New, Sequent
+from tlaverify.kernel.shapes import build_implication, is_universal
 from tlaverify.kernel.term import (
     Apply,
     Bound,
@@ -36,7 +36,7 @@ from tlaverify.kernel.term import (
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.temporal.distribute import unbounded
 from tlaverify.search.proof_search.problem import Subgoal, add_qed, number_steps
-from tlaverify.search.proof_search.shapes import build_implication, claim_of, state_fair_step
+from tlaverify.search.proof_search.shapes import claim_of, state_fair_step
 from tlaverify.search.proof_search.strategies.strengthen import add_primed
 
 _FAIRNESS: Final = ("WF_", "SF_")

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from tlaverify.check.proofs.draft import StepsProof
-from tlaverify.induction.problem.formulas import is_image
 from tlaverify.kernel.binders import map_body
+from tlaverify.kernel.shapes import build_implication, is_image
 from tlaverify.kernel.term import Binder, builtin, is_builtin
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
-from tlaverify.search.proof_search.shapes import build_implication, expose_head, is_divisible, open_goal
+from tlaverify.search.proof_search.shapes import expose_head, is_divisible, open_goal
 
 
 def split_primed_conjunction(problem: Subgoal) -> Iterator[StepsProof]:

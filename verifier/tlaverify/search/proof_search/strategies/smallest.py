@@ -10,8 +10,8 @@ from collections.abc import Iterator
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, StepsProof
-from tlaverify.induction.problem.formulas import is_existential
 from tlaverify.kernel.binders import bind, fresh
+from tlaverify.kernel.shapes import is_existential
 from tlaverify.kernel.term import Apply, Binder, Bound, Num, Term, builtin, conjunction, ref
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
 from tlaverify.search.proof_search.shapes import expose_head

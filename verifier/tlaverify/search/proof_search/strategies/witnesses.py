@@ -12,9 +12,9 @@ from typing import Final
 
 from tlaverify.check.proofs.draft import StepsProof
 from tlaverify.encodings.matching import match
-from tlaverify.induction.problem.formulas import is_call
 from tlaverify.kernel.binders import instantiate
 from tlaverify.kernel.rewrite import substitute
+from tlaverify.kernel.shapes import is_call
 from tlaverify.kernel.term import Apply, Level, Symbol, Term, builtin, is_builtin
 from tlaverify.search.proof_search.facts import HornClause
 from tlaverify.search.proof_search.problem import Subgoal, add_qed

@@ -13,7 +13,8 @@ from tlaverify.check.proofs.draft import Draft
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.spelling import as_operand, instance_of
 from tlaverify.kernel.binders import open_bind
-from tlaverify.kernel.term import Bind, Binder, Bound, Term
+from tlaverify.kernel.shapes import is_universal
+from tlaverify.kernel.term import Bind, Bound, Term
 from tlaverify.language.syntax import ast
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.search.properties.parts import FairAction
@@ -68,7 +69,7 @@ def list_quantified_conjuncts(writer: ProofWriter, formula: Term, title: str) ->
     """The conjuncts that quantify over a temporal formula, and whose text is known."""
     definitions = writer.system.definitions
     for part in (unfold_head(c, definitions) for c in all_conjuncts(formula, definitions)):
-        if isinstance(part, Bind) and part.binder is Binder.FORALL and writer.has_quantifiers(part):
+        if is_universal(part) and writer.has_quantifiers(part):
             phrase = writer.spelling.phrase(part)
             if phrase is not None and not phrase.term.free and _is_universal(phrase.node):
                 yield Quantified(writer, part, title)

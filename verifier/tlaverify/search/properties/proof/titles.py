@@ -8,15 +8,16 @@ from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.induction.problem.fresh_names import take_first_words, to_camel_case
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.shapes import is_call
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Kind, Level, Term
+from tlaverify.kernel.term import Kind, Level, Term
 from tlaverify.search.properties.parts import FALSE, TRUE, Always, Initially, Liveness, PropertyPart
 from tlaverify.search.properties.ranking.rules import Component, Helpful, Measure, Monotone, Position
 from tlaverify.search.properties.reduction import Reduced
 
 
 def name_property(formula: Term) -> str:
-    if isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED:
+    if is_call(formula):
         return to_camel_case(formula.op.name) or "Goal"
     return "Goal"
 
