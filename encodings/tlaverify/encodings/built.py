@@ -19,9 +19,9 @@ from tlaverify.encodings.matching import match
 from tlaverify.encodings.named import is_written_out
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import bind, fresh, open_bind
-from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.operators import SET_OPERATIONS
-from tlaverify.kernel.rewrite import children, replace_terms, subterms
+from tlaverify.kernel.rewrite import all_subterms, children, replace_terms, subterms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.shapes import is_existential, is_filter
 from tlaverify.kernel.term import (
@@ -29,7 +29,6 @@ from tlaverify.kernel.term import (
     Bind,
     Binder,
     Bound,
-    Kind,
     Symbol,
     Term,
     builtin,
@@ -60,7 +59,7 @@ def instantiate_lemmas(hypotheses: Sequence[Term], goal: Term) -> Iterator[tuple
     """Each lemma about all subsets that the sequent applies, with its instances.  It needs no others."""
     for lemma in hypotheses:
         sets = (b.symbol for b in rules.prefix(lemma)[0] if is_builtin(find_space(b.domain), "SUBSET"))
-        if (variable := next(sets, None)) and all(s.kind is not Kind.VARIABLE for s in symbols_in(lemma)):
+        if (variable := next(sets, None)) and not variables_in(lemma, {}):
             values = dict.fromkeys(_match_sets(lemma, variable, (goal, *hypotheses)))
             if 0 < len(values) <= _MAX_VALUES:
                 yield lemma, [instance(rules.assume(lemma), {variable: value}) for value in values]
@@ -87,7 +86,7 @@ def _match_sets(lemma: Term, variable: Symbol, formulas: Sequence[Term]) -> Iter
     """The values for which a set in the lemma, such as ``{x \\in S : P(x)}``, occurs in the formulas."""
     patterns = dict.fromkeys(t for t in subterms(lemma) if t.free == {variable} and is_written_out(t))
     for pattern in patterns:
-        for term in (t for whole in formulas for t in subterms(whole) if not t.free and is_written_out(t)):
+        for term in (t for t in all_subterms(formulas) if not t.free and is_written_out(t)):
             yield from (match(pattern, term, frozenset([variable]), {}) or {}).values()
 
 
@@ -95,7 +94,7 @@ def _vary_goal_sets(
     hypotheses: Sequence[Term], goal: Term, constants: Sequence[Symbol], updated: Sequence[Term]
 ) -> Iterator[Term]:
     sets = {h.args[0] for h in hypotheses if is_builtin(h, "\\in") and find_space(h.args[1])}
-    in_action = {t for value in updated for t in subterms(value)}
+    in_action = set(all_subterms(updated))
     parameters = [c for c in map(ref, constants) if c in in_action]
     for own in (c for c in map(ref, constants) if c in sets and c not in in_action and c in subterms(goal)):
         yield own

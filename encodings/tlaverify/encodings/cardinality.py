@@ -252,7 +252,7 @@ def _parts(s: Term) -> Iterator[Term]:
     """The operands of a set operation, or the domains of a set comprehension."""
     if isinstance(s, Bind):
         if s.binder in (Binder.FILTER, Binder.MAP):
-            yield from (b.domain for b in s.bounds if b.domain is not None)
+            yield from s.domains
     elif is_builtin_of(s, (*SET_OPERATIONS, "\\X", "SUBSET", "[->]")):
         yield from s.args
 

@@ -16,7 +16,7 @@ from typing import Final
 
 from tlaverify.encodings.built import find_space
 from tlaverify.kernel.binders import bind, forall, fresh_like, instantiate, open_bind
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.rewrite import all_subterms
 from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, is_builtin, ref
 
 _MAX_CHOOSE_TERMS: Final = 4
@@ -41,7 +41,7 @@ def choice_facts(hypotheses: Sequence[Term], goal: Term, with_empty_set: bool = 
 
 def closed_choices(hypotheses: Sequence[Term], goal: Term) -> list[Bind]:
     """The first closed CHOOSE terms in the sequent."""
-    binds = (t for whole in (goal, *hypotheses) for t in subterms(whole) if isinstance(t, Bind))
+    binds = (t for t in all_subterms((goal, *hypotheses)) if isinstance(t, Bind))
     found = dict.fromkeys(t for t in binds if t.binder is Binder.CHOOSE and not t.free)
     return list(islice(found, _MAX_CHOOSE_TERMS))
 

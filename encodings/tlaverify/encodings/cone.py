@@ -32,9 +32,9 @@ def without_unread_variables(hypotheses: tuple[Term, ...], goal: Term) -> tuple[
 
 def _only_describes_variable(formula: Term) -> bool:
     r"""Whether it is ``v = e``, or ``v \in S`` for a constant set.  Other sets may be meant as guards."""
-    if not is_builtin_of(formula, ("=", "\\in", "\\subseteq")) or not is_variable(
-        without_prime(formula.args[0])
-    ):
+    if not is_builtin_of(formula, ("=", "\\in", "\\subseteq")):
+        return False
+    if not is_variable(without_prime(formula.args[0])):
         return False
     variable, read = formula.args[0], _list_read(formula.args[1])
     if is_builtin(formula, "\\in"):

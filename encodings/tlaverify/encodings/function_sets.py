@@ -35,7 +35,7 @@ def _tested_sets(term: Term) -> Sequence[Term]:
     if is_builtin(term, "=") and builtin("{}") in term.args:
         return term.args
     if isinstance(term, Bind) and term.binder in (Binder.EXISTS, Binder.CHOOSE):
-        return [bound.domain for bound in term.bounds if bound.domain is not None]
+        return term.domains
     return ()
 
 

@@ -33,7 +33,7 @@ from tlaverify.encodings.witnesses import negated_goal_instances
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import bind, instantiate, open_bind
 from tlaverify.kernel.branch import SKOLEM, Branch
-from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.rewrite import all_subterms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.shapes import is_existential, is_image, is_universal, is_variable
@@ -169,7 +169,7 @@ def _is_type(hypothesis: Term) -> bool:
     if not is_builtin_of(hypothesis, ("\\in", "\\subseteq")):
         return False
     is_of_step = any(s.scope == SKOLEM or s.name == "'" for s in symbols_in(hypothesis))
-    return not is_of_step and all(s.kind is not Kind.VARIABLE for s in symbols_in(hypothesis.args[1]))
+    return not is_of_step and not variables_in(hypothesis.args[1], {})
 
 
 def _conclusion(goal: Term) -> Term:

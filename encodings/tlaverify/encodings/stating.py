@@ -119,7 +119,7 @@ def digest(hypothesis: Term) -> str:
             out.append(t.binder.value)
             out.extend(_name(b.symbol) for b in t.bounds)
             todo.append(t.body)
-            todo.extend(b.domain for b in t.bounds if b.domain is not None)
+            todo += t.domains
         else:
             out.append(repr(t))
     mark = hashlib.blake2b("\n".join(out).encode("utf-8", "surrogatepass"), digest_size=DIGITS * 3 // 4)

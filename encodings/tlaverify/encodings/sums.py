@@ -21,7 +21,7 @@ from tlaverify.encodings.sum_definitions import Sum, SumDefinition, apply_lemma,
 from tlaverify.kernel import rules
 from tlaverify.kernel.instantiation import NotInstantiable
 from tlaverify.kernel.mentions import symbols_in, variables_in
-from tlaverify.kernel.rewrite import canonical, children, replace_terms, subterms
+from tlaverify.kernel.rewrite import all_subterms, canonical, children, replace_terms, subterms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.shapes import is_function
 from tlaverify.kernel.term import Apply, Kind, Num, Term, builtin, is_builtin, is_builtin_of
@@ -162,7 +162,7 @@ def _list_places(pair: Sequence[Sum], statements: Sequence[Term]) -> list[Term]:
     read = {symbol for symbol in symbols_in(parts) if symbol.kind is not Kind.BUILTIN}
     places: list[Term] = []
     # Only the place must be closed: ``[r \in R |-> [held[r] EXCEPT ![t] = 0]]`` changes each row at t.
-    calls = (term for whole in statements for term in subterms(whole) if isinstance(term, Apply))
+    calls = (term for term in all_subterms(statements) if isinstance(term, Apply))
     # Few places are kept.  Sums with the same indices differ by updates, so these come first; for other sums,
     # the elements of sets do.  Among each, closed terms come first.
     updates_first = pair[0].indices == pair[1].indices

@@ -25,9 +25,8 @@ def negated_goal_instances(hypotheses: Sequence[Term], goal: Term) -> list[Fact]
 
     Negated hypotheses are treated like the goal, because they may come from its disjuncts.
     """
-    negations = (
-        h for h in (builtin("~", goal), *hypotheses) if is_builtin(h, "~") and is_existential(h.args[0])
-    )
+    formulas = (builtin("~", goal), *hypotheses)
+    negations = (h for h in formulas if is_builtin(h, "~") and is_existential(h.args[0]))
     denied = [part for h in negations for part in rules.split(rules.assume(h))]
     if not denied:
         return []

@@ -10,7 +10,7 @@ from __future__ import annotations
 from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.operators import OPERATOR_LEVEL
-from tlaverify.kernel.rewrite import map_children, replace_terms, subterms
+from tlaverify.kernel.rewrite import all_subterms, map_children, replace_terms, subterms
 from tlaverify.kernel.rigidity import is_modal
 from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.shapes import is_call, is_variable
@@ -58,7 +58,7 @@ def expand_composition(term: Term, definitions: Definitions) -> Term:
     )
     if not (_primes_only_variables(first) and _primes_only_variables(second)):
         return term
-    operators = dict.fromkeys(t.op for a in (first, second) for t in subterms(a) if isinstance(t, Apply))
+    operators = dict.fromkeys(t.op for t in all_subterms((first, second)) if isinstance(t, Apply))
     reads_state = (
         t.op for t in subterms(second) if isinstance(t, Apply) and t.op.level is not Level.CONSTANT
     )

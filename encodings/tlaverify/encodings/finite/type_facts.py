@@ -9,7 +9,7 @@ from typing import Final
 from tlaverify.kernel.binders import bind, open_bind
 from tlaverify.kernel.mentions import mentions_next, reached, reached_subterms, symbols_in
 from tlaverify.kernel.operators import OPERATORS
-from tlaverify.kernel.rewrite import conjuncts, subterms
+from tlaverify.kernel.rewrite import all_subterms, conjuncts
 from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.shapes import is_universal
 from tlaverify.kernel.term import (
@@ -127,7 +127,7 @@ class TypeFacts:
         """Whether the symbol is used as a set."""
         wholes = [*self.terms, *(d.body for d in self.definitions.values())]
         own = ref(symbol)
-        return any(own in _list_set_operands(t) for whole in wholes for t in subterms(whole))
+        return any(own in _list_set_operands(t) for t in all_subterms(wholes))
 
 
 def _list_set_operands(term: Term) -> Sequence[Term | None]:

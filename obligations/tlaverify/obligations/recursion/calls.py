@@ -117,7 +117,7 @@ class _Walk:
                 raise NotWellFounded("it is called for all operators")
             inner = (*inner, b.symbol)
             given = self._under(given, builtin("\\in", ref(b.symbol), b.domain))
-        if any(map(self._calls, (b.domain for b in term.bounds if b.domain is not None))):
+        if any(map(self._calls, term.domains)):
             raise NotWellFounded("a recursive call is under a binder whose domain has a recursive call")
         yield from self.walk(body, given, inner)
 

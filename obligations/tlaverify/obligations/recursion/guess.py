@@ -8,18 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from tlaverify.kernel.rewrite import substitute, subterms
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Num,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
+from tlaverify.kernel.shapes import is_filter
+from tlaverify.kernel.term import Apply, Num, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.obligations.recursion.calls import Call, NotWellFounded
 from tlaverify.obligations.recursion.order import ByInclusion, ByLength, ByNumber, Order, Values
 
@@ -51,8 +41,8 @@ def _is_shorter(value: Term, param: Symbol) -> bool:
 
 
 def _is_smaller_set(value: Term, param: Symbol, call: Call) -> bool:
-    if isinstance(value, Bind):
-        return value.binder is Binder.FILTER and value.bounds[0].domain == ref(param)
+    if is_filter(value):
+        return value.bounds[0].domain == ref(param)
     if not isinstance(value, Apply):
         return False
     if value.op in call.inner:  # \A T \in SUBSET S : T # S => F(T)

@@ -96,15 +96,11 @@ def _of_numbers(
     (``Recursion.termination_condition``) smaller than m(x), and ``<=`` is an order on the integers.  For
     other values, such as x = None, ``x <= x`` need not hold, and the premise would not cover x.
     """
-    plain = all(
-        not isinstance(t, Apply) or (t.op.kind in (Kind.BUILTIN, Kind.BOUND) and not is_builtin(t, "APPLY"))
-        for t in subterms(inside)
-    )
+    calls = (t for t in subterms(inside) if isinstance(t, Apply))
+    plain = all(t.op.kind in (Kind.BUILTIN, Kind.BOUND) and not is_builtin(t, "APPLY") for t in calls)
     if plain and not recursion.fixed:
         premise = every((*recursion.bounds, *known), recursion.within, inside)
-        return (
-            Axiom(recursion.applied, result).under(recursion.bounds, recursion.within).under((), (premise,))
-        )
+        return _under_premise(recursion, premise, result)
     fixed = recursion.fixed
     moving = (p for p in recursion.params if p not in fixed)
     below = {p: ref(fresh_like(p)) for p in moving}

@@ -18,7 +18,7 @@ from tlaverify.induction.problem.formulas import state_nonempty
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.mentions import reached, symbols_in
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.rewrite import all_subterms
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Apply, Num, Str, Symbol, Term, builtin, conjunction, ref
 from tlaverify.language.semantics.printing import ONE_LINE, show
@@ -141,7 +141,7 @@ class ModelConstants:
 
     def _fix_values(self, with_names: bool = True) -> Iterator[Term]:
         assumed = reached(self._system.assumed, self._system.definitions)
-        listed = {term for formula in assumed for term in subterms(formula)}
+        listed = set(all_subterms(assumed))
         for constant, value in self._values.items():
             if isinstance(value, str) and (with_names or Str(value) in listed):
                 yield builtin("=", ref(constant), Str(value))

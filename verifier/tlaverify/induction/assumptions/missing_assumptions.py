@@ -11,7 +11,7 @@ from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.formulas import state_empty
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import reached, symbols_in
-from tlaverify.kernel.rewrite import conjuncts, subterms
+from tlaverify.kernel.rewrite import all_subterms, conjuncts, subterms
 from tlaverify.kernel.shapes import is_declared
 from tlaverify.kernel.term import Apply, Bind, Num, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.models.evaluate.values import Value
@@ -32,10 +32,10 @@ def guess_assumptions(problem: Problem, lemmas: Iterable[Term] = ()) -> list[Ter
     - ``N \in Nat`` if the interval ``1 .. N`` occurs, and ``c \in BOOLEAN`` if c is used as a formula.
     - ``IsFiniteSet(S)`` if the goal or the lemmas mention the cardinality of S or its subsets.
     """
-    assumed = {part for s in problem.system.assumed for part in subterms(s)}
+    assumed = set(all_subterms(problem.system.assumed))
     types = reached(problem.typing.types.values(), problem.system.definitions)  # as PlusCal's ProcSet
     found = dict.fromkeys(
-        pair for type_ in types for term in subterms(type_) for pair in _find_outsiders(term, problem.system)
+        pair for term in all_subterms(types) for pair in _find_outsiders(term, problem.system)
     )
     apart: list[Term] = [
         builtin("\\notin", *pair)

@@ -20,7 +20,7 @@ from tlaverify.induction.problem.formulas import list_bounds, state_empty, state
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.kernel.binders import forall, fresh
 from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
-from tlaverify.kernel.rewrite import beta, conjuncts, map_children, subterms
+from tlaverify.kernel.rewrite import all_subterms, beta, conjuncts, map_children
 from tlaverify.kernel.shapes import is_choose
 from tlaverify.kernel.term import (
     Apply,
@@ -55,7 +55,7 @@ def generalise_constants(system: SystemWithExamples, goal: Term) -> list[Term]:
     """
     used = symbols_in(builtin("/\\", system.init, system.next, goal), system.definitions)
     examples = {c: v for c, v in system.examples.items() if c in used}
-    stated = {part for s in system.assumed for part in subterms(s)}
+    stated = set(all_subterms(system.assumed))
     denied = [part.args[0] for s in system.assumed for part in conjuncts(s) if is_builtin(part, "~")]
     stated.update(builtin("\\notin", *t.args) for t in denied if is_builtin(t, "\\in"))  # the parser writes ~
     found = [
@@ -230,7 +230,7 @@ def _describe_tables(
         tests = table.body.args[:-1:2]
         has_other = len(table.body.args) % 2 == 1 and not table.body.args[-1].free
         other = table.body.args[-1] if has_other else None
-        written = {term.value for test in tests for term in subterms(test) if isinstance(term, Str)}
+        written = {term.value for term in all_subterms(tests) if isinstance(term, Str)}
         for keys in (s for s, elements in sets.items() if elements <= written):
             key = Bound(fresh(pick_unused_name("x", system.module.scope.names)), keys)
             value = Apply(symbol, (ref(key.symbol),))

@@ -13,7 +13,7 @@ from tlaverify.encodings.finite.ground import Grounder, Limits, Precision
 from tlaverify.encodings.finite.symbolic import Ternary, TooLarge, or_undefined
 from tlaverify.kernel.binders import exists, fresh, open_bind
 from tlaverify.kernel.mentions import symbols_under
-from tlaverify.kernel.rewrite import map_children, subterms
+from tlaverify.kernel.rewrite import all_subterms, map_children, subterms
 from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.shapes import is_existential
 from tlaverify.kernel.structs import replace
@@ -177,7 +177,7 @@ def list_tlc_operators(
     visible = {symbol: own for symbol, own in definitions.items() if rows.get(symbol) is None}
     bodies = [visible[symbol].body for symbol in symbols_under(terms, visible) if symbol in visible]
     found = []
-    for call in (part for whole in (*terms, *bodies) for part in subterms(whole) if isinstance(part, Apply)):
+    for call in (part for part in all_subterms((*terms, *bodies)) if isinstance(part, Apply)):
         if (row := rows.get(call.op)) is None:
             continue
         has_effect = row.placeholder or row.effect not in (Effect.NONE, Effect.OUTPUT)

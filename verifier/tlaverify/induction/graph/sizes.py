@@ -12,7 +12,7 @@ from tlaverify.induction.problem.choices import ChoiceOperator
 from tlaverify.induction.problem.finiteness import list_counted_sets
 from tlaverify.induction.problem.folds import FoldCall
 from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.rewrite import all_subterms
 from tlaverify.kernel.term import Apply, Bind, Num, Term, conjunction, is_builtin, is_builtin_of
 from tlaverify.models.systems.system import TransitionSystem
 
@@ -29,7 +29,7 @@ class SizeFacts:
         self._with_operators: Final = {
             name for name, f in formulas.items() if _needs_operator_facts(f, system)
         }
-        equations = (t for formula in system.assumed for t in subterms(formula) if is_builtin(t, "="))
+        equations = (t for t in all_subterms(system.assumed) if is_builtin(t, "="))
         pairs = [t for t in equations if Num(2) in t.args and mentions_sizes(t, system)]
         counted = symbols_in(conjunction(pairs), definitions)
         used = symbols_in(conjunction([system.next, *formulas.values()]), definitions) if pairs else ()

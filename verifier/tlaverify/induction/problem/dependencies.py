@@ -22,7 +22,7 @@ def find_assigned_variable(term: Term) -> Symbol | None:
     r"""The variable v if the formula is ``v' = e`` or ``v' \in S``; else None."""
     if not is_builtin_of(term, ("=", "\\in")) or not is_builtin(left := term.args[0], "'"):
         return None
-    return x.op if isinstance(x := left.args[0], Apply) and x.op.kind is Kind.VARIABLE else None
+    return x.op if is_variable(x := left.args[0]) else None
 
 
 class DataDependencies:

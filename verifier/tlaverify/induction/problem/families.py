@@ -15,7 +15,7 @@ from tlaverify.induction.problem.fresh_names import choose_noun, pick_unused_nam
 from tlaverify.induction.problem.type_structure import Template
 from tlaverify.kernel.binders import forall, fresh, instantiate
 from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.rewrite import all_subterms
 from tlaverify.kernel.shapes import is_declared, is_filter
 from tlaverify.kernel.term import Apply, Bind, Bound, Num, Symbol, Term, builtin, conjunction, is_builtin, ref
 from tlaverify.models.states.instance import Instance
@@ -48,7 +48,7 @@ def _list_constant_domains(system: TransitionSystem, formulas: Sequence[Term]) -
     whole = builtin("/\\", system.next, *formulas)
     terms = reached_subterms([whole], system.definitions)
     domains = [bound.domain for bound in list_bounds(terms)]
-    tested = (t.args[1] for formula in formulas for t in subterms(formula) if is_builtin(t, "\\in"))
+    tested = (t.args[1] for t in all_subterms(formulas) if is_builtin(t, "\\in"))
     domains += (term for term in tested if isinstance(unfold_head(term, system.own), Bind))
     return (d for d in domains if d is not None and is_constant(d, system.definitions))
 
@@ -181,7 +181,7 @@ def guess_family_operator_facts(
     \A S \in SUBSET Server : S # {} => Quorums(S) # {}
     """
     system = instances[0].system
-    sort = next((t for type_ in types.values() for t in subterms(type_) if is_builtin(t, "SUBSET")), None)
+    sort = next((t for t in all_subterms(types.values()) if is_builtin(t, "SUBSET")), None)
     for_all = partial(forall, [Bound(_ANY_SET, sort)])
     out: dict[Term, dict[str, Term]] = {}
     for operator in _list_operators_on_state(system) if sort else ():

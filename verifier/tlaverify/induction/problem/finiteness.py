@@ -77,7 +77,7 @@ def list_finiteness_premises(shown: Term, wanted: Term, finite: Callable[[Term],
         return finite(product), builtin("=", wanted, bind(Binder.MAP, [Bound(one, product)], value(elements)))
 
     if is_image(shown):
-        domains = [b.domain for b in shown.bounds if b.domain is not None]
+        domains = shown.domains
         if len(domains) == 1:
             return (finite(domains[0]),)
         return state_image(domains, partial(instantiate, shown))

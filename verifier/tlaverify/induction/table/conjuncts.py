@@ -18,7 +18,7 @@ from tlaverify.induction.assumptions.shapes import list_typed
 from tlaverify.induction.graph.graph import Conjunct
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.kernel.binders import bind, open_bind
-from tlaverify.kernel.rewrite import conjuncts, expand_call, subterms
+from tlaverify.kernel.rewrite import all_subterms, conjuncts, expand_call
 from tlaverify.kernel.shapes import is_universal
 from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, conjunction, is_builtin
 from tlaverify.language.semantics.naming import NamesAt
@@ -56,7 +56,7 @@ def split_candidate(
     splitter = _Splitter(system, kept)
     found: dict[Term, Conjunct] = {}
     printed = (*(action.closed for action in system.actions), *(formula for _, formula in given))
-    binders = (t for term in printed for t in subterms(term) if isinstance(t, Bind))
+    binders = (t for t in all_subterms(printed) if isinstance(t, Bind))
     taken = {*system.module.scope.names, *(b.symbol.name for t in binders for b in t.bounds)}
     for owner, formula in (part for pair in given for part in splitter.name_parts(*pair)):
         if formula not in found:

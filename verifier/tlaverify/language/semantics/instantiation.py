@@ -22,7 +22,7 @@ from tlaverify.kernel.binders import lambda_, open_lambda
 from tlaverify.kernel.instantiation import BINDS_VARIABLES, Instantiation, NotInstantiable
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.rewrite import beta, map_children, subterms
+from tlaverify.kernel.rewrite import all_subterms, beta, map_children, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Lambda, Level, Symbol, Term, is_builtin_of
@@ -163,7 +163,7 @@ class ModuleInstance:
             binders = list(filter(self._rule.binds_parameter, subterms(body)))
             if not any(s.kind is Kind.VARIABLE for binder in binders for s in symbols_in(binder)):
                 return info
-            primed = {v for binder in binders for part in subterms(binder) for v in _primed_by(part)}
+            primed = {v for part in all_subterms(binders) for v in _primed_by(part)}
             limits[-old.arity :] = [Level.CONSTANT if p in primed else Level.STATE for p in params]
         return replace(info, limits=tuple(map(min, info.limits, limits)), strict=True)
 

@@ -17,20 +17,8 @@ from msgspec import Struct
 
 from tlaverify.kernel.binders import forall, fresh, open_bind
 from tlaverify.kernel.rewrite import expand_call, subterms
-from tlaverify.kernel.shapes import is_variable
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Bound,
-    Kind,
-    Level,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    ref,
-)
+from tlaverify.kernel.shapes import is_call, is_variable
+from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Level, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.keys import KeySpace
 from tlaverify.models.states.instance import Instance
@@ -141,12 +129,8 @@ class _Splitter:
 def _is_cheap(argument: Term) -> bool:
     """Whether an argument may be computed again at each use, which an expanded call does."""
     for part in subterms(argument):
-        is_call = (
-            isinstance(part, Apply)
-            and part.op.kind is Kind.DEFINED
-            and (part.args or part.op.level is not Level.CONSTANT)
-        )
-        if is_call or isinstance(part, Bind):
+        is_costly = is_call(part) and (part.args or part.op.level is not Level.CONSTANT)
+        if is_costly or isinstance(part, Bind):
             return False
     return True
 

@@ -18,7 +18,7 @@ from typing import Final, TypeVar
 
 from tlaverify.kernel.binders import exists, open_bind
 from tlaverify.kernel.mentions import mentions_next, reached_subterms, symbols_in, variables_in
-from tlaverify.kernel.rewrite import map_children, replace_terms, subterms
+from tlaverify.kernel.rewrite import all_subterms, map_children, replace_terms, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.shapes import is_existential
 from tlaverify.kernel.structs import replace
@@ -215,7 +215,7 @@ def is_unit_test(assumption: Term, system: TransitionSystem, texts: Sequence[Ter
     """
     if any(symbol.kind is Kind.CONSTANT for symbol in symbols_in(assumption, system.definitions)):
         return False
-    parts = [term for part in all_conjuncts(assumption, system.own) for term in subterms(part)]
+    parts = list(all_subterms(all_conjuncts(assumption, system.own)))
     if any(isinstance(term, Bind) for term in parts):
         return False
     calls = {term for term in parts if isinstance(term, Apply) and term.op in system.own}

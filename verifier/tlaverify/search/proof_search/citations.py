@@ -15,7 +15,7 @@ from tlaverify.check.proofs.draft import ByProof
 from tlaverify.explain.citations.additions import with_additions
 from tlaverify.explain.refute import Refutation
 from tlaverify.induction.engine.effort import Effort
-from tlaverify.kernel.rewrite import conjuncts, subterms
+from tlaverify.kernel.rewrite import all_subterms, conjuncts, subterms
 from tlaverify.kernel.sequent import Hypothesis, Obligation
 from tlaverify.kernel.shapes import is_quantified
 from tlaverify.kernel.structs import replace
@@ -291,4 +291,4 @@ def _prove_first_order(
 def mentions_enabled(obligation: Obligation) -> bool:
     """Whether ENABLED occurs in the goal or in a hypothesis."""
     statements = (obligation.goal, *(h.statement for h in obligation.hypotheses))
-    return any(is_builtin(t, "ENABLED") for term in terms_of(statements) for t in subterms(term))
+    return any(is_builtin(t, "ENABLED") for t in all_subterms(terms_of(statements)))

@@ -22,12 +22,12 @@ from tlaverify.kernel import mentions
 from tlaverify.kernel.binders import open_bind, placeholder
 from tlaverify.kernel.operators import RELATIONS
 from tlaverify.kernel.rewrite import conjuncts, replace_symbols
+from tlaverify.kernel.rules import prefix
 from tlaverify.kernel.sequent import Hypothesis, New, Sequent
 from tlaverify.kernel.shapes import is_universal
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
-    Bind,
     Bound,
     Kind,
     Level,
@@ -125,7 +125,7 @@ def list_citable_facts(context: Context, assumes: Sequence[FactEntry] = ()) -> t
 def _make_citable(name: str, fact: Hypothesis, assumed: bool, context: Context) -> Citable:
     sequent = fact.statement if isinstance(fact.statement, Sequent) else Sequent((), fact.statement)
     operators = {e.symbol for e in sequent.context if isinstance(e, New) and e.symbol.arity}
-    conclusion = _find_conclusion(sequent.goal)
+    conclusion = prefix(sequent.goal)[1]
     return Citable(
         name,
         hypothesis=fact,
@@ -172,16 +172,9 @@ def _read_lemma(statement: Term | Sequent) -> HornClause | None:
 
 def find_heads(goal: Term) -> frozenset[str]:
     r"""Return the built-in relations, such as ``<`` or ``\in``, in the conclusion of a formula."""
-    if is_builtin(goal := _find_conclusion(goal), "/\\"):
+    if is_builtin(goal := prefix(goal)[1], "/\\"):
         return frozenset(h for part in goal.args for h in find_heads(part))
     return frozenset([goal.op.name] if is_builtin_of(goal, RELATIONS) else [])
-
-
-def _find_conclusion(goal: Term) -> Term:
-    """The formula below the universal quantifiers and the premises."""
-    while is_universal(goal) or is_builtin(goal, "=>"):
-        goal = goal.body if isinstance(goal, Bind) else goal.args[-1]
-    return goal
 
 
 def _list_entries(entries: Iterable[Entry]) -> Iterator[FactEntry]:

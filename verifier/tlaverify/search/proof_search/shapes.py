@@ -124,7 +124,7 @@ def expose_head(term: Term, definitions: Definitions) -> Term:
         return builtin(inner.op.name, *(builtin("'", a) for a in inner.args))
     if is_quantified(inner):
         # the prime would also apply to a non-constant domain, so leave this goal unchanged
-        domains = [b.domain for b in inner.bounds if b.domain is not None]
+        domains = inner.domains
         if all(level_of(d, definitions) is Level.CONSTANT for d in domains):
             return map_body(inner, partial(builtin, "'"))
     return term

@@ -13,7 +13,7 @@ from typing import Final
 
 from tlaverify.induction.problem.formulas import NUMBERS, split_clause
 from tlaverify.kernel.binders import bind, fresh, open_bind
-from tlaverify.kernel.rewrite import map_children, substitute, subterms
+from tlaverify.kernel.rewrite import all_subterms, map_children, substitute, subterms
 from tlaverify.kernel.shapes import build_implication, is_universal
 from tlaverify.kernel.term import (
     Apply,
@@ -126,7 +126,7 @@ def _name_other_label(formula: Term, types: Sequence[Term]) -> Term:
         subject, labels = test.args[0], {test.args[1]}
     else:
         return formula
-    sets = (t for whole in types for t in subterms(whole) if is_builtin(t, "{}") and labels <= set(t.args))
+    sets = (t for t in all_subterms(types) if is_builtin(t, "{}") and labels <= set(t.args))
     others = {value for one in sets for value in one.args} - labels
     if len(others) != 1 or not all(isinstance(label, Str) for label in labels):
         return formula

@@ -175,7 +175,7 @@ def _derive_finiteness(
 def _list_operands(whole: Term) -> Sequence[Term]:
     """Sets such that this one is finite if they all are."""
     if isinstance(whole, Bind) and whole.binder in (Binder.FILTER, Binder.MAP) and len(whole.bounds) == 1:
-        return [bound.domain for bound in whole.bounds if bound.domain]
+        return whole.domains
     if is_builtin_of(whole, ("\\", "\\cap")):
         return whole.args[:1]
     return whole.args if is_builtin(whole, "\\cup") else ()

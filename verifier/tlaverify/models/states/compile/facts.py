@@ -87,7 +87,7 @@ def function_of_range(term: Term) -> Term | None:
 
 def _is_temporal_operator(term: Term) -> bool:
     if isinstance(term, Bind):
-        return term.binder in (Binder.TEMPORAL_EXISTS, Binder.TEMPORAL_FORALL)
+        return term.binder.temporal
     return is_builtin_of(term, ("[]", "<>", "~>", "-+->", "WF_", "SF_"))
 
 

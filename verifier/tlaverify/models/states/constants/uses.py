@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Final
 
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.rewrite import children, subterms
+from tlaverify.kernel.rewrite import all_subterms, children, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.shapes import is_call
 from tlaverify.kernel.term import (
@@ -54,20 +54,17 @@ class Uses:
         stepwise = (d.body for d in self._own.values() if d.symbol.level is not Level.CONSTANT)
         return any(
             isinstance(t, Apply) and t.op.name in ("APPLY", "EXCEPT") and t.args[1] == ref(symbol)
-            for body in stepwise
-            for t in subterms(body)
+            for t in all_subterms(stepwise)
         )
 
     def is_beside(self, symbol: Symbol) -> bool:
         r"""Whether the constant is added to a set that does not contain it, as in ``Nat \cup {NoTime}``."""
         single = builtin("{}", ref(symbol))
-        return any(
-            is_builtin(t, "\\cup") and single in t.args for body in self._bodies for t in subterms(body)
-        )
+        return any(is_builtin(t, "\\cup") and single in t.args for t in all_subterms(self._bodies))
 
     def is_only_tested(self, symbol: Symbol) -> bool:
         r"""Whether the constant is a set that only selects among other values, as in ``x \in Exempt``."""
-        terms = [term for body in self._bodies for term in subterms(body)]
+        terms = list(all_subterms(self._bodies))
         tests = [term for term in terms if is_builtin_of(term, _SELECTIONS) and term.args[1] == ref(symbol)]
         uses = [term for term in terms if ref(symbol) in children(term)]
         # An ASSUME may demand an element of its own, as in ``Root \in Admin``.
@@ -82,7 +79,7 @@ class Uses:
         for term in subterms(body):
             found: list[Term] = []
             if isinstance(term, Bind):
-                found = [b.domain for b in term.bounds if b.domain is not None]
+                found = term.domains
                 if term.binder not in (Binder.FUNCTION, Binder.MAP):
                     found.append(term.body)
             elif isinstance(term, Apply) and term.op.kind is Kind.BUILTIN:

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from typing import Final
 
 from tlaverify.kernel.diagnostic import Diagnostic, warn_of
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.rewrite import all_subterms, subterms
 from tlaverify.kernel.term import Apply, Lambda, Num, Str, Term, is_builtin_of, ref
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.places import Places
@@ -35,7 +35,7 @@ def tlc_differences(program: Program) -> Iterator[Diagnostic]:
 
 def first_difference(terms: Iterable[Term]) -> str:
     """The name of the first operator in the terms that TLC evaluates otherwise; empty if there is none."""
-    calls = (part for term in terms for part in subterms(term) if isinstance(part, Apply))
+    calls = (part for part in all_subterms(terms) if isinstance(part, Apply))
     return next((call.op.name for call in calls if _difference(call)), "")
 
 

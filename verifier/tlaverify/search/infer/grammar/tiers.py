@@ -12,7 +12,7 @@ from typing import Final
 
 from tlaverify.induction.problem.type_structure import Template
 from tlaverify.kernel.binders import bind, fresh, placeholder
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.rewrite import all_subterms
 from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.shapes import is_variable
 from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, is_builtin, is_builtin_of, ref
@@ -76,7 +76,7 @@ def _is_plain(term: Term) -> bool:
     """Whether the formula has no quantifier, or only one over a set in the state."""
     if not isinstance(term, Bind):
         return True
-    parts = [t for b in term.bounds if b.domain is not None for t in subterms(b.domain)]
+    parts = list(all_subterms(term.domains))
     return any(is_variable(t) for t in parts)
 
 

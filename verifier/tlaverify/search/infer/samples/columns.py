@@ -122,7 +122,7 @@ class Columns:
         if not variables_in(term, self._definitions):
             return self._compile_per_state(term, slots)
         if isinstance(term, Bind):
-            domains = [b.domain for b in term.bounds if b.domain is not None]
+            domains = term.domains
             constant = not any(variables_in(d, self._definitions) for d in domains)
             bounded = constant and len(domains) == len(term.bounds)
             if bounded and term.binder in (Binder.FORALL, Binder.EXISTS):

@@ -19,7 +19,7 @@ from msgspec import Struct
 from tlaverify.check.proofs.draft import DraftStep, StepsProof
 from tlaverify.encodings.matching import match
 from tlaverify.kernel.binders import bind, fresh, instantiate, open_bind
-from tlaverify.kernel.rewrite import conjuncts, substitute, subterms
+from tlaverify.kernel.rewrite import all_subterms, conjuncts, substitute, subterms
 from tlaverify.kernel.sequent import Definitions, Obligation
 from tlaverify.kernel.shapes import is_existential, is_filter, is_universal
 from tlaverify.kernel.structs import replace
@@ -136,7 +136,7 @@ def collect_building_blocks(obligation: Obligation) -> BuildingBlocks:
     except OutOfWork:
         return BuildingBlocks(())
     terms = (whole.goal, *whole.hypotheses)
-    parts = [t for term in terms for t in subterms(term)]
+    parts = list(all_subterms(terms))
     applied = (t.args[0] for t in parts if is_builtin(t, "APPLY") and not isinstance(t.args[1], Str))
     members = [t.args for t in parts if is_builtin(t, "\\in")]
     mapped = (element for element, whole in members if _is_function_space(whole, obligation.definitions))

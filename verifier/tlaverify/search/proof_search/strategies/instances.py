@@ -15,7 +15,7 @@ from tlaverify.encodings.matching import match
 from tlaverify.explain.citations.additions import with_additions, worth_expanding
 from tlaverify.induction.problem.sites import Site, select_needed
 from tlaverify.kernel.binders import forall, open_bind, placeholder
-from tlaverify.kernel.rewrite import substitute, subterms
+from tlaverify.kernel.rewrite import all_subterms, substitute, subterms
 from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.shapes import is_call
 from tlaverify.kernel.structs import replace
@@ -95,7 +95,7 @@ def _list_sites(term: Term, around: tuple[Bound, ...], definitions: Definitions)
 def _list_instances(lemma: HornClause, sites: Collection[Site], goal: Term) -> Iterator[Term]:
     """The lemma's conclusions, for the values that the sites or their bound variables suggest."""
     whole = conjunction(lemma.conclusions)
-    calls = [t for part in lemma.conclusions for t in subterms(part) if isinstance(t, Apply) and t.args]
+    calls = [t for t in all_subterms(lemma.conclusions) if isinstance(t, Apply) and t.args]
     patterns = (call for call in calls if collect_symbols((call,)) and call.op.name != "APPLY")
     matches = [(match(p, site.term, lemma.variables, {}), site.scope) for p, site in product(patterns, sites)]
     # A premise ``x \in Op(S)`` may match a quantifier.  The goal then determines the other variables.

@@ -18,13 +18,12 @@ from typing import Final
 from tlaverify.check.proofs.draft import DraftStep, OpenLeaf, StepsProof
 from tlaverify.induction.problem.formulas import is_constant, unfold_conjuncts
 from tlaverify.kernel.mentions import reached_subterms, variables_in
-from tlaverify.kernel.rewrite import children, conjuncts, expand_call, replace_terms, subterms
+from tlaverify.kernel.rewrite import all_subterms, children, conjuncts, expand_call, replace_terms, subterms
 from tlaverify.kernel.sequent import Definitions
-from tlaverify.kernel.shapes import build_implication, is_declared
+from tlaverify.kernel.shapes import build_implication, is_declared, is_variable
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
-    Kind,
     Level,
     Num,
     Term,
@@ -311,7 +310,7 @@ def _guess_conserved(
     If F is defined as ``G(H(A, B))``, the equation for H comes first: it needs no reasoning about G.
     """
     parts = (part for goal in goals for part in unfold_conjuncts(goal, definitions))
-    sides = (side for part in parts for t in subterms(part) if is_builtin(t, "=") for side in t.args)
+    sides = (side for t in all_subterms(parts) if is_builtin(t, "=") for side in t.args)
     for result in dict.fromkeys(s for s in sides if is_constant(s, definitions)):
         inner: Sequence[Term] = ()
         if isinstance(result, Apply) and result.op in definitions and not definitions[result.op].recursive:
@@ -345,6 +344,5 @@ def _find_compared_variables(
     """The variables that are compared with constant terms, each with this term; definitions are expanded."""
     for term in reached_subterms(formulas, definitions):
         for own, end in (term.args, term.args[::-1]) if is_builtin_of(term, ("=", "<", "<=")) else ():
-            is_variable = isinstance(own, Apply) and own.op.kind is Kind.VARIABLE
-            if is_variable and isinstance(end, Apply) and is_constant(end, definitions):
+            if is_variable(own) and isinstance(end, Apply) and is_constant(end, definitions):
                 yield own, end

@@ -22,7 +22,7 @@ from tlaverify.check.proofs.rename import words_in
 from tlaverify.check.proofs.spelling import Spelling, as_operand, instance_of
 from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.rewrite import conjuncts, map_children, subterms
+from tlaverify.kernel.rewrite import all_subterms, conjuncts, map_children, subterms
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
@@ -240,7 +240,7 @@ class ProofWriter:
     def _list_quantifiers(self, terms: Sequence[Term]) -> list[Bind]:
         definitions = self.system.definitions
         bodies = (*terms, *(definitions[s].body for s in self._list_temporal(terms) if s in definitions))
-        binders = (t for body in bodies for t in subterms(body) if isinstance(t, Bind))
+        binders = (t for t in all_subterms(bodies) if isinstance(t, Bind))
         return [t for t in binders if level_of(t, definitions) is Level.TEMPORAL]
 
 
