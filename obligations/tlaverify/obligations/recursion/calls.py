@@ -103,9 +103,8 @@ class _Walk:
         return (*given, *(t for t in more if not self._calls(t)))
 
     def _bind(self, term: Bind, given: tuple[Term, ...], inner: tuple[Symbol, ...]) -> Iterator[Call]:
-        for b in term.bounds:
-            if b.domain is not None:
-                yield from self.walk(b.domain, given, inner)
+        for domain in term.domains:
+            yield from self.walk(domain, given, inner)
         if not self._calls(term.body):
             return
         if term.binder.temporal:
@@ -118,7 +117,7 @@ class _Walk:
                 raise NotWellFounded("it is called for all operators")
             inner = (*inner, b.symbol)
             given = self._under(given, builtin("\\in", ref(b.symbol), b.domain))
-        if any(map(self._calls, (b.domain for b in term.bounds if b.domain is not None))):
+        if any(map(self._calls, term.domains)):
             raise NotWellFounded("a recursive call is under a binder whose domain has a recursive call")
         yield from self.walk(body, given, inner)
 

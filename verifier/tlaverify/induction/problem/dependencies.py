@@ -10,6 +10,7 @@ from typing import Final
 from tlaverify.kernel.binders import free_variables
 from tlaverify.kernel.mentions import mentions_next, reached, reached_subterms, variables_in
 from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.shapes import is_variable
 from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
@@ -21,7 +22,7 @@ def find_assigned_variable(term: Term) -> Symbol | None:
     r"""The variable v if the formula is ``v' = e`` or ``v' \in S``; else None."""
     if not is_builtin_of(term, ("=", "\\in")) or not is_builtin(left := term.args[0], "'"):
         return None
-    return x.op if isinstance(x := left.args[0], Apply) and x.op.kind is Kind.VARIABLE else None
+    return x.op if is_variable(x := left.args[0]) else None
 
 
 class DataDependencies:
@@ -125,7 +126,7 @@ def _is_type(fact: Term) -> bool:
     r"""Whether the formula is ``v \in S`` for a variable v."""
     if not is_builtin(fact, "\\in"):
         return False
-    return isinstance(fact.args[0], Apply) and fact.args[0].op.kind is Kind.VARIABLE
+    return is_variable(fact.args[0])
 
 
 def _find_changed_variables(system: TransitionSystem) -> set[Symbol] | None:
