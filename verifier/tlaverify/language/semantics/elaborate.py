@@ -97,12 +97,25 @@ def statement(node: ast.Expr | ast.AssumeProve, scope: Scope) -> Term | Sequent:
     return statements.as_fact(statements.statement(Elaborator(scope), node, scope)[0])
 
 
-def elaborate_theorem(node: ast.Expr, scope: Scope, ident: str) -> FactStatement:
-    """Elaborate the statement of the theorem ``ident``."""
-    elab = Elaborator(scope)
-    elab.theorem_goal = node.prove if isinstance(node, ast.AssumeProve) else node
-    with at_most(sys.maxsize, "read a theorem"):  # a caller's budget must not depend on who asks first
-        opened, inner = statements.statement(elab, node, scope.at(f"{scope.origin}!{ident}"))
+class TheoremStatement(Struct, eq=False):
+    """A call elaborates the statement of the theorem ``ident``, once.  Unlike a closure, it pickles."""
+
+    node: ast.Expr
+    scope: Scope
+    ident: str
+    known: FactStatement | None = None
+
+    def __call__(self) -> FactStatement:
+        if self.known is None:
+            # a caller's budget must not depend on who asks first
+            with at_most(sys.maxsize, "read a theorem"):
+                self.known = self._elaborate(self.node, self.scope)
+        return self.known
+
+    def _elaborate(self, node: ast.Expr, scope: Scope) -> FactStatement:
+        elab = Elaborator(scope)
+        elab.theorem_goal = node.prove if isinstance(node, ast.AssumeProve) else node
+        opened, inner = statements.statement(elab, node, scope.at(f"{scope.origin}!{self.ident}"))
         if isinstance(opened, Sequent):
             return FactStatement(statements.as_fact(opened), Text(node, scope, inner=inner), opened)
         return FactStatement(opened, Text(node, scope))

@@ -9,6 +9,7 @@ Source: "Specifying Systems", sections 17.5 and 17.6.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from functools import partial
 from typing import TYPE_CHECKING
 
 from tlaverify.kernel.binders import eta, lambda_
@@ -156,11 +157,10 @@ class _Instance(ModuleInstance):
         if entry.theorem:
             statement = _under(tuple(a.statement for a in self.module.assumes if not a.params), statement)
         symbol = entry.symbol and (self.copy(entry.symbol) or entry.symbol)
-        stated = FactStatement(map_terms(statement, self.term), self._text(entry.text))
         return replace(
             entry,
             name=self.prefix + entry.name,
-            stated=lambda: stated,
+            stated=partial(FactStatement, map_terms(statement, self.term), self._text(entry.text)),
             symbol=symbol,
             params=(*self.params, *entry.params),
             limits=self.limits + entry.limits,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable, Iterator
-from functools import cache
+from functools import partial
 from typing import Final
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
@@ -12,7 +12,7 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Level, Symbol, Term, declared_symbol
 from tlaverify.language.semantics.clashes import imported_names
 from tlaverify.language.semantics.definitions import define_operator, run_units
-from tlaverify.language.semantics.elaborate import elaborate_theorem
+from tlaverify.language.semantics.elaborate import TheoremStatement
 from tlaverify.language.semantics.expressions import Elaborator
 from tlaverify.language.semantics.instance import instantiate
 from tlaverify.language.semantics.name_errors import ambiguous_name
@@ -349,7 +349,7 @@ class _Module:
     def _theorem(self, unit: ast.Theorem, scope: Scope, ident: str) -> tuple[Scope, Unit]:
         if unit.name is not None:
             self.elab.check_new(unit.name, scope, unit.span)
-        stated = cache(lambda: elaborate_theorem(unit.statement, scope, ident))
+        stated = TheoremStatement(unit.statement, scope, ident)
         after, symbol = scope, None
         # A proof cites few of the library's hundreds of theorems, and an ASSUME/PROVE defines no symbol.
         # So those are elaborated when they are needed, which saves a tenth of the run after an edit.
@@ -382,9 +382,9 @@ class _Module:
         term = self.elab.body(unit.body, scope)
         self.elab.require(term, Level.CONSTANT, unit.body.span, scope, "an assumption")
         after, symbol = self._formula_symbol(unit.name, term, scope)
-        stated = FactStatement(term, Text(unit.body, scope))
+        stated = partial(FactStatement, term, Text(unit.body, scope))
         ident = unit.name or self._line_id(unit.span, assumed=True)
-        entry = _make_fact(unit, ident, lambda: stated, symbol, scope)
+        entry = _make_fact(unit, ident, stated, symbol, scope)
         self.assumes[entry] = None
         if unit.name is not None:
             after = after.bind(unit.name, entry)
