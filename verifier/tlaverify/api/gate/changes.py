@@ -56,7 +56,7 @@ def find_changes(work: GateRun) -> list[Change]:
         out.append(Change("ledger", shown, f"there is no ledger in {shown}", hints=hints))
     out += _compare_modules(work)
     known = {file.stem for file in work.damaged}
-    for path, now in work.new_ledgers.items():
+    for path, now in work.new_ledgers:
         if path not in work.old_ledgers and now.ledger.module not in known:
             out += _new_module_changes(work, now)
     if any(c.regression for c in out):  # ledger update would refuse, so no change may advise it
@@ -94,10 +94,10 @@ def _new_module_changes(work: GateRun, now: Recorded) -> list[Change]:
 
 def _compare_modules(work: GateRun) -> list[Change]:
     out = [_describe_missing(one, work.project.diagnostics) for one in work.missing]
-    for path, now in work.new_ledgers.items():
+    for path, now in work.new_ledgers:
         if path in work.old_ledgers:
             out.extend(compare(work.old_ledgers[path], now))
-    seen = {(now.ledger.module, path) for path, now in work.new_ledgers.items()}
+    seen = {(now.ledger.module, path) for path, now in work.new_ledgers}
     for one in work.listed:
         if one not in work.missing and (one.ledger.module, one.module) not in seen:
             message = f"module {one.ledger.module} was renamed, or has no theorems left"
@@ -154,7 +154,7 @@ def explain_regressions(work: GateRun, found: Sequence[Change]) -> Explanations:
     modules = (module.info for module in work.project.modules if lost and module.info is not None)
     ids = {own for module in modules for own, name in name_theorems(module).items() if name in lost}
     doubtful = [t for t in theorems_of(work.project, work.run) if t.id in ids and t.run.verdict != "proved"]
-    for path, own in work.new_ledgers.items() if doubtful else ():
+    for path, own in work.new_ledgers if doubtful else ():
         theorems = [t for t in doubtful if Path(t.module.path).resolve() == path]
         if theorems and own.ledger.module not in false:
             causes = list_causes(work.old_ledgers.get(path), own.ledger, own.places)

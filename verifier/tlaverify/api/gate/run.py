@@ -67,9 +67,9 @@ class GateRun(Struct, dict=True):
         return sum(map(len, (self.listed, self.damaged, self.models.listed, self.models.inductive.listed)))
 
     @cached_property
-    def new_ledgers(self) -> dict[Path, Recorded]:
-        """One for each readable module with theorems, by the module's resolved path."""
-        found = {}
+    def new_ledgers(self) -> list[tuple[Path, Recorded]]:
+        """One for each readable module with theorems, with the module's resolved path."""
+        found = []
         for module, run in zip(self.project.modules, self.run.modules, strict=True):
             if module.info is None or module.program is None or not run.theorems:
                 continue
@@ -79,7 +79,7 @@ class GateRun(Struct, dict=True):
             except ValueError as error:
                 message = f"{module.path} cannot be named from {self.folder}: {error}"
                 raise UsageProblem(message, "put both on one drive") from None
-            found[(self.folder / now.ledger.path).resolve()] = now
+            found.append(((self.folder / now.ledger.path).resolve(), now))
         return found
 
     @cached_property

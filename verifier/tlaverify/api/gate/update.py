@@ -114,7 +114,7 @@ def write_ledgers(plan: UpdatePlan, hints: Hints | None = None) -> Iterator[Ledg
         raise ValueError("no ledger may be written")
     work = plan.work
     with_errors = {relative_path(Path(m.path), work.folder): m.name for m in work.run.modules if m.refused}
-    ledgers = [now.ledger for now in work.new_ledgers.values() if now.ledger.path not in with_errors]
+    ledgers = [now.ledger for _, now in work.new_ledgers if now.ledger.path not in with_errors]
     for path in (ledger_file(work.folder, ledger.module, ledger.path) for ledger in ledgers):
         if (problem := work.damaged.get(path)) is not None and problem.newer:
             raise UsageProblem(f"{shown_path(path)} {problem}", problem.hint)
