@@ -10,8 +10,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 
 from tlaverify.induction.assumptions.types_from_states import ConstantSets, infer_type
-from tlaverify.kernel.mentions import reached, symbols_in
-from tlaverify.kernel.rewrite import all_subterms, children, map_children, subterms
+from tlaverify.kernel.mentions import reached_subterms, symbols_in
+from tlaverify.kernel.rewrite import children, map_children, subterms
 from tlaverify.kernel.shapes import is_function
 from tlaverify.kernel.term import Num, Str, Symbol, Term, builtin, conjunction, is_builtin, is_builtin_of, ref
 from tlaverify.models.evaluate.values import Value
@@ -36,8 +36,7 @@ def read_constant_type(
         sets = ConstantSets(system, [Instance(system, {**system.examples, **system.atoms})], whole=False)
     except NotExplored:
         return None
-    texts = reached([conjunction([system.init, system.next])], system.own)
-    written = set(all_subterms(texts)) | set(map(ref, examples))
+    written = {*reached_subterms([conjunction([system.init, system.next])], system.own), *map(ref, examples)}
     has_lengths = any(
         is_builtin_of(t, ("Len", "Tail")) for d in system.own.values() for t in subterms(d.body)
     )

@@ -17,8 +17,7 @@ from tlaverify.induction.problem.finiteness import IS_FINITE
 from tlaverify.induction.problem.formulas import state_nonempty
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.kernel.mentions import reached, symbols_in
-from tlaverify.kernel.rewrite import all_subterms
+from tlaverify.kernel.mentions import reached_subterms, symbols_in
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Apply, Num, Str, Symbol, Term, builtin, conjunction, ref
 from tlaverify.language.semantics.printing import ONE_LINE, show
@@ -140,8 +139,7 @@ class ModelConstants:
         return self._select(self.admit(self._fix_values()))
 
     def _fix_values(self, with_names: bool = True) -> Iterator[Term]:
-        assumed = reached(self._system.assumed, self._system.definitions)
-        listed = set(all_subterms(assumed))
+        listed = set(reached_subterms(self._system.assumed, self._system.definitions))
         for constant, value in self._values.items():
             if isinstance(value, str) and (with_names or Str(value) in listed):
                 yield builtin("=", ref(constant), Str(value))

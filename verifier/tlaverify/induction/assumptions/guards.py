@@ -125,7 +125,8 @@ class _GuardFinder:
                 if self._is_constant(bound.domain, context):
                     inner += (bound,)
                 if is_builtin_of(unfold_head(bound.domain, self._definitions), ("\\", "\\cap")):
-                    self._add_emptiness(bound.domain, (*position, -number), context)
+                    # ``\E u \in Guests \ Staff`` has a guard in its domain.
+                    self._add_use(state_empty(bound.domain), (*position, -number), context)
         self.visit(body, (*position, 0), inner, is_guard=term.binder is Binder.FILTER)
 
     def _visit_operands(self, term: Apply, position: _Position, context: _Context) -> None:
@@ -140,10 +141,6 @@ class _GuardFinder:
             if name == "IF" and number > 0 and self._is_constant(term.args[0], context):
                 inner += (term.args[0] if number == 1 else negation(term.args[0]),)
             self.visit(operand, (*position, number), inner, is_guard=number in tests)
-
-    def _add_emptiness(self, domain: Term, position: _Position, context: _Context) -> None:
-        r"""``\E u \in Guests \ Staff`` has a guard in its domain."""
-        self._add_use(state_empty(domain), position, context)
 
     def _add_use(self, condition: Term, position: _Position, context: _Context) -> None:
         # ``Role[holder] = "admin"`` is constant if it has one value for all arguments of Role.

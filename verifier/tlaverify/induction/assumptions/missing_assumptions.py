@@ -10,7 +10,7 @@ from tlaverify.induction.problem.finiteness import IS_FINITE, list_counted_sets
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.formulas import state_empty
 from tlaverify.induction.problem.problem import Problem
-from tlaverify.kernel.mentions import reached, symbols_in
+from tlaverify.kernel.mentions import reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import all_subterms, conjuncts, subterms
 from tlaverify.kernel.shapes import is_declared
 from tlaverify.kernel.term import Apply, Bind, Num, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
@@ -33,10 +33,10 @@ def guess_assumptions(problem: Problem, lemmas: Iterable[Term] = ()) -> list[Ter
     - ``IsFiniteSet(S)`` if the goal or the lemmas mention the cardinality of S or its subsets.
     """
     assumed = set(all_subterms(problem.system.assumed))
-    types = reached(problem.typing.types.values(), problem.system.definitions)  # as PlusCal's ProcSet
-    found = dict.fromkeys(
-        pair for term in all_subterms(types) for pair in _find_outsiders(term, problem.system)
-    )
+    types = reached_subterms(
+        problem.typing.types.values(), problem.system.definitions
+    )  # as PlusCal's ProcSet
+    found = dict.fromkeys(pair for term in types for pair in _find_outsiders(term, problem.system))
     apart: list[Term] = [
         builtin("\\notin", *pair)
         for pair in found

@@ -16,7 +16,7 @@ from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.families import state_pairwise_intersection
 from tlaverify.induction.problem.finiteness import IS_FINITE, find_cardinality
 from tlaverify.induction.problem.folds import find_folds
-from tlaverify.induction.problem.formulas import list_bounds, state_empty, state_nonempty
+from tlaverify.induction.problem.formulas import list_bounds, state_empty, state_nonempty, uses_operator
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.kernel.binders import forall, fresh
 from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
@@ -70,7 +70,7 @@ def generalise_constants(system: SystemWithExamples, goal: Term) -> list[Term]:
     terms = list(reached_subterms([system.init, system.next, goal], system.own))
     counts_down = any(is_builtin(t, "-") and variables_in(t.args[0], system.own) for t in terms)
     sets = [ref(c) for c, v in examples.items() if isinstance(v, frozenset)]
-    counted = any(s.name == "Cardinality" for p in predicates for s in symbols_in(p, system.definitions))
+    counted = any(uses_operator(p, system.definitions, {"Cardinality"}) for p in predicates)
     added = any(fold.over == "set" for _, fold in find_folds([system.next, goal], system))
     chooses = find_choices((system.next, goal), system) and find_cardinality(system) is not None
     if counted or added or chooses or (counts_down and find_cardinality(system) is not None):

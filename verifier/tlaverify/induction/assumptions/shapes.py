@@ -3,7 +3,7 @@ r"""Read the types that a formula states in other words than ``v \in S``."""
 from __future__ import annotations
 
 from tlaverify.induction.problem.formulas import is_constant, unfold_conjuncts
-from tlaverify.induction.problem.types import extract_typing
+from tlaverify.induction.problem.types import extract_typing, read_stated_type
 from tlaverify.kernel.binders import fresh, instantiate, open_bind
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.sequent import Definitions
@@ -56,13 +56,9 @@ def read_shape(system: TransitionSystem, value: Term, formula: Term) -> Term | N
     ``DOMAIN f = S /\ \A x \in S : f[x] \in T`` gives ``[S -> T]``.  Without a domain, f is a sequence.
     """
     parts = unfold_conjuncts(formula, system.own)
-    for part in parts:
-        if (
-            is_builtin_of(part, ("\\in", "\\subseteq"))
-            and part.args[0] == value
-            and is_constant(part.args[1], system.own)
-        ):
-            return part.args[1] if is_builtin(part, "\\in") else builtin("SUBSET", part.args[1])
+    for left, type_ in filter(None, map(read_stated_type, parts)):
+        if left == value and is_constant(type_, system.own):
+            return type_
 
     element = ref(fresh("x"))
 

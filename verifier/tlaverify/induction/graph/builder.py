@@ -25,11 +25,11 @@ from tlaverify.induction.graph.graph import ProofGraph, Role
 from tlaverify.induction.graph.outline import THEOREMS, InductionLemmas, StepLemma
 from tlaverify.induction.graph.scope import ProofScope
 from tlaverify.induction.graph.sizes import SizeFacts
-from tlaverify.induction.graph.writer import find_cell_id, write_proof
+from tlaverify.induction.graph.writer import write_proof
 from tlaverify.induction.graph.written import WrittenGraph, WrittenRow
+from tlaverify.induction.problem.formulas import uses_operator
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.problem.problem import Problem
-from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.operators import STANDARD_MODULE
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, builtin, conjunction, is_builtin
@@ -84,9 +84,6 @@ class CellBuilder:
             return self.initiation
         return self.step_lemma if self.is_step_goal(key) else self.consecution
 
-    def find_step_id(self, key: CellKey) -> str:
-        return find_cell_id(self.outline, self.find_lemma(key), key)
-
     def list_terms(self, key: CellKey, plan: CellPlan) -> list[Term]:
         """The action of the cell, and then its conjuncts."""
         action = self._columns[key.column]
@@ -119,7 +116,7 @@ class CellBuilder:
         """Whether the system may do without numbers, records and sequences, as the pass with sorts needs."""
         system = self.graph.system
         whole = conjunction([system.next, *(row.formula for row in self.graph.rows.values())])
-        return not any(s.name in _UNSORTED for s in symbols_in(whole, system.definitions))
+        return not uses_operator(whole, system.definitions, _UNSORTED)
 
     def build_cell(self, key: CellKey, plan: CellPlan) -> CellProof:
         if (key, plan) not in self._cells:

@@ -125,13 +125,9 @@ class CellProof(Struct, frozen=True):
     @property
     def citations(self) -> ByProof:
         """All that the proof cites, apart from its own steps."""
-        facts: list[str] = []
-        definitions: list[str] = []
-        for _, leaf in leaves(self.draft, ""):
-            if isinstance(leaf, ByProof):
-                facts += (fact for fact in leaf.facts if not fact.startswith("<"))
-                definitions += leaf.definitions
-        return ByProof(deduplicate(facts), deduplicate(definitions))
+        cited = [leaf for _, leaf in leaves(self.draft, "") if isinstance(leaf, ByProof)]
+        facts = (fact for leaf in cited for fact in leaf.facts if not fact.startswith("<"))
+        return by(*facts, unfold=(name for leaf in cited for name in leaf.definitions))
 
     @property
     def dependencies(self) -> tuple[str, ...]:
@@ -195,6 +191,11 @@ class CellProof(Struct, frozen=True):
 def deduplicate(names: Iterable[str]) -> tuple[str, ...]:
     """The names in their order, without repetitions and empty ones."""
     return tuple(dict.fromkeys(name for name in names if name))
+
+
+def by(*facts: str, unfold: Iterable[str] = ()) -> ByProof:
+    """``BY facts DEF unfold``, without repeated and empty names."""
+    return ByProof(deduplicate(facts), deduplicate(unfold))
 
 
 def join_steps(

@@ -31,10 +31,11 @@ T = TypeVar("T")
 
 
 class ShrinkingLeaf(ABC, Generic[T]):
-    """A proved obligation with citations of type T.  ``work`` has the nominal seconds of its trials."""
+    """A proved obligation with the citations ``kept``.  ``work`` has the nominal seconds of its trials."""
 
     def __init__(self, obligation: Obligation, effort: Effort) -> None:
         self.obligation, self.effort, self.work = obligation, effort, 0.0
+        self.kept: list[T] = []
 
     @abstractmethod
     def propose_removals(self) -> Iterator[list[T]]:
@@ -44,9 +45,10 @@ class ShrinkingLeaf(ABC, Generic[T]):
     def without(self, citations: Collection[T]) -> Obligation:
         """The obligation of a trial."""
 
-    @abstractmethod
     def accept(self, citations: Collection[T], result: Result) -> None:
         """Remove the citations, because the trial without them has succeeded."""
+        self.obligation = self.without(citations)
+        self.kept = [citation for citation in self.kept if citation not in citations]
 
 
 def minimise(
@@ -129,10 +131,6 @@ class _Assumptions(ShrinkingLeaf[Term]):
     def without(self, citations: Collection[Term]) -> Obligation:
         hypotheses = tuple(h for h in self.obligation.hypotheses if h.statement not in citations)
         return replace(self.obligation, hypotheses=hypotheses)
-
-    def accept(self, citations: Collection[Term], result: Result) -> None:
-        self.obligation = self.without(citations)
-        self.kept = [formula for formula in self.kept if formula not in citations]
 
 
 def drop_citations(proof: ByProof, shorter: Obligation, names: Iterable[str]) -> ByProof:

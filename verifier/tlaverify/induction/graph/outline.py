@@ -11,10 +11,10 @@ from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.spelling import assumption_text
-from tlaverify.induction.graph.cells import AuxiliaryUnits
+from tlaverify.induction.graph.cells import AuxiliaryUnits, by
 from tlaverify.induction.graph.graph import print_formula
 from tlaverify.induction.problem.formulas import list_constants
-from tlaverify.induction.problem.fresh_names import pick_unused_name, take_first_words, to_camel_case
+from tlaverify.induction.problem.fresh_names import take_first_words, take_unused_name, to_camel_case
 from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.rewrite import canonical, conjuncts, map_children, subterms
 from tlaverify.kernel.shapes import is_universal
@@ -117,9 +117,7 @@ class Outline(Struct):
     lists_actions_once: bool = False
 
     def take_name(self, preferred: str) -> str:
-        name = pick_unused_name(preferred, self.taken)
-        self.taken.add(name)
-        return name
+        return take_unused_name(preferred, self.taken)
 
     def list_with_libraries(self, names: Container[str]) -> AuxiliaryUnits:
         """Those of the named units that stand above the inductions."""
@@ -160,10 +158,8 @@ class Outline(Struct):
                 units[name] = replace(units[name], statement=print_formula(nest_quantifiers(formula), system))
                 continue
             corollary = self.corollaries[name] = self.take_name(f"{name}Nested")
-            text = print_formula(conjunction(parts), system)
-            self.above[corollary] = ModuleUnit(
-                "LEMMA", corollary, text, ByProof((name,)), Comment.NESTED.format(name)
-            )
+            text, comment = print_formula(conjunction(parts), system), Comment.NESTED.format(name)
+            self.above[corollary] = ModuleUnit("LEMMA", corollary, text, by(name), comment)
 
 
 def name_assumption(formula: Term) -> str:

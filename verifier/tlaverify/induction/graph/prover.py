@@ -39,7 +39,7 @@ from tlaverify.induction.graph.facts.helpers import is_large
 from tlaverify.induction.graph.facts.operators import OPERATORS, OperatorTheorems
 from tlaverify.induction.graph.minimise import find_needed_assumptions, narrow_effort
 from tlaverify.induction.graph.trials import CellTrials, explain_failure, is_cut_short, list_obligations
-from tlaverify.induction.graph.writer import write_fact, write_trial
+from tlaverify.induction.graph.writer import find_cell_id, write_fact, write_trial
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Obligation
@@ -137,7 +137,8 @@ class CellProver(Struct, dict=True):
 
     def search_plans(self, builder: CellBuilder, key: CellKey, prove_steps: StepSearch) -> Iterator[CellPlan]:
         """Let a search find a proof for a cell that has failed.  It sees no other cell, so it cites none."""
-        graph, scope, step = builder.graph, builder.scope, builder.find_step_id(key)
+        graph, scope = builder.graph, builder.scope
+        step = find_cell_id(builder.outline, builder.find_lemma(key), key)
         plan = replace(graph.failures[key].plan, assumptions=frozenset(scope.optional))
         module = write_trial(graph, builder.outline, _build_cells(builder, {key: plan}))
         snapshot = self.trials.read(module.text())

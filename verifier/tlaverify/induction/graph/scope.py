@@ -10,7 +10,7 @@ from typing import Final
 from tlaverify.check.proofs.draft import ByProof, Draft
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.wrap import WIDTH
-from tlaverify.induction.graph.cells import AuxiliaryUnits, CellPlan, deduplicate
+from tlaverify.induction.graph.cells import AuxiliaryUnits, CellPlan, by, deduplicate
 from tlaverify.induction.graph.facts.helpers import (
     find_large_helpers,
     is_local_recursion,
@@ -31,12 +31,12 @@ from tlaverify.induction.graph.sizes import mentions_sizes
 from tlaverify.induction.problem.finiteness import find_cardinality
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.formulas import list_constants
-from tlaverify.induction.problem.fresh_names import pick_unused_name
+from tlaverify.induction.problem.fresh_names import pick_unused_name, take_unused_name
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.binders import instantiate
 from tlaverify.kernel.mentions import reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import children
-from tlaverify.kernel.shapes import is_call, is_choose
+from tlaverify.kernel.shapes import is_call
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, conjunction, is_builtin, negation, ref
 from tlaverify.language.semantics.clashes import COPY
 from tlaverify.language.semantics.load import library_modules
@@ -44,6 +44,7 @@ from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, called, show
 from tlaverify.models.systems.actions import above_actions
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import is_unbounded_choice
 from tlaverify.models.systems.unread import is_unit_test
 
 AT_MOST_ONE: Final = "AtMostOneElement"
@@ -113,7 +114,7 @@ class ProofScope:
         helpers = () if plan.expanded else (*self.large_helpers, *recursions)
         facts += (self._add_equation(helper) for helper in helpers if called(helper, self._names) in expanded)
         symbols = self.name_symbols(helpers)
-        proof = ByProof(deduplicate(facts), deduplicate(name for name in expanded if name not in symbols))
+        proof = by(*facts, unfold=(name for name in expanded if name not in symbols))
         return self._cite_operator_facts(proof, terms, is_action) if OPERATORS in plan.facts else proof
 
     def _list_hidden_definitions(self, families: Sequence[Term]) -> tuple[str, ...]:
@@ -155,10 +156,8 @@ class ProofScope:
         own = set(list_constants(fact, self._system.definitions))
         related = [formula for formula in self.optional if not own.isdisjoint(symbols_in(formula))]
         assumed = self.list_assumed(self._graph.premises_of_facts.get(fact, related))
-        proof = ByProof(
-            tuple(assumed), deduplicate((*self.list_definitions([fact]), *self._assumed_predicates))
-        )
-        name = self.add_theorem(preferred, self.print_block(fact), proof)
+        definitions = deduplicate((*self.list_definitions([fact]), *self._assumed_predicates))
+        name = self.add_theorem(preferred, self.print_block(fact), ByProof(tuple(assumed), definitions))
         self.family_facts[name] = fact
         return name
 
@@ -214,8 +213,7 @@ class ProofScope:
             if _IDENTIFIER.match(hypothesis.name) and origin is None:
                 citable.append(hypothesis.name)
             elif isinstance(formula, Term) and formula not in self.optional:
-                name = pick_unused_name(name_assumption(formula), self.taken)
-                self.taken.add(name)
+                name = take_unused_name(name_assumption(formula), self.taken)
                 text = self.print_block(formula)
                 if origin is None:
                     units[name] = write_unnamed_assumption(name, formula, text, self._system.module)
@@ -239,7 +237,7 @@ class ProofScope:
             if definition is None or symbol.arity or symbol.level is not Level.CONSTANT:
                 continue
             body = definition.body
-            if not is_choose(body) or body.bounds[0].domain:
+            if not is_unbounded_choice(body):
                 continue
             inside = negation(body.body)
             if not is_builtin(inside, "\\in") or inside.args[0] != ref(body.bounds[0].symbol):
@@ -276,9 +274,7 @@ class ProofScope:
         cited = (fact for fact in proof.facts if fact not in equations)
         theorems = (facts.change if is_action else facts.value for facts in found)
         definitions = (*proof.definitions, *(name for facts in found for name in facts.definitions))
-        return ByProof(
-            deduplicate((*cited, *theorems)), deduplicate(n for n in definitions if n not in hidden)
-        )
+        return by(*cited, *theorems, unfold=(name for name in definitions if name not in hidden))
 
     @cached_property
     def _symbols(self) -> list[Symbol]:
@@ -333,8 +329,7 @@ class ProofScope:
         """The specification as the premise of an implication.  Its bound variables avoid these names."""
         formula = self._specified
         text = show(formula, ONE_LINE, avoid=frozenset(names), names=self._names)
-        named = is_call(formula)
-        return text if named or is_builtin(formula, "/\\") else f"({text})"
+        return text if is_call(formula) or is_builtin(formula, "/\\") else f"({text})"
 
     def list_definitions(self, terms: Iterable[Term]) -> tuple[str, ...]:
         """The names of the definitions that the terms use."""
@@ -356,8 +351,7 @@ class ProofScope:
 
     def print_operand(self, formula: Term) -> str:
         """The formula in one line, in parentheses unless it applies a definition."""
-        named = is_call(formula)
-        return self.print_line(formula) if named else f"({self.print_line(formula)})"
+        return self.print_line(formula) if is_call(formula) else f"({self.print_line(formula)})"
 
 
 @lru_cache(512)  # each trial proof asks for the same actions and conjuncts

@@ -11,6 +11,7 @@ from tlaverify.induction.graph.facts.operators import OPERATORS, find_uses, need
 from tlaverify.induction.problem.choices import ChoiceOperator
 from tlaverify.induction.problem.finiteness import list_counted_sets
 from tlaverify.induction.problem.folds import FoldCall
+from tlaverify.induction.problem.formulas import uses_operator
 from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.rewrite import all_subterms
 from tlaverify.kernel.term import Apply, Bind, Num, Term, conjunction, is_builtin, is_builtin_of
@@ -100,7 +101,7 @@ def _has_sum(term: Term, system: TransitionSystem) -> bool:
 
 
 def _mentions_finite_sets(term: Term, system: TransitionSystem) -> bool:
-    return any(s.name in ("Cardinality", "IsFiniteSet") for s in symbols_in(term, system.definitions))
+    return uses_operator(term, system.definitions, {"Cardinality", "IsFiniteSet"})
 
 
 def _compares_sizes(term: Term, system: TransitionSystem) -> bool:

@@ -133,7 +133,7 @@ def _keep_used(
         kept.insert(0, replace(unit, proof=proof))
         used.update(list_words(kept[0]))
     libraries = (module for name, modules in outline.libraries.items() if name in used for module in modules)
-    return replace(_assemble(outline, kept), extends=deduplicate((*outline.extends, *libraries)))
+    return ProofModule(outline.name, deduplicate((*outline.extends, *libraries)), _order_units(kept))
 
 
 def replace_leaves(
@@ -277,11 +277,11 @@ def _cite_portable_facts(proof: Draft, outline: Outline) -> Draft:
     return replaced(proof, changed, "")
 
 
-def _assemble(outline: Outline, units: list[ModuleUnit]) -> ProofModule:
+def _order_units(units: list[ModuleUnit]) -> tuple[ModuleUnit, ...]:
     units = sorted(units, key=lambda unit: unit.keyword != "ASSUME")
     # tlapm spends time on an instance in each later obligation, so it stands right before its first use.
     for instance in [unit for unit in units if unit.instance_of]:
         units.remove(instance)
         uses = (index for index, unit in enumerate(units) if instance.name in list_words(unit))
         units.insert(next(uses, 0), instance)
-    return ProofModule(outline.name, outline.extends, tuple(units))
+    return tuple(units)

@@ -124,9 +124,7 @@ def list_frozen_facts(system: TransitionSystem) -> tuple[Term, ...]:
 
 def _is_type(fact: Term) -> bool:
     r"""Whether the formula is ``v \in S`` for a variable v."""
-    if not is_builtin(fact, "\\in"):
-        return False
-    return is_variable(fact.args[0])
+    return is_builtin(fact, "\\in") and is_variable(fact.args[0])
 
 
 def _find_changed_variables(system: TransitionSystem) -> set[Symbol] | None:

@@ -7,6 +7,7 @@ from functools import partial
 from itertools import chain
 from typing import Final
 
+from tlaverify.induction.problem.formulas import uses_operator
 from tlaverify.kernel.binders import bind, forall, fresh, instantiate
 from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.rewrite import map_parts, subterms
@@ -59,7 +60,7 @@ def may_count_processes(system: TransitionSystem) -> bool:
     """Whether processes in ``1..N`` add to a number.  A bound on it may need the count of those that have."""
     domains = (bound.domain for action in system.actions for bound in action.parameters if bound.domain)
     are_numbered = any(is_builtin(unfold_head(domain, system.own), "..") for domain in domains)
-    adds = any(symbol.name == "+" for symbol in symbols_in(system.next, system.own))
+    adds = uses_operator(system.next, system.own, {"+"})
     return are_numbered and adds and find_cardinality(system) is not None
 
 

@@ -149,9 +149,8 @@ def _inline_helpers(term: Term, collection: Term, definitions: Definitions) -> T
     term = unfold_head(term, {})
     if isinstance(term, Apply) and collection in term.args:
         term = unfold_head(term, definitions)
-    if is_builtin_of(term, ("=", "\\")) and not {collection, builtin("Len", collection)}.isdisjoint(
-        term.args
-    ):
+    parts = {collection, builtin("Len", collection)}
+    if is_builtin_of(term, ("=", "\\")) and not parts.isdisjoint(term.args):
         term = map_children(term, partial(unfold_head, definitions=definitions))
     return map_children(term, partial(_inline_helpers, collection=collection, definitions=definitions))
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator
 from functools import partial, reduce
 from typing import Final
 
@@ -25,6 +25,11 @@ def is_constant(term: Term, definitions: Definitions) -> bool:
 def list_constants(term: Term, definitions: Definitions) -> list[Symbol]:
     """The declared constants that the term mentions, also through definitions."""
     return [symbol for symbol in symbols_in(term, definitions) if symbol.kind is Kind.CONSTANT]
+
+
+def uses_operator(term: Term, definitions: Definitions, names: Container[str]) -> bool:
+    """Whether the term applies an operator with one of these names, also through definitions."""
+    return any(symbol.name in names for symbol in symbols_in(term, definitions))
 
 
 def unfold_conjuncts(formula: Term, definitions: Definitions) -> list[Term]:

@@ -23,6 +23,13 @@ def pick_unused_name(name: str, taken: Container[str]) -> str:
     return free_name(name, taken.__contains__, first=2)
 
 
+def take_unused_name(name: str, taken: set[str]) -> str:
+    """Like ``pick_unused_name``, and add the result to ``taken``."""
+    name = pick_unused_name(name, taken)
+    taken.add(name)
+    return name
+
+
 def to_camel_case(name: str) -> str:
     """Convert ``vote_request_msg`` to ``VoteRequestMsg``."""
     return "".join(w[0].upper() + w[1:] for w in _WORD.findall(name.replace("_", " ")))

@@ -121,15 +121,13 @@ class SafetyGoal(Struct, frozen=True):
 def make_problem(
     system: TransitionSystem, goal: SafetyGoal, typing: Typing, additions: Additions | None = None
 ) -> Problem:
-    plain = eliminate_counting(goal.term, system.definitions)
-    additions = additions or Additions(system.module.name)
     return Problem(
         system,
         goal=goal.term,
         name=goal.name,
         typing=typing,
-        additions=additions,
-        plain=plain,
+        additions=additions or Additions(system.module.name),
+        plain=eliminate_counting(goal.term, system.definitions),
         steps=goal.steps,
         conjectures=goal.conjectures,
     )

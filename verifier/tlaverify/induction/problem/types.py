@@ -9,7 +9,6 @@ from msgspec import Struct
 
 from tlaverify.induction.problem.formulas import unfold_conjuncts
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.structs import replace
@@ -150,9 +149,9 @@ def extract_typing(system: TransitionSystem, formula: Term, name: str) -> Typing
     """
     parts = unfold_conjuncts(formula, system.definitions)
     types: dict[Symbol, Term] = {}
-    for part in parts:
-        if found := _match_type(system, part):
-            types.setdefault(*found)
+    for left, type_ in filter(None, map(read_stated_type, parts)):
+        if isinstance(left, Apply) and left.op in system.variables and not system.find_variables(type_):
+            types.setdefault(left.op, type_)
     if not types:
         return None
     if len(types) == len(parts):
@@ -160,15 +159,9 @@ def extract_typing(system: TransitionSystem, formula: Term, name: str) -> Typing
     return Typing(types, builtin("/\\", *(builtin("\\in", ref(v), t) for v, t in types.items())))
 
 
-def _match_type(system: TransitionSystem, part: Term) -> tuple[Symbol, Term] | None:
-    r"""The variable and its type if the formula is ``v \in S`` or ``v \subseteq S`` with a constant set S."""
-    if not is_builtin_of(part, ("\\in", "\\subseteq")):
+def read_stated_type(formula: Term) -> tuple[Term, Term] | None:
+    r"""e and its type if the formula is ``e \in S`` or ``e \subseteq S``."""
+    if not is_builtin_of(formula, ("\\in", "\\subseteq")):
         return None
-    left, right = part.args
-    if (
-        not isinstance(left, Apply)
-        or left.op not in system.variables
-        or variables_in(right, system.definitions)
-    ):
-        return None
-    return left.op, right if is_builtin(part, "\\in") else builtin("SUBSET", right)
+    left, right = formula.args
+    return left, right if is_builtin(formula, "\\in") else builtin("SUBSET", right)

@@ -87,7 +87,6 @@ class CounterexampleSearch:
         self._system, self._checker, self._on_search = system, checker, on_search
         self._formulas: Final = {c.name: c.formula for c in candidate.conjuncts}
         self._columns: Final = list_columns(system)
-        self._nearby: Final = _NearbySearch(system)
 
     def refine(
         self, key: CellKey, premises: Sequence[str], scopes: Scopes
@@ -139,7 +138,7 @@ class CounterexampleSearch:
                 return found
             target = self._formulas[key.conjunct]
             invariant = [*given, *(self._formulas[name] for name in premises), target]
-            return self._nearby.find(obligation, invariant, target, key.column - 1)
+            return self._find_nearby(obligation, invariant, target, key.column - 1)
 
         return self._checker.search_unless_failed(scopes.value, obligation, search)
 
@@ -192,18 +191,9 @@ class CounterexampleSearch:
         taken = replace(taken, witnesses=tuple(dict.fromkeys((*others, *taken.witnesses))))
         return Refutation(found, replace(reading, action=taken))
 
-
-class _NearbySearch:
-    """Finds a counterexample near a reachable state, which may exceed a solver's scopes.
-
-    It splices the states of the TLC model, or else those of a small instance.
-    """
-
-    def __init__(self, system: TransitionSystem) -> None:
-        self._system = system
-
     @cached_property
     def _splicer(self) -> Splicer | None:
+        """For the states of the TLC model, or else those of a small instance."""
         system = self._system
         with suppress(*FAILURES):
             if isinstance(system, SystemWithExamples) and system.examples.keys() >= set(system.constants):
@@ -216,10 +206,10 @@ class _NearbySearch:
                 return Splicer([walks])
         return None
 
-    def find(
+    def _find_nearby(
         self, step: Obligation, invariant: Sequence[Term], target: Term, action: int
     ) -> Counterexample | None:
-        """A counterexample to ``step``, the claim that the action preserves the target."""
+        """A counterexample to ``step`` near a reachable state.  It may exceed a solver's scopes."""
         if (splicer := self._splicer) is None:
             return None
         splicer.splice(invariant, splicer.find_causes(target, [action]), 2 * TRIES)

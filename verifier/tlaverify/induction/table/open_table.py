@@ -15,6 +15,7 @@ from tlaverify.induction.graph.graph import ProofGraph
 from tlaverify.induction.graph.prover import CellProver
 from tlaverify.induction.problem.families import guess_family_facts, guess_family_operator_facts
 from tlaverify.induction.problem.finiteness import IS_FINITE
+from tlaverify.induction.problem.formulas import uses_operator
 from tlaverify.induction.table.fixed_cells import FixedCells
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.rounds import Round
@@ -84,8 +85,7 @@ class OpenTable(Struct, dict=True):
 
     @cached_property
     def has_queues(self) -> bool:
-        system = self.graph.system
-        return any(symbol.name == "Tail" for symbol in symbols_in(system.next, system.definitions))
+        return uses_operator(self.graph.system.next, self.graph.system.definitions, {"Tail"})
 
     @cached_property
     def has_quorums(self) -> bool:

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Final
 
-from tlaverify.induction.problem.formulas import list_bounds
+from tlaverify.induction.problem.formulas import list_bounds, uses_operator
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.pacing import OpenedModel, open_exploration
-from tlaverify.kernel.mentions import reached_subterms, symbols_in
+from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.structs import replace
 from tlaverify.models.modelcheck.decision import ModelAnswer
 from tlaverify.models.modelcheck.exploration import ExplorationListener
@@ -73,4 +73,4 @@ def ranges_over_numbers(check: Check, system: TransitionSystem) -> bool:
     assert check.formula is not None
     terms = reached_subterms([check.formula], system.own)
     domains = (bound.domain for bound in list_bounds(terms) if bound.domain)
-    return any(s.name in ("Nat", "Int") for domain in domains for s in symbols_in(domain, system.own))
+    return any(uses_operator(domain, system.own, {"Nat", "Int"}) for domain in domains)

@@ -27,7 +27,6 @@ from tlaverify.induction.tactics.proof import (
 )
 from tlaverify.induction.tactics.recursion import prove_by_stability
 from tlaverify.induction.tactics.theory import Theory
-from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol
 
@@ -105,7 +104,7 @@ class StructuredSearch:
             yield from self._prove(replace(claim, primed=primed), (SAME_QUORUM, TWO_QUORUMS))
 
     def _list_variables(self, name: str) -> set[Symbol]:
-        return set(variables_in(self._graph.rows[name].formula, self._graph.system.definitions))
+        return self._graph.system.find_variables(self._graph.rows[name].formula)
 
     def _prove_consequence(self, name: str) -> CellPlan | None:
         # Two conjuncts must not wait for each other.

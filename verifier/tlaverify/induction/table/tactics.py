@@ -13,8 +13,8 @@ from tlaverify.induction.engine.effort import FIRST_PASSES, Effort
 from tlaverify.induction.graph import attempts
 from tlaverify.induction.graph.attempts import FROM_MODELS, MOST_PASSES, OpenCell, add_assumptions
 from tlaverify.induction.graph.cells import INIT, WHOLE, CellKey, CellPlan
+from tlaverify.induction.problem.formulas import uses_operator
 from tlaverify.induction.table.open_table import OpenTable
-from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.models.systems.houdini import houdini
@@ -82,8 +82,7 @@ def assume_all_conjuncts(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     efforts = [_MARKS]
     if table.builder.is_relational:
         efforts.append(_SORTED)
-    goal = symbols_in(table.graph.rows[key.conjunct].formula, table.graph.system.own)
-    if any(symbol.name in ("SUBSET", "[->]") for symbol in goal):
+    if uses_operator(table.graph.rows[key.conjunct].formula, table.graph.system.own, {"SUBSET", "[->]"}):
         efforts.append(_BUILT)
     for effort in efforts:
         yield _make_plain_plan(table, key, [*table.graph.rows], effort)

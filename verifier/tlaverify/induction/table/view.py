@@ -71,10 +71,8 @@ class CellView:
 
     def build_cell(self, key: CellKey, interrupted: bool = False) -> Cell:
         status, plan = self.find_status(key) or CellStatus.UNKNOWN, self._graph.find_proved_plan(key)
-        premises = plan.premises if plan and not plan.implied else tuple(self._graph.rows)
-        stated = self._cells.builder.state_cell(
-            key, CellPlan(premises, plan.primed if plan and not plan.implied else ())
-        )
+        shown = plan if plan and not plan.implied else CellPlan(tuple(self._graph.rows))
+        stated = self._cells.builder.state_cell(key, shown)
         cell = Cell(key.conjunct, self.columns[key.column], status, stated.statement)
         if status is CellStatus.PROVED:
             return replace(cell, premises=stated.premises)

@@ -14,7 +14,7 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep
-from tlaverify.induction.graph.cells import INIT, deduplicate, join_steps
+from tlaverify.induction.graph.cells import INIT, by, join_steps
 from tlaverify.induction.graph.graph import Role
 from tlaverify.induction.tactics.notation import Notation
 from tlaverify.induction.tactics.sets import SetNames
@@ -115,9 +115,7 @@ class Forms:
             inside = map(partial(builtin, "\\subseteq"), witnesses, generated.universes)
             claim = builtin("=>", call, conjunction([*inside, Apply(equation.op, witnesses)]))
             claims.append((notation.print(claim), self._by_definitions([claim])))
-            claims.append(
-                (notation.print(builtin("=>", call, restated[-1])), ByProof((f"<2>{len(claims)}",)))
-            )
+            claims.append((notation.print(builtin("=>", call, restated[-1])), by(f"<2>{len(claims)}")))
         same = f"{name} <=> {notation.print(conjunction(restated))}"
         claims.append((same, self._by_definitions([original, *restated], name)))
         steps = (DraftStep(str(number), *claim) for number, claim in enumerate(claims, 1))
@@ -167,4 +165,4 @@ class Forms:
 
     def _by_definitions(self, terms: Sequence[Term], name: str = "") -> ByProof:
         folded = list_variant_symbols(self._notation)
-        return ByProof((), deduplicate((name, *self._notation.list_definitions(terms, folded))))
+        return by(unfold=(name, *self._notation.list_definitions(terms, folded)))

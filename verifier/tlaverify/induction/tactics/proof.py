@@ -22,7 +22,7 @@ from tlaverify.induction.engine.effort import Effort
 from tlaverify.induction.engine.turns import suspend_checkpoints
 from tlaverify.induction.graph.attempts import LONGER, UNTYPED
 from tlaverify.induction.graph.builder import CellBuilder
-from tlaverify.induction.graph.cells import NEXT, CellKey, CellPlan, deduplicate
+from tlaverify.induction.graph.cells import NEXT, CellKey, CellPlan, by, deduplicate
 from tlaverify.induction.graph.graph import Role
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.tactics.claim import CellClaim, GoalCase, InstanceReach, StructuredClaim
@@ -141,9 +141,7 @@ class StructuredProof:
         claim, lemma = self._stated, self.lemma
         if claim.column is not None or self._claim.is_step_goal:
             return self._notation.cite_lemma(CellPlan(claim.premises, claim.primed), lemma.name)
-        primed = self._notation.add_lemma(
-            f"{lemma.name}Next", f"({lemma.statement})'", ByProof((lemma.name, "PTL"))
-        )
+        primed = self._notation.add_lemma(f"{lemma.name}Next", f"({lemma.statement})'", by(lemma.name, "PTL"))
         return self._notation.cite_lemma(CellPlan(primed=claim.premises), primed)
 
     def _prove_case(self, case: GoalCase, tactics: Sequence[Tactic]) -> bool:
@@ -223,7 +221,7 @@ class StructuredProof:
             folded |= theory.numbering
         plain = self._cite_context([*goal, *stated, *choice.laws, *choice.equations], folded)
         definitions = (*plain.definitions, *(name for by in cited for name in by.definitions))
-        return ByProof(deduplicate((*facts, *choice.lemmas, *plain.facts)), deduplicate(definitions))
+        return by(*facts, *choice.lemmas, *plain.facts, unfold=definitions)
 
     def _add_instances(self, form: Form, instances: Sequence[Term]) -> list[str]:
         proof = ByProof(("<1>1", form.lemma))

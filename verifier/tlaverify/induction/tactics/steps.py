@@ -166,10 +166,6 @@ class _Case(ShrinkingLeaf[_Citation]):
         given = conjunction([self._formulas[c] for c in self.kept if c not in citations])
         return replace(self._whole, hypotheses=hypotheses, goal=builtin("=>", given, self._whole.goal))
 
-    def accept(self, citations: Collection[_Citation], result: Result) -> None:
-        self.obligation = self.without(citations)
-        self.kept = [citation for citation in self.kept if citation not in citations]
-
     def cite(self) -> ByProof:
         idle = {name for name, _ in self._formulas} - {name for name, _ in self.kept}
         return drop_citations(self._proof, self.obligation, idle)

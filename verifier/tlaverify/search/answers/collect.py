@@ -18,7 +18,7 @@ from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import ByProof, Draft, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.check.proofs.rename import cite_as, words_in
-from tlaverify.induction.graph.cells import CellProof, deduplicate
+from tlaverify.induction.graph.cells import CellProof, by, deduplicate
 from tlaverify.induction.graph.graph import Conjunct, Role, print_formula
 from tlaverify.induction.graph.outline import THEOREMS, InductionLemmas, Outline, StepLemma, nest_quantifiers
 from tlaverify.induction.graph.trials import CellTrials
@@ -145,9 +145,7 @@ class _Entry:
         return self._names.get(name, name)
 
     def _rename_citations(self, proof: ByProof) -> ByProof:
-        return ByProof(
-            deduplicate(map(self._rename, proof.facts)), deduplicate(map(self._rename, proof.definitions))
-        )
+        return by(*map(self._rename, proof.facts), unfold=map(self._rename, proof.definitions))
 
     def _add_unit(self, unit: ModuleUnit, place: dict[str, ModuleUnit]) -> None:
         """Add the unit unless there is an equal one."""

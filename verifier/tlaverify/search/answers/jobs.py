@@ -24,7 +24,7 @@ from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.problem import list_guesses
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Term, builtin, is_builtin
+from tlaverify.kernel.term import builtin, is_builtin
 from tlaverify.models.modelcheck.decision import Proof
 from tlaverify.models.modelcheck.results import Check, CheckKind, Status, Violation
 from tlaverify.models.modelcheck.warnings import subscript_problem
@@ -248,9 +248,7 @@ class ProofJobs:
         """Whether a search may show that the fault lies in the model's replacements, or in the fairness."""
         if violation.trace.given or violation.trace.loop is not None:
             return True
-        statements = (fact.hypothesis.statement for fact in self._subject.system.assumptions)
-        assumed = [statement for statement in statements if isinstance(statement, Term)]
-        exploration = self._known.exploration
+        assumed, exploration = self._subject.system.assumed, self._known.exploration
         # The trace itself does not depend on a definition that only an ASSUME uses.
         return exploration is not None and exploration.replaced_in(assumed) != exploration.replaced_in(())
 

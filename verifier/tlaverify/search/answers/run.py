@@ -151,10 +151,9 @@ class _Session:
         """Offer the ASSUMEs that may help an open check, or that exclude a violation with other constants."""
         failed = (self._known.attempts[c] for c in filter(self._known.fails_elsewhere, self._known.checks))
         refuting = [a.violation.trace.instance.constants for a in failed if a.violation]
-        if any(map(self._known.is_open, self._known.checks)):
-            self._known.warn(self._jobs.search.context.constants.offer_withheld())
-        elif refuting:
-            self._known.warn(self._jobs.search.context.constants.offer_withheld(refuting))
+        is_open = any(map(self._known.is_open, self._known.checks))
+        if is_open or refuting:
+            self._known.warn(self._jobs.search.context.constants.offer_withheld(() if is_open else refuting))
 
     def _excludes_errors(self) -> bool:
         """Whether proofs cover all invariants, and show that no further state has an evaluation error."""

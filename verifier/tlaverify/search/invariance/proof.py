@@ -9,13 +9,13 @@ from tlaverify.check.proofs.draft import ByProof, DraftStep, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.rename import declare_as
 from tlaverify.induction.graph.builder import CellBuilder
-from tlaverify.induction.graph.cells import INIT, NEXT, CellKey, CellPlan, deduplicate
+from tlaverify.induction.graph.cells import INIT, NEXT, CellKey, CellPlan, by, deduplicate
 from tlaverify.induction.graph.graph import Conjunct, GraphRow, ProofGraph, Role
 from tlaverify.induction.graph.outline import THEOREMS
 from tlaverify.induction.graph.prover import CellProver
 from tlaverify.induction.graph.scope import AT_MOST_ONE
 from tlaverify.induction.graph.trials import CellTrials
-from tlaverify.induction.problem.fresh_names import pick_unused_name
+from tlaverify.induction.problem.fresh_names import take_unused_name
 from tlaverify.induction.problem.problem import Problem, make_goal
 from tlaverify.induction.problem.types import build_typing
 from tlaverify.kernel.mentions import reached
@@ -101,20 +101,15 @@ class ModelGraph:
         key = canonical(formula)
         if key not in self.conjuncts:
             own = make_goal(self.graph.system.module, formula).name
-            self.conjuncts[key] = Conjunct(own or self._take_name(preferred), formula, defined=bool(own))
+            name = own or take_unused_name(preferred, self.taken)
+            self.conjuncts[key] = Conjunct(name, formula, defined=bool(own))
         return self.conjuncts[key]
 
     def name_step_goal(self, action: Term) -> Conjunct:
         if action not in self._step_goals:
-            self._step_goals[action] = Conjunct(
-                self._take_name(f"Premise{len(self._step_goals) + 1}"), action
-            )
+            name = take_unused_name(f"Premise{len(self._step_goals) + 1}", self.taken)
+            self._step_goals[action] = Conjunct(name, action)
         return self._step_goals[action]
-
-    def _take_name(self, preferred: str) -> str:
-        name = pick_unused_name(preferred, self.taken)
-        self.taken.add(name)
-        return name
 
 
 class InvariantProof(CellBuilder):
@@ -170,10 +165,8 @@ class InvariantProof(CellBuilder):
                 "", stated.name, self.scope.print_block(stated.formula)
             )
         used = self.scope.list_definitions([self.target.formula, stated.formula])
-        return ByProof(
-            (self.scope.add_set_fact(AT_MOST_ONE),),
-            deduplicate((self.whole, self.target.name, stated.name, *used)),
-        )
+        names = self.whole, self.target.name, stated.name
+        return by(self.scope.add_set_fact(AT_MOST_ONE), unfold=(*names, *used))
 
     def suggest_plans(self, proposal: LemmaProposal, implied: bool) -> None:
         """Plan the cells of the new rows.  The consecutions come first, because they fail most often."""

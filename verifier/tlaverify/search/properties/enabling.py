@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from tlaverify.induction.problem.formulas import state_nonempty
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.mentions import mentions_next, reached_subterms
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.shapes import is_existential
-from tlaverify.kernel.term import Term, builtin, conjunction, disjunction, is_builtin, is_builtin_of, negation
+from tlaverify.kernel.term import Term, builtin, conjunction, disjunction, is_builtin, is_builtin_of
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.enabled import expand_enabled
 from tlaverify.obligations.expand import Expander
@@ -40,7 +41,7 @@ def extract_guard(action: Term, definitions: Definitions) -> Term:
         if all(b.domain is not None and not mentions_next(b.domain, definitions) for b in bounds):
             return for_some(bounds, extract_guard(body, definitions))
     if is_builtin(term, "\\in") and not mentions_next(term.args[1], definitions):
-        return negation(builtin("=", term.args[1], builtin("{}")))
+        return state_nonempty(term.args[1])
     return TRUE
 
 

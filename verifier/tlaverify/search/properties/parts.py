@@ -62,10 +62,9 @@ class FairAction(Struct, frozen=True):
 
     def list_instances(self, variables: tuple[Bound, ...]) -> Iterator[FairAction]:
         """The condition for these variables in place of the bound ones, where the domains are the same."""
-        rows = product(*([v for v in variables if v.domain == b.domain] for b in self.bounds))
         if not self.bounds:
             return
-        for row in rows:
+        for row in product(*([v for v in variables if v.domain == b.domain] for b in self.bounds)):
             values = {b.symbol: ref(v.symbol) for b, v in zip(self.bounds, row, strict=True)}
             enabled, taken, formula = (
                 substitute(t, values) for t in (self.enabled, self.taken, self.formula)

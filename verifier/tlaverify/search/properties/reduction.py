@@ -221,8 +221,7 @@ class Reducer:
         found: dict[Apply, None] = {}
         for call in (c for c in calls if len(c.args) == 1 and c.op in definitions):
             body = definitions[call.op].body
-            is_choice = is_choose(body)
-            if is_choice and not variables_in(body, definitions):
+            if is_choose(body) and not variables_in(body, definitions):
                 for label, values in self._vocabulary.labels:
                     if variables_in(label.term, definitions) == variables_in(call.args[0], definitions):
                         found |= dict.fromkeys(Apply(call.op, (value,)) for value in values)

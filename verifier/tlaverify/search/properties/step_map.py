@@ -106,9 +106,8 @@ class _Step(NamedTuple):
     states: tuple[State, State]
     arguments: Values
 
-    def satisfies(self, formula: Term) -> bool | None:
-        found: bool | None = self.graph.evaluate(formula, self.arguments, [self.states])[0]
-        return found
+    def satisfies(self, formula: Term) -> bool:
+        return bool(self.graph.evaluate(formula, self.arguments, [self.states])[0])
 
 
 def map_steps(

@@ -8,6 +8,7 @@ from functools import cache, cached_property
 from itertools import permutations, product
 from typing import Final
 
+from tlaverify.induction.problem.formulas import uses_operator
 from tlaverify.induction.problem.type_structure import Template
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import symbols_in, variables_in
@@ -62,9 +63,7 @@ class RankingVocabulary:
         choices: list[list[Bound | None]] = []
         for domain in (b.domain for b in used if b.domain):
             choices.append([v for v in given if self._fits(table, v, domain)])
-            if quantified and not any(
-                s.name in _INFINITE for s in symbols_in(domain, self.system.definitions)
-            ):
+            if quantified and not uses_operator(domain, self.system.definitions, _INFINITE):
                 choices[-1].append(None)  # the parameter stays
         for row in product(*choices):
             kept = [b for b, chosen in zip(used, row, strict=True) if chosen is None]

@@ -55,8 +55,7 @@ def simplify_lemma(lemma: Term, types: Sequence[Term] = (), fewer_variables: boo
                 bounds.remove(bound)
     given, shown = _put_conditions_first(_merge_inequalities(given), shown)
     given, shown = ([_name_other_label(t, types) for t in side] for side in (given, shown))
-    body = build_implication(given, disjunction(shown))
-    return _quantify(bounds, body)
+    return _quantify(bounds, build_implication(given, disjunction(shown)))
 
 
 def _quantify(bounds: list[Bound], body: Term) -> Term:

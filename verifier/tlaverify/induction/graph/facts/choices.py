@@ -7,7 +7,7 @@ from functools import partial
 from typing import Final, NamedTuple
 
 from tlaverify.check.proofs.draft import ByProof, DraftStep
-from tlaverify.induction.graph.cells import deduplicate
+from tlaverify.induction.graph.cells import by, deduplicate
 from tlaverify.induction.graph.facts.writer import FactWriter, OperatorFacts
 from tlaverify.induction.problem.choices import ChoiceOperator, choose_extremum
 from tlaverify.induction.problem.finiteness import IS_FINITE, find_cardinality
@@ -148,7 +148,7 @@ def _prove_by_extremum(
         DraftStep("5", rf"{x} \in {t} /\ {write(instantiate(extremum, [best]))}", ByProof(("<1>3", "<1>4"))),
         DraftStep("", f"HIDE DEF {x}"),
         DraftStep("6", write(is_witness), ByProof(("<1>4", "<1>5"), (t, *helpers))),
-        DraftStep("7", write(has_witness), ByProof(("<1>6",), deduplicate(unfolding))),
+        DraftStep("7", write(has_witness), by("<1>6", unfold=unfolding)),
         DraftStep("", "QED", ByProof(("<1>7",), (t,))),
     ]
 

@@ -67,7 +67,7 @@ def _state_theorems(
 ) -> Iterator[str]:
     """Yield a statement for each test, for all sequences and parameters."""
     for operator in operators:
-        names = {n: free_name(n, taken.__contains__, first=2) for n in ("s", "r", "at", "i", "k")}
+        names = {n: pick_unused_name(n, taken) for n in ("s", "r", "at", "i", "k")}
         values = [free_name(f"v{n}", taken.__contains__, "_") for n in range(1, len(operator.params))]
         call = beta(operator, tuple(map(_make_placeholder, (names["s"], *values))))
         _, test = children(call)

@@ -156,9 +156,8 @@ class UserTheorems:
         facts = [
             names[i] for i, group in enumerate((now, after)) for t in group if (names := self._restate(t))
         ]
-        used = symbols_in(
-            conjunction([t.rest for t in (*now, *after) if t.level is Level.STATE]), self._system.own
-        )
+        rests = [t.rest for t in (*now, *after) if t.level is Level.STATE]
+        used = symbols_in(conjunction(rests), self._system.own)
         return replace(
             plan,
             premises=deduplicate((*plan.premises, *(row for theorem in now for row in theorem.rows))),

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Sequence
 from typing import Final
 
 from tlaverify.explain.layout import enumerated
+from tlaverify.induction.problem.fresh_names import take_unused_name
 from tlaverify.kernel.binders import bind, forall, fresh, fresh_like, instantiate
 from tlaverify.kernel.rewrite import conjuncts, map_children
 from tlaverify.kernel.term import (
@@ -20,7 +21,6 @@ from tlaverify.kernel.term import (
     builtin,
     conjunction,
     disjunction,
-    free_name,
     is_builtin,
     is_builtin_of,
     ref,
@@ -100,9 +100,7 @@ def rename_generated(term: Term, taken: set[str]) -> Term:
             name = bound.symbol.name
             if _MADE.match(name) and bound.domain is not None:
                 name = _choose_letter(bound.domain)
-            name = free_name(name, taken.__contains__, first=2)
-            bounds.append(Bound(fresh_like(bound.symbol, name), bound.domain))
-            taken.add(name)
+            bounds.append(Bound(fresh_like(bound.symbol, take_unused_name(name, taken)), bound.domain))
         body = instantiate(term, [ref(b.symbol) for b in bounds])
         return bind(term.binder, bounds, rename_generated(body, taken))
     return map_children(term, lambda t: rename_generated(t, taken))

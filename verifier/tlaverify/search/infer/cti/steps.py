@@ -8,8 +8,8 @@ from typing import Any
 
 from tlaverify.kernel.binders import instantiate, placeholder
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.shapes import is_existential
-from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, free_name, is_builtin, ref
+from tlaverify.kernel.shapes import is_existential, is_variable
+from tlaverify.kernel.term import Symbol, Term, builtin, free_name, is_builtin, ref
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import UNDEFINED
@@ -78,5 +78,5 @@ def list_parts_of_step(
 def changes_only_others(conjunct: Term, variables: Container[Symbol]) -> bool:
     """Whether the conjunct is ``UNCHANGED e``, or assigns to a variable outside ``variables``."""
     if is_builtin(conjunct, "=") and is_builtin(left := conjunct.args[0], "'"):
-        return isinstance(x := left.args[0], Apply) and x.op.kind is Kind.VARIABLE and x.op not in variables
+        return is_variable(x := left.args[0]) and x.op not in variables
     return is_builtin(conjunct, "UNCHANGED")

@@ -76,8 +76,7 @@ def _is_plain(term: Term) -> bool:
     """Whether the formula has no quantifier, or only one over a set in the state."""
     if not isinstance(term, Bind):
         return True
-    parts = list(all_subterms(term.domains))
-    return any(is_variable(t) for t in parts)
+    return any(map(is_variable, all_subterms(term.domains)))
 
 
 _X: Final = fresh("x")

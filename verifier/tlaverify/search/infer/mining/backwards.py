@@ -19,7 +19,7 @@ from typing import Final, NamedTuple
 from tlaverify.kernel.binders import exists, forall, fresh, instantiate, open_bind
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.rewrite import map_children, replace_terms, substitute, subterms
-from tlaverify.kernel.shapes import is_filter, is_function, is_variable
+from tlaverify.kernel.shapes import is_filter, is_function, is_variable, split_arms
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -140,10 +140,8 @@ def list_loop_faults(formula: Term, action: Action, system: TransitionSystem) ->
             for cube in _read_step(formula, guard, hidden, system):
                 steady = tuple(literal for literal in cube.literals if not loop.is_about_progress(literal))
                 # If two parameters of the action have become one, the loop has a free variable.
-                if (
-                    whole in subterms(conjunction(steady))
-                    and cube.bounds[: len(guard.bounds)] == guard.bounds
-                ):
+                has_parameters = cube.bounds[: len(guard.bounds)] == guard.bounds
+                if whole in subterms(conjunction(steady)) and has_parameters:
                     yield _find_wrong_entry(Cube(cube.bounds, steady), loop, whole)
                     bounds, literals = Cube(cube.bounds, steady).replace_terms({whole: loop.source})
                     yield Cube(bounds, tuple(_read_parts(literal, system) for literal in literals))
@@ -188,9 +186,9 @@ def _read_step(
 ) -> Iterator[Cube]:
     violation = negation(_substitute(formula, values, system))
     for cube in islice(_list_cubes(violation, system), _MAX_CUBES):
-        bounds, literals = guard.conjoin(cube).eliminate_variables()
-        if not any(negation(literal) in literals for literal in literals):
-            yield Cube(bounds, literals)
+        whole = guard.conjoin(cube).eliminate_variables()
+        if not any(negation(literal) in whole.literals for literal in whole.literals):
+            yield whole
 
 
 def _list_cubes(formula: Term, system: TransitionSystem) -> Iterator[Cube]:
@@ -256,9 +254,9 @@ def _list_witnesses(bound: Bound, body: Term, system: TransitionSystem) -> Itera
 
 def list_arms(choice: Apply) -> list[tuple[Term, Term]]:
     """The conditions and values of an IF or a CASE."""
-    tests, values = choice.args[:-1:2], choice.args[1::2]
-    other = [(negation(disjunction(tests)), choice.args[-1])] if len(choice.args) % 2 else []
-    return [*zip(tests, values, strict=True), *other]
+    tests, values = split_arms(choice.args)
+    other = negation(disjunction(tests))  # it is left out if there is no value for it
+    return list(zip((*tests, other), values, strict=False))
 
 
 def _decide(atom: Term) -> bool | None:

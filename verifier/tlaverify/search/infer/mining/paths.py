@@ -57,8 +57,7 @@ class Path(Struct, eq=False):
 
     def quantify(self, formula: Term) -> Term:
         """The claim that the formula holds wherever the path has a value."""
-        guarded = build_implication(self.guards, formula)
-        return forall(self.scope, guarded)
+        return forall(self.scope, build_implication(self.guards, formula))
 
     def list_type_facts(self) -> list[Term]:
         r"""``term \in T`` for ever larger types T."""

@@ -19,7 +19,7 @@ from tlaverify.induction.engine.turns import get_seconds_spent, is_overdue
 from tlaverify.induction.evidence.splicing import Spliced
 from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.problem.finiteness import list_counted_sets
-from tlaverify.kernel.mentions import symbols_in
+from tlaverify.induction.problem.formulas import uses_operator
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Term
 from tlaverify.search.infer.mining.backwards import Cube, generalise, list_loop_faults, list_predecessors
@@ -84,7 +84,7 @@ class SupportSearch(Generic[Oracle]):
     def find_support(self, goals: Sequence[Term], proved: Sequence[Term], supply: Supply) -> Support | None:
         """The rows of an invariant with these goals, apart from the proved ones; None if there is none."""
         self._supply, support = supply, Support()
-        self._is_about_numbers = any(s.name in _NUMERIC for s in symbols_in(goals[0], self.mine.system.own))
+        self._is_about_numbers = uses_operator(goals[0], self.mine.system.own, _NUMERIC)
         proved = list(filter(self.admit, proved))
         failures = 0
         self._check_deadline()

@@ -6,9 +6,10 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from msgspec import Struct
 
+from tlaverify.induction.problem.formulas import is_constant
 from tlaverify.induction.problem.type_structure import Template
 from tlaverify.kernel.binders import placeholder
-from tlaverify.kernel.mentions import mentions_next, variables_in
+from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.term import Bind, Bound, Symbol, Term, ref
@@ -57,7 +58,7 @@ def read_off(term: Term, sorts: Mapping[Symbol, Term], definitions: Definitions)
     bounds = []
     for symbol in sorted(term.free, key=lambda s: s.name):
         sort = sorts.get(symbol)
-        if sort is None or sort.free or variables_in(sort, definitions):
+        if sort is None or not is_constant(sort, definitions):
             return
         bounds.append(Bound(symbol, sort))
     yield Template(term, tuple(bounds))

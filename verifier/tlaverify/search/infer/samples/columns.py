@@ -19,7 +19,7 @@ from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import replace_terms
-from tlaverify.kernel.shapes import is_call
+from tlaverify.kernel.shapes import is_call, is_quantified
 from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, is_builtin, is_builtin_of, ref
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
@@ -121,14 +121,11 @@ class Columns:
         """
         if not variables_in(term, self._definitions):
             return self._compile_per_state(term, slots)
-        if isinstance(term, Bind):
-            domains = term.domains
-            constant = not any(variables_in(d, self._definitions) for d in domains)
-            bounded = constant and len(domains) == len(term.bounds)
-            if bounded and term.binder in (Binder.FORALL, Binder.EXISTS):
+        if is_quantified(term) and len(term.domains) == len(term.bounds):
+            if not any(variables_in(domain, self._definitions) for domain in term.domains):
                 return self._compile_shared(term, slots, self._compile_quantifier)
-            if len(domains) == len(term.bounds) == 1 and term.binder in (Binder.FORALL, Binder.EXISTS):
-                return self._compile_over_state(term, domains[0], slots, depth)
+            if len(term.bounds) == 1:
+                return self._compile_over_state(term, term.domains[0], slots, depth)
         elif is_call(term):
             body = unfold_head(term, self._definitions)
             if body != term:

@@ -15,6 +15,7 @@ from msgspec import Struct
 from tlaverify.induction.engine.turns import Cost, pause
 from tlaverify.induction.graph.facts.operators import find_uses
 from tlaverify.induction.problem.finiteness import list_counted_sets
+from tlaverify.induction.problem.formulas import uses_operator
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Bind, Level, conjunction
@@ -109,7 +110,7 @@ def _suits_circuits(run: InferenceRun) -> bool:
     # The learner states the number of processes at some labels in a form that is much easier to prove.
     counted = (unfold_head(members, system.own) for members in list_counted_sets(goals, system.definitions))
     has_plain_count = any(isinstance(members, Bind) for members in counted) and not find_uses(goals, system)
-    adds = any(symbol.name in ("+", "-") for symbol in symbols_in(system.next, system.own))
+    adds = uses_operator(system.next, system.own, {"+", "-"})
     return run.is_large or (adds and not has_plain_count) or (run.has_many_goals and _suits_mining(run))
 
 

@@ -17,11 +17,11 @@ from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.graph.facts.helpers import find_large_helpers, is_large
 from tlaverify.induction.graph.facts.operators import find_uses
 from tlaverify.induction.problem.folds import find_folds
+from tlaverify.induction.problem.formulas import uses_operator
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import Typing
 from tlaverify.induction.table.conjuncts import split_candidate
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.models.states.problems import NotExplored
@@ -201,8 +201,7 @@ class InferenceRun(Struct, dict=True):
     @property
     def has_arithmetic(self) -> bool:
         """Whether the specification computes with numbers or sequences."""
-        used = symbols_in(self.problem.system.next, self.problem.system.own)
-        return any(symbol.name in ("+", "-", "Append", "\\o") for symbol in used)
+        return uses_operator(self.problem.system.next, self.problem.system.own, {"+", "-", "Append", "\\o"})
 
     @property
     def has_many_goals(self) -> bool:

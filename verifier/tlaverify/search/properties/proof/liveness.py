@@ -14,6 +14,7 @@ from typing import Final
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof, Draft
 from tlaverify.check.proofs.spelling import as_operand
+from tlaverify.induction.graph.cells import by
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import subterms
@@ -21,7 +22,7 @@ from tlaverify.kernel.term import Bound, Num, Term, builtin, conjunction, negati
 from tlaverify.search.properties.parts import FALSE, TRUE, FairAction, Liveness
 from tlaverify.search.properties.proof.quantifiers import FairnessLemmas
 from tlaverify.search.properties.proof.titles import name_fact
-from tlaverify.search.properties.proof.writer import LocalCall, ProofWriter, StepList, by
+from tlaverify.search.properties.proof.writer import LocalCall, ProofWriter, StepList
 from tlaverify.search.properties.ranking.rules import (
     Component,
     Helpful,

@@ -11,7 +11,8 @@ from tlaverify.check.proofs.draft import Draft, replaced
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.check.proofs.rename import cite_as
 from tlaverify.check.proofs.spelling import as_operand
-from tlaverify.induction.graph.outline import name_assumption, write_added_assumption
+from tlaverify.induction.graph.cells import by
+from tlaverify.induction.graph.outline import name_assumption, write_added_assumption, write_instance
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Term
 from tlaverify.models.systems.actions import above_actions, actions_of
@@ -24,7 +25,7 @@ from tlaverify.search.properties.proof.quantifiers import (
     list_quantified_conjuncts,
 )
 from tlaverify.search.properties.proof.titles import add_titles, name_part, name_property, sketch
-from tlaverify.search.properties.proof.writer import ProofWriter, StepList, by
+from tlaverify.search.properties.proof.writer import ProofWriter, StepList
 from tlaverify.search.properties.ranking.rules import Measure, Position, Shrinking, needs_finite_bounds
 from tlaverify.search.properties.reduction import Reduced
 
@@ -88,10 +89,7 @@ class PropertyBuilder:
         if any(needs_finite_bounds(c) or isinstance(c, Shrinking) for c in components):
             rules["FiniteSetTheorems"] = "FiniteSets"
         extends = dict.fromkeys((*base.extends, *rules.values()))
-        instance = [
-            ModuleUnit("", self._w.name(INSTANCES[name]), f"INSTANCE {name}", instance_of=name)
-            for name in rules
-        ]
+        instance = [write_instance(self._w.name(INSTANCES[name]), name) for name in rules]
         searched = {}
         for step, draft in self._plan.searched.items():
             _, theorem, *labels = step.split("!")

@@ -12,6 +12,7 @@ from typing import Final
 from tlaverify.check.proofs.draft import Draft
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.spelling import as_operand, instance_of
+from tlaverify.induction.graph.cells import by
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.shapes import is_universal
 from tlaverify.kernel.term import Bind, Bound, Term
@@ -19,7 +20,7 @@ from tlaverify.language.syntax import ast
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.search.properties.parts import FairAction
 from tlaverify.search.properties.proof.titles import find_subject
-from tlaverify.search.properties.proof.writer import ProofWriter, StepList, by
+from tlaverify.search.properties.proof.writer import ProofWriter, StepList
 
 
 class Quantified:

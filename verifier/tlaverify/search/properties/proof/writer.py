@@ -20,6 +20,8 @@ from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.rename import words_in
 from tlaverify.check.proofs.spelling import Spelling, as_operand, instance_of
+from tlaverify.induction.graph.cells import by, end_with_qed
+from tlaverify.induction.problem.formulas import uses_operator
 from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import all_subterms, conjuncts, map_children, subterms
@@ -106,11 +108,7 @@ class StepList:
         return StepList(self._level + 1)
 
     def conclude(self, proof: Draft) -> Draft:
-        return StepsProof((*self._steps, DraftStep("", "QED", proof))) if self._steps else proof
-
-
-def by(*facts: str, unfold: Iterable[str] = ()) -> ByProof:
-    return ByProof(tuple(dict.fromkeys(f for f in facts if f)), tuple(dict.fromkeys(filter(None, unfold))))
+        return end_with_qed(*self._steps, qed=proof) if self._steps else proof
 
 
 class ProofWriter:
@@ -203,11 +201,9 @@ class ProofWriter:
     def prove_by_definitions(self, terms: Iterable[Term], *facts: str, unfold: Iterable[str] = ()) -> ByProof:
         """Cite the facts and the assumptions, and unfold all definitions under the terms."""
         terms = list(terms)
-        used = symbols_in(conjunction(terms), self.system.definitions)
-        pragmas = ["ExpandENABLED"] if any(s.name == "ENABLED" for s in used) else []
-        return by(
-            *facts, *self.assumed, *pragmas, unfold=(*unfold, *self.invariance.scope.list_definitions(terms))
-        )
+        has_enabled = uses_operator(conjunction(terms), self.system.definitions, {"ENABLED"})
+        definitions = (*unfold, *self.invariance.scope.list_definitions(terms))
+        return by(*facts, *self.assumed, "ExpandENABLED" if has_enabled else "", unfold=definitions)
 
     def prove_by_invariant(self, terms: Iterable[Term], *facts: str, unfold: Iterable[str] = ()) -> ByProof:
         """Like ``prove_by_definitions``, for a step that also needs the invariant."""
