@@ -6,7 +6,8 @@ from collections.abc import Sequence
 from typing import Final
 
 from tlaverify.explain.layout import enumerated
-from tlaverify.kernel.term import Apply, Kind, Num, Term, builtin, is_builtin
+from tlaverify.kernel.shapes import is_declared
+from tlaverify.kernel.term import Apply, Num, Term, builtin, is_builtin
 from tlaverify.language.semantics.printing import ONE_LINE, show
 
 _MAX_PAIRS: Final = 2
@@ -40,7 +41,7 @@ def _find_adjective(guess: Term) -> tuple[str, str] | None:
     if not isinstance(guess, Apply):
         return None
     for term in _list_sides(guess) or guess.args:
-        if isinstance(term, Apply) and term.op.kind is Kind.CONSTANT and not term.args:
+        if is_declared(term) and not term.args:
             words: dict[Term, str] = {
                 builtin("~", builtin("=", term, builtin("{}"))): "nonempty",
                 builtin("<", Num(0), term): "positive",

@@ -6,13 +6,13 @@ An interpretation in which all premises are TRUE and the conclusion is FALSE fal
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 
 from msgspec import Struct
 
 from tlaverify.explain.counterexample.skolemise import skolemise_goal
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.sequent import Definition, New, Place, Sequent
+from tlaverify.kernel.sequent import Definitions, New, Place, Sequent
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Level, Symbol, Term, builtin, ref
 from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit, with_assumptions
@@ -42,7 +42,7 @@ class TheoremClaim(Struct, frozen=True):
     fairness: tuple[Term, ...]
     rules: tuple[Sequent, ...]
     conclusion: Term
-    definitions: Mapping[Symbol, Definition]
+    definitions: Definitions
 
     @property
     def terms(self) -> list[Term]:
@@ -89,7 +89,7 @@ def split_sequent(
     statement: Term | Sequent,
     assumptions: Sequence[Term | Sequent],
     declared: Sequence[Symbol],
-    definitions: Mapping[Symbol, Definition],
+    definitions: Definitions,
 ) -> TheoremClaim:
     """The claim that the statement follows from the assumptions, for all values of the declared symbols."""
     sequent, symbols = _as_sequent(statement), list(declared)
@@ -123,7 +123,7 @@ def split_sequent(
     )
 
 
-def _mentions_fairness(term: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+def _mentions_fairness(term: Term, definitions: Definitions) -> bool:
     temporal = {s: d for s, d in definitions.items() if s.level is Level.TEMPORAL}
     return any(s.kind is Kind.BUILTIN and s.name in ("WF_", "SF_") for s in symbols_in(term, temporal))
 

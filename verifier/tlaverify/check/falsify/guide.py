@@ -17,6 +17,7 @@ from typing import Final, NamedTuple
 from tlaverify.check.falsify.claim import TheoremClaim
 from tlaverify.check.falsify.draw import Lookup, Values
 from tlaverify.check.falsify.interpretation import ClaimMachine, SmallInterpretation, needs_table
+from tlaverify.kernel.shapes import is_quantified
 from tlaverify.kernel.term import Apply, Bind, Binder, Level, Symbol, Term, is_builtin, is_builtin_of
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.enabled import open_root
@@ -218,7 +219,7 @@ class Guide(ClaimMachine):
     def _split(self, task: _Task) -> list[list[_Task]] | None:
         """The ways to solve a compound formula, each a list of tasks; None for an atomic formula."""
         term, env, frame, wanted = task
-        if isinstance(term, Bind) and term.binder in (Binder.FORALL, Binder.EXISTS):
+        if is_quantified(term):
             parts = [_Task(term.body, inner, frame, wanted) for inner in self._instances(term, env, frame)]
             return self._combine(parts, (term.binder is Binder.FORALL) == wanted)
         if is_builtin_of(term, ("/\\", "\\/")):

@@ -8,7 +8,7 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.check.falsify.draw import Lookup
-from tlaverify.kernel.sequent import Definition, New, Sequent
+from tlaverify.kernel.sequent import Definitions, New, Sequent
 from tlaverify.kernel.term import Apply, Level, Symbol, Term
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.evaluate import Interpretation
@@ -63,7 +63,7 @@ class ClaimMachine(LassoMachine):
     """A machine that knows the meaning of NEW symbols of all levels."""
 
     def __init__(
-        self, constants: Mapping[Symbol, Value | Lookup], definitions: Mapping[Symbol, Definition], work: Work
+        self, constants: Mapping[Symbol, Value | Lookup], definitions: Definitions, work: Work
     ) -> None:
         # In ascending order, CHOOSE may pick different elements from a finite set and from an equal set that
         # is written as a subset of Int.  In descending order, the second choice is Undefined.

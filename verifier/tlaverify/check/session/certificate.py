@@ -13,15 +13,15 @@ from __future__ import annotations
 
 import os
 from collections.abc import Container, Mapping, Sequence
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING
 
 from msgspec import Struct, field
 
 from tlaverify.check.session.selection.project import Project, SelectedModule
 from tlaverify.check.session.standing import Standing
 from tlaverify.kernel.rewrite import expand_call, map_children
-from tlaverify.kernel.sequent import Cited, Definition, Obligation, Sequent
-from tlaverify.kernel.term import Apply, Let, Symbol, Term, is_builtin
+from tlaverify.kernel.sequent import Cited, Definitions, Obligation, Sequent
+from tlaverify.kernel.term import Apply, Let, Term, is_builtin
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.meaning import reached, statement_digest
 from tlaverify.language.semantics.naming import NamesAt
@@ -34,8 +34,6 @@ if TYPE_CHECKING:
     from tlaverify.check.session.modules.snapshot import Snapshot
     from tlaverify.check.session.prove import Prover
     from tlaverify.solvers.schedule.result import Result
-
-_Definitions: TypeAlias = Mapping[Symbol, Definition]
 
 
 class Conjecture(Struct, frozen=True):
@@ -131,8 +129,8 @@ class _Comparison:
         # An added assumption may use an operator of the package library that the user's module lacks.
         library = library_modules()
         added = {s: d for s, d in module.definitions.items() if s.scope in library}
-        self._conjecture_definitions: _Definitions = {**added, **asked.module.definitions}
-        self._proof_definitions: _Definitions = module.definitions
+        self._conjecture_definitions: Definitions = {**added, **asked.module.definitions}
+        self._proof_definitions: Definitions = module.definitions
 
     def mismatch(self, statement: Term | Sequent) -> str | None:
         asked = self._asked
@@ -169,7 +167,7 @@ class _Comparison:
         if not (is_builtin(proved, "=>") and is_builtin(asked, "=>")):
             return False
 
-        def parts(statement: Apply, definitions: _Definitions) -> tuple[set[str], str]:
+        def parts(statement: Apply, definitions: Definitions) -> tuple[set[str], str]:
             premises = all_conjuncts(statement.args[0], definitions)
             goal = unfold_head(statement.args[1], definitions)
             return {self._digest(p, definitions) for p in premises}, self._digest(goal, definitions)
@@ -177,12 +175,12 @@ class _Comparison:
         (used, shown), (given, wanted) = parts(proved, here), parts(asked, there)
         return used <= given and shown == wanted
 
-    def _digest(self, statement: Term | Sequent, definitions: _Definitions) -> str:
+    def _digest(self, statement: Term | Sequent, definitions: Definitions) -> str:
         """A hash of the normalised statement and of every definition that it uses."""
         normal = self._normal(statement, definitions) if isinstance(statement, Term) else statement
         return statement_digest(normal, definitions.get)
 
-    def _normal(self, term: Term, definitions: _Definitions) -> Term:
+    def _normal(self, term: Term, definitions: Definitions) -> Term:
         """Unfold the definitions that only one side can name: those of the proof, LOCAL ones, and LETs."""
         term = map_children(term, lambda part: self._normal(part, definitions))
         if isinstance(term, Let) and not any(d.recursive for d in term.defs):

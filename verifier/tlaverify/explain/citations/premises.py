@@ -21,8 +21,9 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.hypotheses import theorem
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.shapes import is_universal, list_memberships
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin
 from tlaverify.kernel.work import OutOfWork
 from tlaverify.language.semantics.printing import show
 from tlaverify.obligations.prepare import prepare
@@ -67,10 +68,10 @@ def _with_open_goal(step: Obligation) -> Obligation:
     goal = step.goal
     if is_builtin(goal, "=>"):
         return _with_open_goal(replace(_assuming(step, goal.args[:1]), goal=goal.args[1]))
-    if isinstance(goal, Bind) and goal.binder is Binder.FORALL:
+    if is_universal(goal):
         scope = f"arbitrary${len(step.declared)}"
         bounds, body = open_bind(goal, lambda s: Symbol(s.name.partition("$")[0], Kind.CONSTANT, scope=scope))
-        inside = [builtin("\\in", ref(b.symbol), b.domain) for b in bounds if b.domain is not None]
+        inside = list_memberships(bounds)
         declared = (*step.declared, *(b.symbol for b in bounds))
         return _with_open_goal(replace(_assuming(step, inside), goal=body, declared=declared))
     return step

@@ -16,8 +16,9 @@ from tlaverify.kernel.hypotheses import restate
 from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.rewrite import replace_terms
 from tlaverify.kernel.sequent import Hypothesis, New, Obligation, Sequent
+from tlaverify.kernel.shapes import build_implication
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Level, Term, builtin, conjunction, is_builtin
+from tlaverify.kernel.term import Apply, Level, Term, builtin, is_builtin
 from tlaverify.kernel.work import OutOfWork
 from tlaverify.language.semantics.printing import show
 from tlaverify.obligations.replace import terms_of
@@ -107,4 +108,4 @@ def _formula(statement: Term | Sequent) -> Term | None:
     known = [g for g in given if g is not None]
     if len(known) < len(given):
         return None
-    return builtin("=>", conjunction(known), statement.goal) if known else statement.goal
+    return build_implication(known, statement.goal)

@@ -9,7 +9,8 @@ from msgspec import Struct
 
 from tlaverify.explain.counterexample.blame import rows
 from tlaverify.kernel.mentions import mentions_next
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Term, is_builtin
+from tlaverify.kernel.shapes import is_existential
+from tlaverify.kernel.term import Apply, Bind, Kind, Let, Term, is_builtin
 from tlaverify.models.evaluate.action_taken import ActionTaken
 from tlaverify.models.evaluate.frames import Env, Frame
 from tlaverify.models.evaluate.machine import Machine
@@ -39,7 +40,7 @@ class _Step(Struct, frozen=True):
         machine = self.machine
         if depth > 30 or machine.truth(term, env, self.frame) is not True:
             return None
-        if isinstance(term, Bind) and term.binder is Binder.EXISTS:
+        if is_existential(term):
             return self._find_in_instance(term, env, best, depth + 1)
         if isinstance(term, Let):
             return self._find(term.body, machine.opened(term, env), best, depth + 1)
@@ -59,7 +60,7 @@ class _Step(Struct, frozen=True):
             return self.find_in_any(term.args, env, best, depth + 1)
         if is_builtin(term, "/\\"):  # inside a named action, conjuncts only add witnesses
             for part in term.args:
-                if isinstance(part, Bind) and part.binder is Binder.EXISTS:
+                if is_existential(part):
                     best = self._find(part, env, best, depth + 1) or best
         return best
 

@@ -12,6 +12,7 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.shapes import is_existential
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Term, is_builtin, is_builtin_of
 from tlaverify.models.evaluate import compare
@@ -144,7 +145,7 @@ class _Formula(Struct, frozen=True):
 
     def _note(self) -> tuple[Value | None, str]:
         m, term, env, frame = self.machine, self.term, self.env, self.frame
-        if isinstance(term, Bind) and term.binder is Binder.EXISTS:
+        if is_existential(term):
             few = list(islice(rows(m, term, env, frame), 1))
             return None, "none does" if few else "there is none to choose from"
         if is_builtin(term, "ENABLED"):

@@ -23,20 +23,9 @@ from tlaverify.kernel.mentions import mentions_next, reached_subterms, symbols_i
 from tlaverify.kernel.meter import METER, Operation, charge
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import New, Obligation, Sequent
+from tlaverify.kernel.shapes import is_choose, is_declared
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Kind,
-    Level,
-    Num,
-    Symbol,
-    Term,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Kind, Level, Num, Symbol, Term, is_builtin, is_builtin_of, ref
 from tlaverify.kernel.work import OutOfWork, at_most
 from tlaverify.models.evaluate.evaluate import OUT_OF_STEPS, Interpretation, truth
 from tlaverify.models.evaluate.values import Undefined, Value, to_text
@@ -208,7 +197,7 @@ class _FiniteSearch(Struct):
         goal, definitions = self.obligation.goal, self.obligation.definitions
         parts = list(reached_subterms((*self.stated, goal), definitions))
         numerals = list(dict.fromkeys(t.value for t in parts if isinstance(t, Num)))
-        chooses = any(isinstance(t, Bind) and t.binder is Binder.CHOOSE for t in parts)
+        chooses = any(is_choose(t) for t in parts)
         too_large: list[SearchBounds] = []
         for scope in self._list_small_scopes(scopes, numerals):
             if (scope.descending and not chooses) or any(_within(small, scope) for small in too_large):
@@ -273,7 +262,7 @@ class _FiniteSearch(Struct):
         if large := large[:_MAX_LARGE_NUMERALS]:
             yield (near := replace(base, numbers=tuple(n + d for n in large for d in (-1, 0, 1))))
             bounds = (t.args[1] for t in parts if is_builtin(t, ".."))
-            ends = [end.op for end in bounds if isinstance(end, Apply) and end.op.kind is Kind.CONSTANT]
+            ends = [end.op for end in bounds if is_declared(end)]
             if ends and large[0] < _LARGEST_INTERVAL:
                 yield replace(near, sizes=tuple((end, large[0] + 1) for end in dict.fromkeys(ends)))
 

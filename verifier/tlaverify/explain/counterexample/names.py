@@ -6,9 +6,10 @@ from collections.abc import Iterable, Mapping
 
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.kernel.mentions import reached
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.rewrite import all_subterms
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.kernel.term import Bind, Binder, Str, Term, is_builtin_of
+from tlaverify.kernel.shapes import is_choose
+from tlaverify.kernel.term import Str, Term, is_builtin_of
 from tlaverify.models.evaluate.frames import Frame
 from tlaverify.models.evaluate.machine import Machine
 from tlaverify.models.evaluate.show import tabulate
@@ -35,7 +36,7 @@ def chosen_names(obligation: Obligation, machine: Machine, frame: Frame) -> dict
     names: dict[str, str] = {}
     for symbol, definition in obligation.definitions.items():
         body = definition.body
-        if isinstance(body, Bind) and body.binder is Binder.CHOOSE and not definition.params:
+        if is_choose(body) and not definition.params:
             value = machine.value(body, {}, frame)
             if isinstance(value, Model) and value.name.startswith("choice!"):
                 names.setdefault(value.name, symbol.name)
@@ -54,8 +55,7 @@ def fields_in(terms: Iterable[Term]) -> dict[str, int]:
     # the longest record comes first, because it says most about the order
     records = [
         [a.value for a in t.args[::2] if isinstance(a, Str)]
-        for whole in terms
-        for t in subterms(whole)
+        for t in all_subterms(terms)
         if is_builtin_of(t, ("REC", "RECSET"))
     ]
     for fields in sorted(records, key=len, reverse=True):

@@ -16,6 +16,7 @@ from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import conjuncts, replace_terms
 from tlaverify.kernel.sequent import Naming, Obligation
+from tlaverify.kernel.shapes import is_call
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, ref
 from tlaverify.language.semantics.printing import show
@@ -136,7 +137,7 @@ def _name_assumed_predicates(stated: Sequence[Term], names: Naming | None) -> It
         part: None
         for fact in stated
         for part in conjuncts(fact)
-        if isinstance(part, Apply) and part.op.kind is Kind.DEFINED and part.op.level is Level.STATE
+        if is_call(part) and part.op.level is Level.STATE
     }
     for part in sorted(found, key=lambda t: len(t.args) > 0):
         yield show(part, names=names)

@@ -5,14 +5,14 @@ r"""Replace the universally quantified variables of a goal by constants.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from itertools import count
 
 from msgspec import Struct
 
 from tlaverify.kernel.binders import open_bind
-from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.sequent import Definitions
+from tlaverify.kernel.shapes import is_universal, list_memberships
+from tlaverify.kernel.term import Kind, Symbol, Term, is_builtin
 from tlaverify.models.systems.unfold import unfold_head
 
 
@@ -28,7 +28,7 @@ class SkolemisedGoal(Struct, frozen=True):
     goal: Term
 
 
-def skolemise_goal(goal: Term, definitions: Mapping[Symbol, Definition]) -> SkolemisedGoal:
+def skolemise_goal(goal: Term, definitions: Definitions) -> SkolemisedGoal:
     """Skolemise the goal: strip universal quantifiers, implications and definitions at its root."""
     symbols: list[Symbol] = []
     stated: list[Term] = []
@@ -38,10 +38,10 @@ def skolemise_goal(goal: Term, definitions: Mapping[Symbol, Definition]) -> Skol
         return Symbol(f"{variable.name}!{next(numbers)}", Kind.CONSTANT, scope="witness")
 
     while True:
-        if isinstance(goal, Bind) and goal.binder is Binder.FORALL:
+        if is_universal(goal):
             new, goal = open_bind(goal, constant)
             symbols += [b.symbol for b in new]
-            stated += [builtin("\\in", ref(b.symbol), b.domain) for b in new if b.domain is not None]
+            stated += list_memberships(new)
         elif is_builtin(goal, "=>"):
             stated.append(goal.args[0])
             goal = goal.args[1]

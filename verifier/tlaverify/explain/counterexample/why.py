@@ -8,7 +8,8 @@ from typing import Final
 from tlaverify.explain.counterexample.blame import Blame
 from tlaverify.explain.layout import Layout, enumerated, wrap_text, wrapped_formula
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Term, builtin, is_builtin
+from tlaverify.kernel.shapes import is_call, is_universal
+from tlaverify.kernel.term import Apply, Kind, Level, Term, builtin, is_builtin
 from tlaverify.models.evaluate.values import Value
 
 _MAX_LINES: Final = 4
@@ -31,7 +32,7 @@ def why_lines(
     subject = goal if home is None else _home(reasons, home, layout)
     values = _new_values(reasons[: asserted + 1])
     part = next((r for r in inside[:-1] if r.conjunct), None)
-    part = part or next((r for r in inside[:-1] if not _is_quantified(r.term)), None)
+    part = part or next((r for r in inside[:-1] if not is_universal(r.term)), None)
     if brief or part is None or part.term == reasons[asserted].term:
         yield from wrap_text(f"{subject}{'' if values else ' demands'}", layout.width, 4, 2)
         yield from _values(values, layout)
@@ -52,7 +53,7 @@ def why_lines(
 
 def _name(term: Term, layout: Layout) -> str:
     """The name of a defined formula, without arguments if they are long; empty for other formulas."""
-    if isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
+    if is_call(term):
         text = layout.formula(term)
         return text if len(text) <= _MAX_PART_CHARS else term.op.name
     return ""
@@ -63,10 +64,6 @@ def _home(reasons: Sequence[Blame], home: int, layout: Layout) -> str:
     name = _name(reasons[home].term, layout)
     outer = next((n for r in reasons[:home] if (n := _name(r.term, layout)) and n != name), "")
     return f"{name}, a part of {outer}" if outer else name
-
-
-def _is_quantified(term: Term) -> bool:
-    return isinstance(term, Bind) and term.binder is Binder.FORALL
 
 
 def _new_values(reasons: Sequence[Blame]) -> list[tuple[str, Value]]:

@@ -12,7 +12,7 @@ from tlaverify.explain.counterexample.forgotten import UnconstrainedVariables
 from tlaverify.explain.counterexample.reading import Reading, Values
 from tlaverify.explain.counterexample.why import why_lines
 from tlaverify.explain.layout import Layout, enumerated, wrap_text
-from tlaverify.kernel.term import Apply, Kind
+from tlaverify.kernel.shapes import is_call
 from tlaverify.models.evaluate.action_taken import ActionTaken
 from tlaverify.models.evaluate.values import ORDER, FiniteFunction, Function, Value, domain, pairs, to_text
 
@@ -88,12 +88,7 @@ def violation_text(reading: Reading) -> str:
     if reading.forgotten is not None:
         return _forgotten(reading, reading.forgotten)
     named = [
-        r.term
-        for r in reading.reasons
-        if r.primed == reading.inductive
-        and not r.holds
-        and isinstance(r.term, Apply)
-        and r.term.op.kind is Kind.DEFINED
+        r.term for r in reading.reasons if r.primed == reading.inductive and not r.holds and is_call(r.term)
     ]
     if not named:
         return ""

@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from itertools import islice, product
 from typing import Final
 
 from tlaverify.kernel.binders import instantiate
 from tlaverify.kernel.hypotheses import restate
 from tlaverify.kernel.mentions import reached_subterms, symbols_in
-from tlaverify.kernel.sequent import Definition, Hypothesis
+from tlaverify.kernel.sequent import Definitions, Hypothesis
+from tlaverify.kernel.shapes import is_choose, is_declared, is_universal
 from tlaverify.kernel.term import (
     Apply,
     Bind,
-    Binder,
     Kind,
     Num,
     Symbol,
@@ -28,8 +28,6 @@ from tlaverify.models.evaluate.evaluate import Interpretation, truth
 from tlaverify.models.evaluate.sorts import Sorts
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.obligations.replace import terms_of
-
-Definitions = Mapping[Symbol, Definition]
 
 EMPTY: Final = builtin("{}")
 _MAX_INSTANCES: Final = 27
@@ -53,7 +51,7 @@ def depends_on_choice(terms: Sequence[Term], definitions: Definitions) -> bool:
     """Whether the terms use CHOOSE.  An assumption may say what is chosen, and the evaluator ignores that."""
     # The standard modules choose only what is unique, such as a cardinality.
     choosing = {s: own for s, own in definitions.items() if s.scope not in ("FiniteSets", "Sequences")}
-    return any(isinstance(t, Bind) and t.binder is Binder.CHOOSE for t in reached_subterms(terms, choosing))
+    return any(is_choose(t) for t in reached_subterms(terms, choosing))
 
 
 def with_boundary_cases(fact: Hypothesis, definitions: Definitions) -> Hypothesis:
@@ -70,7 +68,7 @@ def with_boundary_cases(fact: Hypothesis, definitions: Definitions) -> Hypothesi
 
 def _instantiate(formula: Term, definitions: Definitions) -> Iterator[Term]:
     whole = unfold_head(formula, definitions)
-    if not isinstance(whole, Bind) or whole.binder is not Binder.FORALL:
+    if not is_universal(whole):
         return
     # A variable with the value None stays bound.
     for values in product(*(_list_boundary(b.domain, definitions) or [None] for b in whole.bounds)):
@@ -113,7 +111,7 @@ def _fixes_value(formula: Term, definitions: Definitions) -> bool:
     def is_constant(term: Term) -> bool:
         if isinstance(term, Apply) and term.op.name == "Cardinality":
             term = term.args[0]
-        return isinstance(term, Apply) and term.op.kind is Kind.CONSTANT and not term.args
+        return is_declared(term) and not term.args
 
     def is_value(term: Term) -> bool:
         return is_constant(term) or all(s.kind is not Kind.CONSTANT for s in symbols_in(term, definitions))

@@ -16,7 +16,7 @@ contradictory.  ``session.vacuity`` then examines the assumptions of modules alo
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Final
 
 from tlaverify.explain.counterexample.skolemise import skolemise_goal
@@ -24,20 +24,10 @@ from tlaverify.kernel.binders import map_body
 from tlaverify.kernel.declarations import free_locals
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.sequent import Definition, Hypothesis, New, Obligation, Place, Sequent
+from tlaverify.kernel.sequent import Definitions, Hypothesis, New, Obligation, Place, Sequent
+from tlaverify.kernel.shapes import is_universal
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Kind,
-    Level,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    is_builtin_of,
-)
+from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.program import TheoremUnit
@@ -144,9 +134,7 @@ def context_of_module(theorem: TheoremUnit, name: str, assumed: Sequence[FactEnt
     return context_of_assumptions(around, [fact.hypothesis for fact in facts], name)
 
 
-def list_antecedents(
-    statement: Term | Sequent, definitions: Mapping[Symbol, Definition]
-) -> tuple[list[Term], Term]:
+def list_antecedents(statement: Term | Sequent, definitions: Definitions) -> tuple[list[Term], Term]:
     """The formulas that a theorem assumes, without those about its NEW or bound symbols, and its goal."""
     sequent = statement if isinstance(statement, Sequent) else Sequent((), statement)
     opened = skolemise_goal(sequent.goal, definitions)
@@ -192,7 +180,7 @@ def context_of_step(theorem: TheoremUnit, obligation: Obligation) -> Obligation 
 
 def with_false_body(goal: Term) -> Term:
     r"""Turn the goal ``\A x \in S : P(x)`` into ``\A x \in S : FALSE``."""
-    if isinstance(goal, Bind) and goal.binder is Binder.FORALL:
+    if is_universal(goal):
         return map_body(goal, with_false_body)
     return builtin("FALSE")
 

@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.rewrite import all_subterms
 from tlaverify.kernel.shapes import is_call, is_existential, is_universal, is_variable
 from tlaverify.kernel.term import Apply, Bind, Kind, Let, Symbol, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.models.evaluate import compare
@@ -103,12 +103,8 @@ def _search(
 def _some_value(machine: Machine, later: Sequence[Task], frame: Frame) -> bool:
     """Whether some known value of the single unassigned variable makes all formulas TRUE."""
     assert frame.following is not None
-    primed = {
-        t.args[0].op
-        for term, _ in later
-        for t in subterms(term)
-        if is_builtin(t, "'") and is_variable(t.args[0])
-    }
+    parts = all_subterms(term for term, _ in later)
+    primed = {t.args[0].op for t in parts if is_builtin(t, "'") and is_variable(t.args[0])}
     left = [s for s in primed if s not in frame.following.state]
     if len(left) != 1:
         return False
@@ -195,7 +191,7 @@ def _assignment(
         if not is_builtin(target, "'"):
             return None
         target = target.args[0]
-    if not isinstance(target, Apply) or target.args or target.op.kind is not Kind.VARIABLE:
+    if not is_variable(target) or target.args:
         return None
     if target.op in (frame.following or frame).state:
         return None

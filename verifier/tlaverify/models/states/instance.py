@@ -12,7 +12,7 @@ from typing import Any, Final, NamedTuple, TypeVar
 
 from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.meter import Operation, charge, uninterrupted
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.rewrite import all_subterms
 from tlaverify.kernel.sequent import Definitions, Place
 from tlaverify.kernel.term import Kind, Str, Symbol, Term, is_builtin, ref
 from tlaverify.language.semantics.load import library_modules
@@ -633,7 +633,7 @@ class Instance:
 @lru_cache(4)  # a search makes many instances of one module
 def _names_in(module: ModuleInfo) -> tuple[str, ...]:
     """The strings in the module's definitions, in the order of the text."""
-    terms = (term for definition in module.definitions.values() for term in subterms(definition.body))
+    terms = all_subterms(definition.body for definition in module.definitions.values())
     return tuple(term.value for term in terms if isinstance(term, Str))
 
 

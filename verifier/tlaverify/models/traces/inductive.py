@@ -6,7 +6,8 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Sequent
-from tlaverify.kernel.term import Apply, Kind, Level, Term, builtin, is_builtin
+from tlaverify.kernel.shapes import is_call
+from tlaverify.kernel.term import Level, Term, builtin, is_builtin
 from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
 from tlaverify.models.systems.read import Claim, read_claim, read_system
 from tlaverify.models.systems.system import TransitionSystem
@@ -43,7 +44,7 @@ def invariant_to_infer(module: ModuleInfo, theorem: TheoremUnit) -> str:
     except DiagnosticError:
         return ""
     term = None if found is None else found[0].invariant
-    if not isinstance(term, Apply) or term.args or term.op.kind is not Kind.DEFINED:
+    if not is_call(term) or term.args:
         return ""
     known = term.op.level is Level.STATE and module.scope.lookup(term.op.name) is not None
     return term.op.name if known else ""

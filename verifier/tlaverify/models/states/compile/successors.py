@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Final
 from msgspec import Struct, field
 
 from tlaverify.kernel.binders import fresh_like, instantiate, map_body, open_first
-from tlaverify.kernel.rewrite import conjuncts, expand_call, subterms
+from tlaverify.kernel.rewrite import all_subterms, conjuncts, expand_call
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.shapes import is_function, is_universal, is_variable, split_arms
 from tlaverify.kernel.structs import replace
@@ -210,7 +210,7 @@ class _Writer:
     def _branch(self, ways: list[tuple[str, _Item]], rest: _Todo, state: StateView, depth: int) -> None:
         """Write code for guarded alternatives followed by ``rest``. A long ``rest`` is shared."""
         shared = None
-        size = sum(1 for _ in islice((t for i in rest for t in subterms(i.term)), _MAX_COPIED_TERMS + 1))
+        size = sum(1 for _ in islice(all_subterms(i.term for i in rest), _MAX_COPIED_TERMS + 1))
         known = any(rest == s.todo for s in self._shared)  # an enclosing disjunction shares it already
         if len(ways) > 1 and size > _MAX_COPIED_TERMS and not known:
             shared = _Shared(rest, state.known, depth)

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Final
 
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.rewrite import all_subterms
 from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, is_builtin, is_builtin_of, ref
 from tlaverify.models.evaluate.evaluate import Interpretation, evaluate, truth
 from tlaverify.models.evaluate.show import tabulate
@@ -91,9 +91,8 @@ class AssumedConstraints:
     def proper_subsets(self, symbol: Symbol, chosen: Constants) -> Iterator[Value]:
         r"""A nonempty subset of each size, for an ASSUME such as ``Faulty \subseteq Proc``."""
         for part, _ in self._parts:
-            if (whole := _superset(part, symbol)) and isinstance(
-                found := self.value(whole, chosen), frozenset
-            ):
+            whole = _superset(part, symbol)
+            if whole and isinstance(found := self.value(whole, chosen), frozenset):
                 items = ORDER.sorted(found)[:_MAX_SUBSETS]
                 yield from (frozenset(items[:size]) for size in range(1, len(items)))
 
@@ -108,15 +107,8 @@ class AssumedConstraints:
 
     def numerals(self, symbol: Symbol) -> list[int]:
         """The numbers that occur in ASSUMEs about the constant."""
-        return sorted(
-            {
-                t.value
-                for part, constants in self._parts
-                if symbol in constants
-                for t in subterms(part)
-                if isinstance(t, Num)
-            }
-        )
+        parts = (part for part, constants in self._parts if symbol in constants)
+        return sorted({term.value for term in all_subterms(parts) if isinstance(term, Num)})
 
 
 def _superset(part: Term, symbol: Symbol) -> Term | None:

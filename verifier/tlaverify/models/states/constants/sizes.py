@@ -155,7 +155,7 @@ def _list_fixed_domains(system: TransitionSystem) -> Iterator[tuple[str, Term]]:
         domains = []
     for term in reached_subterms([system.init], system.own):
         if is_function(term):
-            domains += (bound.domain for bound in term.bounds)
+            domains += term.domains
         elif is_builtin(term, "[->]"):
             domains.append(term.args[0])
     for domain in domains:

@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator
 from typing import Final
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.rewrite import all_subterms
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Level, Str
 from tlaverify.language.semantics.load import library_modules
@@ -201,7 +201,7 @@ def _atoms(values: Iterable[Value]) -> Iterator[Value]:
 
 def _has_string(module: ModuleInfo, text: str) -> bool:
     own = (d for symbol, d in module.definitions.items() if symbol.scope not in library_modules())
-    return any(Str(text) in subterms(definition.body) for definition in own)
+    return Str(text) in all_subterms(definition.body for definition in own)
 
 
 def _refuse(name: str, why: str) -> DiagnosticError:
