@@ -10,7 +10,7 @@ from tlaverify.check.session.modules.find_model import find_model
 from tlaverify.check.session.modules.formulas import read_expressions
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.usage import UsageProblem
-from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at, warn_of
 from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
@@ -65,11 +65,10 @@ def evaluate_text(
         value = instance.value(term)
     except NotExplored as error:
         in_file = error.place is not None and error.place.path != program.main.path
-        marks = (Annotation(error.place),) if error.place and in_file else ()
-        problem = Diagnostic("not-listed", f"no value was found: {error.reason}", marks, hints=error.hints)
-        raise DiagnosticError([problem]) from None
+        message = f"no value was found: {error.reason}"
+        raise error_at("not-listed", message, error.place if in_file else None, hints=error.hints) from None
     remarks = [Diagnostic("output", line, severity="note") for line in instance.run.printed]
-    remarks += (Diagnostic("two-readings", line, severity="warning") for line in instance.departures)
+    remarks += (warn_of("two-readings", line) for line in instance.departures)
     return value, remarks
 
 

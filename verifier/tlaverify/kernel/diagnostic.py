@@ -43,10 +43,11 @@ class DiagnosticError(Exception):
 
 
 def error_at(
-    code: str, message: str, place: Place, label: str = "", hints: tuple[str, ...] = ()
+    code: str, message: str, place: Place | None = None, label: str = "", hints: tuple[str, ...] = ()
 ) -> DiagnosticError:
-    """An error with a single place; the caller raises it."""
-    return DiagnosticError([Diagnostic(code, message, (Annotation(place, label),), hints=hints)])
+    """An error with at most one place; the caller raises it."""
+    marks = () if place is None else (Annotation(place, label),)
+    return DiagnosticError([Diagnostic(code, message, marks, hints=hints)])
 
 
 def warn_of(

@@ -19,7 +19,7 @@ from tlaverify.check.session.modules.formulas import read_expressions
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.outcome.results import Run, TheoremRun
 from tlaverify.check.session.selection.project import Project
-from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
+from tlaverify.kernel.diagnostic import Diagnostic, error_at, warn_of
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import expand_call, map_children
 from tlaverify.kernel.structs import replace
@@ -191,7 +191,7 @@ class ConfiguredModel:
             del self.exploration
             self.exploration.resume(file)
             message = f"the checkpoint of {self.model.name} was not used, because {why}"
-            return (Diagnostic("checkpoint", message, severity="warning"),)
+            return (warn_of("checkpoint", message),)
         states = self.exploration.coverage.states
         message = f"{self.model.name} was resumed from a checkpoint with {states} states"
         return (Diagnostic("checkpoint", message, severity="note"),) if states else ()
@@ -324,7 +324,7 @@ def _targets(
     given = [("--reach", text) for text in texts]
     _, terms = read_expressions(workspace, Path(model.module.path), (*model.record.include, *roots), given)
     if any(level_of(term, model.module.definitions) is Level.TEMPORAL for term in terms):
-        raise DiagnosticError([Diagnostic("usage", "--reach takes a state predicate or an action")])
+        raise error_at("usage", "--reach takes a state predicate or an action")
     return tuple(Check(CheckKind.POSSIBLE, text, term) for text, term in zip(texts, terms, strict=True))
 
 

@@ -10,7 +10,7 @@ from msgspec import Struct
 
 from tlaverify.check.audit.citations import LINK
 from tlaverify.check.session.selection.project import SelectedModule
-from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.diagnostic import Diagnostic, warn_of
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Cause, Omitted, Unknown, word
 from tlaverify.solvers.schedule.cache import DISAGREES
@@ -161,7 +161,7 @@ def open_caches(
     except RuntimeError:  # no home folder
         return None
     cache.open()
-    warn(Diagnostic("cache", text, severity="warning") for text in cache.warnings)
+    warn(warn_of("cache", text) for text in cache.warnings)
     return Caches(cache, ModuleCache(cache, options))
 
 

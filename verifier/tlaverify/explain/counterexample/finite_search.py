@@ -18,7 +18,7 @@ from tlaverify.encodings.finite.scope import Candidate, SearchBounds, Unknowns
 from tlaverify.encodings.finite.symbolic import TooLarge
 from tlaverify.explain.counterexample.models import list_model_sizes
 from tlaverify.explain.counterexample.skolemise import SkolemisedGoal, skolemise_goal
-from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.diagnostic import error_at
 from tlaverify.kernel.mentions import mentions_next, reached_subterms, symbols_in
 from tlaverify.kernel.meter import METER, Operation, charge
 from tlaverify.kernel.rewrite import conjuncts
@@ -133,7 +133,7 @@ def find_in_worker(
     if isinstance(result := results[0], CallFailure):
         if result.is_defect:
             message = f"the search for a counterexample has failed: {result.reason}"
-            raise DiagnosticError([Diagnostic("internal", message)])
+            raise error_at("internal", message)
         return None
     found, is_intact, spent = result
     if not is_intact:  # the worker has shown that this search ends well

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.diagnostic import error_at
 from tlaverify.kernel.mentions import mentions_next, symbols_in, variables_in
 from tlaverify.kernel.rewrite import map_children
 from tlaverify.kernel.shapes import without_prime
@@ -27,7 +27,7 @@ def read_initialiser(module: ModuleInfo, name: str) -> Term:
         problem, hints = "constants cannot be drawn with Gen or Guess", ("write C \\in S",)
     else:
         return _drop_primes(ref(entry.definition.symbol), module)
-    raise DiagnosticError([Diagnostic("usage", f"--cinit {name}: {problem}", hints=hints)])
+    raise error_at("usage", f"--cinit {name}: {problem}", hints=hints)
 
 
 def _drop_primes(term: Term, module: ModuleInfo) -> Term:

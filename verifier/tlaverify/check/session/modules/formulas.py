@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from tlaverify.check.session.modules.workspace import Workspace
-from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.language.semantics.program import Program
@@ -30,9 +30,7 @@ def extend_module(
     begins: dict[int, str] = {}
     for flag, head, formula in given:
         if (shown := formula.encode("utf-8", "replace").decode()) != formula:
-            raise DiagnosticError(
-                [Diagnostic("usage", f"{flag} {shown.lstrip()}: the formula is not UTF-8 text")]
-            )
+            raise error_at("usage", f"{flag} {shown.lstrip()}: the formula is not UTF-8 text")
         begins[len(lines) + 1] = f"{flag} {formula.lstrip()}"
         lines += [head, *(f"  {line}" for line in formula.split("\n"))]
     text = "\n".join([*lines, "===="])
@@ -43,7 +41,7 @@ def extend_module(
     if [unit.span.line for unit in found.node.units] != [*begins] or found.node.span.end_line <= len(lines):
         hint = "give each formula its own flag"
         message = "a formula contains an ASSUME, a definition, or the end of a module"
-        raise DiagnosticError([Diagnostic("usage", message, hints=(hint,))])
+        raise error_at("usage", message, hints=(hint,))
     return wider.program
 
 

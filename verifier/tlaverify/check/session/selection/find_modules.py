@@ -14,7 +14,7 @@ from msgspec import Struct, field
 
 from tlaverify.check.session.selection.folders import Folders
 from tlaverify.check.session.selection.selectors import IdSelector, LineSelector, PathSelector, Selector
-from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic, warn_of
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.files import named_path, state_of, stays_inside
 from tlaverify.language.semantics.problems import did_you_mean
@@ -180,7 +180,7 @@ def _two_readings(path: Path, other: Path) -> Diagnostic:
 
 def _not_followed(link: Path) -> Diagnostic:
     message = f"{link} was not searched, because it is a link to another folder"
-    return Diagnostic("unread-module", message, severity="warning", hints=("name it on the command line",))
+    return warn_of("unread-module", message, hint="name it on the command line")
 
 
 def _outside(file: Path) -> Diagnostic:

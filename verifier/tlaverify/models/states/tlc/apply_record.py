@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Final
 
-from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
+from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.rewrite import all_subterms
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Level, Str
@@ -57,7 +57,7 @@ def apply_record(configuration: Configuration, record: ModelRecord, module: Modu
         sections |= _select_checks(configuration, record.selected, module)
         if record.deadlock is False and sections["check_deadlock"] == ("TRUE",):
             message = f"the check for deadlock in {record.config} is both selected and switched off"
-            raise DiagnosticError([Diagnostic("usage", message, hints=("remove one of the two requests",))])
+            raise error_at("usage", message, hints=("remove one of the two requests",))
     if record.deadlock is not None:
         sections["check_deadlock"] = ("TRUE" if record.deadlock else "FALSE",)
     for name in (*(n for names in sections.values() for n in names), *configuration.replaced.values()):
@@ -107,8 +107,7 @@ def _select_behaviours(
         entry = module.scope.lookup(name)
         if not isinstance(entry, Defined) or entry.definition.params or entry.info.level > level:
             wanted = "a state predicate" if level is Level.STATE else "an action"
-            message = f"--{section} takes {wanted} without parameters, and {name} is none"
-            raise DiagnosticError([Diagnostic("usage", message)])
+            raise error_at("usage", f"--{section} takes {wanted} without parameters, and {name} is none")
         sections[section] = (name,)
     return sections
 
@@ -134,14 +133,14 @@ def _select_checks(
 def _require_name(name: str, module: ModuleInfo, consequence: str) -> None:
     if module.scope.lookup(name) is None:
         message = f"{consequence}: module {module.name} has no such name"
-        raise DiagnosticError([Diagnostic("usage", message, hints=did_you_mean(name, module.exports))])
+        raise error_at("usage", message, hints=did_you_mean(name, module.exports))
 
 
 def set_constant(old: Configuration, new: Configuration, module: ModuleInfo) -> Configuration:
     """Override an entry of ``old`` by the only one of ``new``.  Raises DiagnosticError."""
     (name,) = new.lines
     if any(variable.name == name for variable in module.variables):
-        raise DiagnosticError([Diagnostic("usage", f"cannot set {name}: it is a variable")])
+        raise error_at("usage", f"cannot set {name}: it is a variable")
     values = {n: v for n, v in old.values.items() if n != name}
     if name in new.values:
         values[name] = _fit(name, new.values[name], _old_values(name, old, module), old, module)
@@ -205,4 +204,4 @@ def _has_string(module: ModuleInfo, text: str) -> bool:
 
 
 def _refuse(name: str, why: str) -> DiagnosticError:
-    return DiagnosticError([Diagnostic("usage", f"cannot set {name}: {why}", hints=_HINTS)])
+    return error_at("usage", f"cannot set {name}: {why}", hints=_HINTS)

@@ -12,7 +12,7 @@ from typing import Final, NamedTuple
 
 from msgspec import Struct, field
 
-from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
+from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.language.syntax.blank import comment_end
@@ -104,7 +104,7 @@ def read_constant(entry: str) -> Configuration:
     except DiagnosticError as error:
         problem = str(error)
     hint = """write it as in a .cfg file: N=3, 'Node={a, b}', 'Mode="fast"' or 'Op<-Other'"""
-    raise DiagnosticError([Diagnostic("usage", f"cannot set {entry}: {problem}", hints=(hint,))])
+    raise error_at("usage", f"cannot set {entry}: {problem}", hints=(hint,))
 
 
 class _Token(NamedTuple):

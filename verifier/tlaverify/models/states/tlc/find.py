@@ -9,7 +9,7 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.files import named_path, project_folder
 from tlaverify.models.states.tlc.project import declared_configurations, record_of
@@ -253,10 +253,9 @@ def load_configuration(path: Path) -> tuple[Configuration, Place]:
         text = _embedded(path) if path.suffix == ".tla" else _text(path)
     except OSError as error:
         message = f"cannot read {path}: {error.strerror}" if path.exists() else f"there is no file {path}"
-        raise DiagnosticError([Diagnostic("configuration", message)]) from None
+        raise error_at("configuration", message) from None
     if text is None:
-        message = f"{path} has no part ---- CONFIG {path.stem} ----"
-        raise DiagnosticError([Diagnostic("configuration", message)])
+        raise error_at("configuration", f"{path} has no part ---- CONFIG {path.stem} ----")
     return read_configuration(text, str(path)), Place(str(path), 1, 1, 1, 1)
 
 
