@@ -11,6 +11,8 @@ from collections.abc import Mapping
 from functools import cache
 from importlib import resources
 
+from tlaverify.kernel.reachable import reachable
+
 
 @cache
 def proved_theorems() -> Mapping[str, tuple[str, ...]]:
@@ -27,9 +29,5 @@ def trusted_below(theorem: str) -> tuple[str, ...]:
     ('NaturalsInduction!NatInduction',)
     """
     proved = proved_theorems()
-    seen, todo = {theorem}, [theorem]
-    while todo:
-        new = set(proved.get(todo.pop(), ())) - seen
-        seen |= new
-        todo += new
-    return tuple(sorted(seen - proved.keys()))
+    below = set(reachable(theorem, lambda name: proved.get(name, ())))
+    return tuple(sorted(below - proved.keys()))

@@ -18,6 +18,7 @@ from msgspec import Struct
 
 from tlaverify.kernel.binders import forall
 from tlaverify.kernel.diagnostic import Diagnostic, warn_of
+from tlaverify.kernel.reachable import reachable
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import builtin, is_builtin_of
 from tlaverify.models.modelcheck.graph import NumberedEdges
@@ -137,20 +138,12 @@ def may_exclude(trace: Trace) -> bool:
     if trace.loop is not None or is_fair_only_to_actions_of_next(instance):
         return False
 
-    def list_continuations() -> list[State]:
-        states = [tuple(trace.states[-1].values())]
-        seen = set(states)
-        for state in states:  # the list grows
-            for after in instance.successors(state):
-                if not is_huge(after, _BRIEF_SIZE) and after not in seen:
-                    seen.add(after)
-                    states.append(after)
-                if len(states) == COMPARED_STATES:
-                    return states
-        return states
+    def list_successors(state: State) -> Iterator[State]:
+        return (after for after in instance.successors(state) if not is_huge(after, _BRIEF_SIZE))
 
+    continuations = islice(reachable(tuple(trace.states[-1].values()), list_successors), COMPARED_STATES)
     with instance.allowing(_ITERATIONS_PER_STATE * COMPARED_STATES + _SPARE_ITERATIONS):
-        return _compare_with_next(instance, list_continuations) is not None
+        return _compare_with_next(instance, lambda: list(continuations)) is not None
 
 
 def _compare_with_next(

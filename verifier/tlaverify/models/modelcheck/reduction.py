@@ -19,11 +19,12 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from functools import cache, partial
-from itertools import count
+from itertools import count, islice
 from typing import Final, TypeAlias
 from zlib import crc32
 
 from tlaverify.kernel.meter import Operation, charge
+from tlaverify.kernel.reachable import reachable
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Level, Num, Str, Symbol, Term, builtin, declared_symbol, ref
 from tlaverify.models.evaluate.values import ORDER, FiniteFunction, Function, Model, Value, pairs, to_text
@@ -123,17 +124,9 @@ def _group(generators: Value) -> list[dict[Value, Value]]:
     if not isinstance(generators, frozenset) or not all(map(_is_permutation, generators)):
         raise NotExplored("SYMMETRY is not a set of permutations of model values")
     maps = [pairs(g) for g in generators if isinstance(g, FiniteFunction)]
-    moved = list({m: None for g in maps for m in g})
-    found = {tuple(moved): None}
-    todo = list(found)
-    while todo and len(found) <= _MAX_GROUP_SIZE:
-        row = todo.pop()
-        for g in maps:
-            new = tuple([g.get(m, m) for m in row])
-            if new not in found:
-                found[new] = None
-                todo.append(new)
-    return [dict(zip(moved, row, strict=True)) for row in found]
+    moved = tuple({m: None for g in maps for m in g})
+    rows = reachable(moved, lambda row: [tuple([g.get(m, m) for m in row]) for g in maps])
+    return [dict(zip(moved, row, strict=True)) for row in islice(rows, _MAX_GROUP_SIZE + 1)]
 
 
 def _is_permutation(value: Value) -> bool:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from tlaverify.kernel.reachable import reachable
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.equality import member
 from tlaverify.models.states.overrides.functions import as_set
@@ -18,24 +19,15 @@ def _neighbours(graph: Any) -> dict[Value, list[Value]]:
     return {m: [n for n in nodes if member(edge((m, n)), edges)] for m in nodes}
 
 
-def _reachable(start: Value, neighbours: dict[Value, list[Value]]) -> frozenset[Value]:
-    found, todo = {start}, [start]
-    while todo:
-        new = [n for n in neighbours[todo.pop()] if n not in found]
-        found.update(new)
-        todo += new
-    return frozenset(found)
-
-
 def connected(m: Value, n: Value, graph: Any) -> bool:
     """``AreConnectedIn(m, n, graph)``."""
-    return member(m, graph["node"]) and member(n, _reachable(m, _neighbours(graph)))
+    return member(m, graph["node"]) and member(n, frozenset(reachable(m, _neighbours(graph).__getitem__)))
 
 
 def components(graph: Any) -> frozenset[Value]:
     """``ConnectedComponents(graph)`` of an undirected graph."""
     neighbours = _neighbours(graph)
-    return frozenset(_reachable(n, neighbours) for n in neighbours)
+    return frozenset(frozenset(reachable(n, neighbours.__getitem__)) for n in neighbours)
 
 
 def simple_paths(graph: Any) -> frozenset[Value]:

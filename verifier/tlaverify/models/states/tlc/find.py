@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
+from tlaverify.kernel.reachable import reachable
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.files import named_path, project_folder
 from tlaverify.models.states.tlc.project import declared_configurations, record_of
@@ -130,9 +131,7 @@ def imported_names(module: Path) -> list[str]:
 
 def used_modules(module: Path) -> list[Path]:
     """The module and all that it uses, as files in its folder.  Those from elsewhere do not exist."""
-    names = [module.stem]
-    for name in names:  # grows during the iteration
-        names += [n for n in imported_names(module.with_name(f"{name}.tla")) if n not in names]
+    names = reachable(module.stem, lambda name: imported_names(module.with_name(f"{name}.tla")))
     return [module.with_name(f"{name}.tla") for name in names]
 
 

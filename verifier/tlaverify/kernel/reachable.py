@@ -1,0 +1,20 @@
+"""Breadth-first search in any graph."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from typing import TypeVar
+
+T = TypeVar("T")
+
+
+def reachable(start: T, successors: Callable[[T], Iterable[T]]) -> Iterator[T]:
+    """Yield the start and all that it leads to, each as soon as it is found.  The graph may be infinite."""
+    seen, todo = {start}, [start]
+    yield start
+    for node in todo:  # grows during the iteration
+        for other in successors(node):
+            if other not in seen:
+                seen.add(other)
+                todo.append(other)
+                yield other
