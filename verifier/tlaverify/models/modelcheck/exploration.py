@@ -183,15 +183,15 @@ class Exploration:
         remote = None
         if self._resources.cluster is not None:
             compute = partial(compute_chunk, pack_model(self.model, finite, self._checks))
-            remote = RemoteModel(self._resources.cluster, compute, self._warn_of_cluster)
+            warn = partial(self._warn, f"{self.model.name} was finished on this machine, without the cluster")
+            remote = RemoteModel(self._resources.cluster, compute, warn)
         self.checker = self._new_checker(finite, self._checks, self._report, remote)
         if remote and self.checker.reads_run:
             remote.warn("it uses TLC's level, registers or statistics, or writes files")
         if ignored := " and ".join(self.checker.ignored):
             message = f"{ignored} of {self.model.name} is not used, because a liveness property is checked"
-            self._warn(
-                message, "TLC uses it, and may then miss a violation or report one that does not exist"
-            )
+            note = "TLC uses it, and may then miss a violation or report one that does not exist"
+            self._warn(message, note)
 
     def _evaluated_terms(self, finite: FiniteModel) -> list[Term]:
         """All terms on which a verdict depends."""
@@ -248,9 +248,6 @@ class Exploration:
 
     def _warn(self, message: str, note: str, severity: Severity = "warning") -> None:
         self._warnings.append(Diagnostic("configuration", message, severity=severity, notes=(note,)))
-
-    def _warn_of_cluster(self, why: str) -> None:
-        self._warn(f"{self.model.name} was finished on this machine, without the cluster", why)
 
     def _new_checker(
         self,
@@ -321,8 +318,7 @@ class Exploration:
 
     @cached_property
     def _has_two_readings(self) -> bool:
-        modules = (m for m in self.model.program.modules.values() if not m.library)
-        return any(two_readings(Program({m.name: m}, m)) for m in modules)
+        return any(two_readings(Program({m.name: m}, m)) for m in self.model.own_modules)
 
     def resume(self, file: CheckpointFile) -> None:
         """As ``ModelChecker.resume``.  After UnusableCheckpoint, this exploration is of no further use."""

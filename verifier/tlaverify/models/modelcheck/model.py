@@ -12,7 +12,7 @@ from msgspec import Struct, field
 
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.mentions import symbols_under
-from tlaverify.kernel.rewrite import children, conjuncts, expand_call
+from tlaverify.kernel.rewrite import children, conjuncts
 from tlaverify.kernel.sequent import Definition, Definitions, Place
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Let, Level, Symbol, Term, builtin, is_builtin, negation, ref
@@ -34,7 +34,7 @@ from tlaverify.models.states.tlc.record import DEADLOCK_NAME, NO_OVERRIDES, Mode
 from tlaverify.models.systems.actions import disjuncts
 from tlaverify.models.systems.read import find_entry, in_module, read_system, system_of, with_replacements
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.models.systems.unfold import is_unbounded_choice, unfold_head
+from tlaverify.models.systems.unfold import is_unbounded_choice, unfold_call, unfold_head
 
 _WORD: Final = re.compile(r'"(?:[^"\\\n]|\\.)*"|(?<![\w\\])\w+')
 _SPELLINGS: Final = {"=<": "<=", "\\leq": "<=", "\\geq": ">="}
@@ -86,8 +86,8 @@ def _temporal_calls(term: Term, definitions: Definitions) -> Iterator[Symbol]:
         parts = list(children(term))
         if isinstance(term, Apply):
             yield term.op
-            if term.op in definitions and not definitions[term.op].recursive:
-                parts.append(expand_call(definitions[term.op], term.args))
+            if (body := unfold_call(term, definitions)) is not None:
+                parts.append(body)
         elif isinstance(term, Let):
             parts.append(unfold_head(term, {}))
         yield from (s for part in parts if part is not term for s in _temporal_calls(part, definitions))
@@ -156,6 +156,11 @@ class TlcModel(Struct, frozen=True):
         return self.program.main
 
     @property
+    def own_modules(self) -> list[ModuleInfo]:
+        """All modules of the program but those of the library."""
+        return [module for module in self.program.modules.values() if not module.library]
+
+    @property
     def name(self) -> str:
         """The file name, such as ``Queue.cfg``."""
         return Path(self.place.path).name
@@ -163,8 +168,7 @@ class TlcModel(Struct, frozen=True):
     @property
     def specified(self) -> tuple[str, ...]:
         """The names given for SPECIFICATION, INIT and NEXT."""
-        sections = ("specification", "init", "next")
-        return tuple(n for s in sections for n in self.configuration.named(s))
+        return self.configuration.named("specification", "init", "next")
 
     def system(self) -> TransitionSystem:
         """The system of the configuration; it has no steps if there are no variables.
@@ -180,13 +184,9 @@ class TlcModel(Struct, frozen=True):
     def _explored_module(self) -> ModuleInfo:
         """A Toolbox model with "no behavior spec" has a false Init.  It counts as having no variables."""
         found, named = _NO_BEHAVIOUR.search(self.module.source.text), self.configuration.named
-        has_checks = any(map(named, ("invariants", "properties", "possible", "postconditions")))
-        if (
-            found is None
-            or named("init") != (found[1],)
-            or has_checks
-            or found[1] in self.configuration.lines
-        ):
+        if found is None or named("invariants", "properties", "possible", "postconditions"):
+            return self.module
+        if named("init") != (found[1],) or found[1] in self.configuration.lines:
             return self.module
         entry = self.module.scope.lookup(found[1])  # the text may have been in a comment
         is_false = isinstance(entry, Defined) and builtin("FALSE") in conjuncts(entry.definition.body)
@@ -208,13 +208,12 @@ class TlcModel(Struct, frozen=True):
             named += (Check(kind, n, f) for n, f in self._formulas(section, Level.ACTION))
         if not system.variables:
             return tuple(named)
-        deadlock = self.configuration.named("check_deadlock") != ("FALSE",)
-        limits = (*self.configuration.named("constraints"), *self.configuration.named("action_constraints"))
+        limits = self.configuration.named("constraints", "action_constraints")
         entries = map(self.module.scope.lookup, (*self.configuration.replaced.values(), *limits))
         bodies = [entry.definition.body for entry in entries if isinstance(entry, Defined)]
         used = symbols_under([system.init, system.next, *bodies], self.module.definitions)
         asserts = any(name_in_tlc(symbol) == ("TLC", "Assert") for symbol in used)
-        if deadlock:
+        if self.configuration.named("check_deadlock") != ("FALSE",):
             named.append(DEADLOCK)
         if asserts or self.must_violate(ASSERTIONS):
             named.append(ASSERTIONS)
@@ -347,16 +346,16 @@ class TlcModel(Struct, frozen=True):
         for lower, upper in (("<", ">"), ("<=", ">=")):
             if given.isdisjoint((lower, upper)):
                 continue
-            modules = (m for m in self.program.modules.values() if not m.library)
-            if any(isinstance(n, ast.Name) and n.name == upper for m in modules for n in nodes(m.node)):
+            written = (node for module in self.own_modules for node in nodes(module.node))
+            if any(isinstance(node, ast.Name) and node.name == upper for node in written):
                 message = f"replacing {lower} or {upper} is not supported in a module that uses {upper}"
                 hint = "give the comparison a name, and replace that definition"
                 raise error_at("configuration", message, self.place, hints=(hint,))
 
     def _require_no_instance_in_let(self, replaced: Iterable[Symbol]) -> None:
         """Refuse to replace definitions that an INSTANCE in a LET has inlined.  Raises DiagnosticError."""
-        defined, modules = [s for s in replaced if s.kind is Kind.DEFINED], self.program.modules
-        for module in (m for m in modules.values() if defined and not m.library):
+        defined = [s for s in replaced if s.kind is Kind.DEFINED]
+        for module in self.own_modules if defined else ():
             for unit in module.node.units:
                 for local in _instances_in_let(unit):
                     inlined = self._inlined(unit, local)
@@ -394,7 +393,7 @@ class TlcModel(Struct, frozen=True):
         """
         given, lookup = self.configuration, self.module.scope.lookup
         homes = {n: home for n in self._list_overridden() if (home := _home(lookup(n)))}
-        for module in (m for m in self.program.modules.values() if homes and not m.library):
+        for module in self.own_modules if homes else ():
             for unit, (*outer, name) in _qualified_names(module):
                 entry = find_entry(module, "!".join((*outer, name)))
                 if name not in homes or (entry is not None and _home(entry) != homes[name]):

@@ -54,9 +54,8 @@ class _ModelTexts(NamedTuple):
 
 def pack_model(model: TlcModel, finite: FiniteModel, checks: Sequence[Check]) -> bytes:
     """The first argument of ``compute_chunk``.  The workers need no access to the files."""
-    own = (module for module in model.program.modules.values() if not module.library)
     texts = _ModelTexts(
-        files={Path(module.path).name: module.source.text for module in own},
+        files={Path(module.path).name: module.source.text for module in model.own_modules},
         main=Path(model.module.path).name,
         configuration=model.configuration,
         place=model.place,

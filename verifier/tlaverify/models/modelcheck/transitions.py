@@ -17,10 +17,10 @@ from typing import Final, TypeAlias
 from msgspec import Struct, field
 
 from tlaverify.kernel.mentions import symbols_under
-from tlaverify.kernel.rewrite import children, expand_call
+from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.shapes import is_existential, is_variable
-from tlaverify.kernel.term import Apply, Kind, Let, Term, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Kind, Let, Term, is_builtin, is_builtin_of
 from tlaverify.models.modelcheck.ground import (
     GroundCode,
     GroundTerm,
@@ -36,7 +36,7 @@ from tlaverify.models.states.memo import Memo
 from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.states.problems import FAILURES, NotExplored
 from tlaverify.models.states.tracking import TrackedState
-from tlaverify.models.systems.unfold import components
+from tlaverify.models.systems.unfold import components, unfold_call
 
 OnFailure: TypeAlias = Callable[[int, NotExplored], None]
 
@@ -387,9 +387,8 @@ def _active_parts(action: Term, definitions: Definitions) -> Iterator[Term]:
     """
     steps: Iterable[Term] = ()
     tests: Iterable[Term] = ()
-    definition = definitions.get(action.op) if isinstance(action, Apply) else None
-    if isinstance(action, Apply) and definition is not None and not definition.recursive:
-        steps = (expand_call(definition, action.args),)
+    if (body := unfold_call(action, definitions)) is not None:
+        steps = (body,)
     elif is_builtin_of(action, ("/\\", "\\/")):
         steps = action.args
     elif is_builtin(action, "IF"):

@@ -226,7 +226,7 @@ def _unchecked_termination(model: TlcModel) -> Iterator[Diagnostic]:
 def _old_copies(model: TlcModel) -> Iterator[Diagnostic]:
     """Warn if the folder of the model has another version of a module than the one that is used."""
     folder = Path(model.module.path).parent
-    for module in (m for m in model.program.modules.values() if not m.library):
+    for module in model.own_modules:
         used = Path(module.path)
         copy = folder / used.name
         if copy.is_file() and used.is_file() and copy.read_bytes().split() != used.read_bytes().split():
@@ -236,7 +236,7 @@ def _old_copies(model: TlcModel) -> Iterator[Diagnostic]:
 
 def _hidden_formulas(model: TlcModel) -> Iterator[Diagnostic]:
     """Warn of a HIDE with a formula.  It does not affect the model, but TLC's parser refuses the module."""
-    for module in (m for m in model.program.modules.values() if not m.library and "HIDE" in m.source.text):
+    for module in (m for m in model.own_modules if "HIDE" in m.source.text):
         hides = (n for n in nodes(module.node) if isinstance(n, ast.UseHide) and n.hide)
         for fact in (f for hide in hides for f in hide.facts if _is_formula(f, module.scope)):
             message = "HIDE takes the names of theorems, assumptions and steps, not formulas"
@@ -255,7 +255,7 @@ def _community_modules(model: TlcModel) -> Iterator[Diagnostic]:
     """Note the modules that come from the library here, and that TLC alone would not find."""
     modules = model.program.modules.values()
     named: set[str] = set()
-    for module in (m for m in modules if not m.library):
+    for module in model.own_modules:
         named.update(module.extends)
         if "INSTANCE" in module.source.text:  # the walk through a large module is slow
             named.update(n.module for n in nodes(module.node) if isinstance(n, ast.InstanceDef))

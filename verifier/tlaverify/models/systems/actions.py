@@ -154,9 +154,7 @@ class _Splitter:
 
     def _groups(self, body: Term) -> bool:
         """Whether a definition only combines other named actions; otherwise it is an action itself."""
-        if is_existential(body):
-            return self._groups(body.body)
-        if isinstance(body, Let):
+        if is_existential(body) or isinstance(body, Let):
             return self._groups(body.body)
         if is_builtin(body, "\\/"):
             return any(self._groups(a) for a in body.args)

@@ -9,8 +9,15 @@ from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.rewrite import conjuncts, expand_call
 from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.shapes import is_call, is_choose, is_universal, is_variable
-from tlaverify.kernel.term import Bind, Bound, Let, Term, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Apply, Bind, Bound, Let, Term, is_builtin, is_builtin_of
 from tlaverify.language.semantics.unfold import CannotUnfold, without_let
+
+
+def unfold_call(term: Term, definitions: Definitions) -> Term | None:
+    """The body of the definition that the term applies, with its arguments; None for a recursive one."""
+    if isinstance(term, Apply) and (definition := definitions.get(term.op)) and not definition.recursive:
+        return expand_call(definition, term.args)
+    return None
 
 
 def unfold_head(term: Term, definitions: Definitions) -> Term:
@@ -24,11 +31,8 @@ def unfold_head(term: Term, definitions: Definitions) -> Term:
                 term = without_let(term)
             except CannotUnfold:
                 return term
-        elif is_call(term):
-            definition = definitions.get(term.op)
-            if definition is None or definition.recursive:
-                return term
-            term = expand_call(definition, term.args)
+        elif is_call(term) and (body := unfold_call(term, definitions)) is not None:
+            term = body
         else:
             return term
 

@@ -36,13 +36,12 @@ def consecution(
     scope = f"{system.module.name}!{system.name}!{action.name}"
     declared: dict[Symbol, Term] = {}
     domains: list[Term] = []
-    for bound in action.parameters:
-        constant = ref(Symbol(bound.symbol.name, Kind.CONSTANT, scope=scope))
+    new = tuple(Symbol(b.symbol.name, Kind.CONSTANT, scope=scope) for b in action.parameters)
+    for bound, constant in zip(action.parameters, map(ref, new), strict=True):
         if bound.domain is not None:
             domains.append(builtin("\\in", constant, substitute(bound.domain, declared)))
         declared[bound.symbol] = constant
     formula = substitute(action.formula, declared)
-    new = tuple(Symbol(b.symbol.name, Kind.CONSTANT, scope=scope) for b in action.parameters)
     facts = (*domains, invariant, *given, formula)
     goal = builtin("'", invariant)
     return _obligation(system, step=action.name, place=action.place, new=new, facts=facts, goal=goal)

@@ -16,6 +16,7 @@ from tlaverify.kernel.term import Apply, Kind, Let, Term, is_builtin, is_builtin
 from tlaverify.models.states.compile import binders, lets
 from tlaverify.models.states.compile.cases import write_case
 from tlaverify.models.states.compile.views import CodeScope
+from tlaverify.models.systems.unfold import unfold_call
 
 if TYPE_CHECKING:
     from tlaverify.models.states.compile.expressions import TermCompiler
@@ -32,11 +33,9 @@ def has_lazy_entries(w: TermCompiler, term: Term, here: CodeScope) -> bool:
     if isinstance(term, Let):
         first, rest = open_first(term)
         return not first.recursive and has_lazy_entries(w, lets.inline(first, rest), here)
-    if (definition := w.facts.definition(term)) is not None:
-        assert isinstance(term, Apply)
-        if definition.recursive:
-            return False
-        return has_lazy_entries(w, expand_call(definition, term.args), here)
+    if w.facts.definition(term) is not None:
+        body = unfold_call(term, w.facts.definitions)
+        return body is not None and has_lazy_entries(w, body, here)
     if is_builtin_of(term, ("IF", "CASE")):
         return any(has_lazy_entries(w, value, here) for value in split_arms(term.args)[1])
     if not is_builtin(term, "APPLY"):
@@ -49,9 +48,8 @@ def has_lazy_entries(w: TermCompiler, term: Term, here: CodeScope) -> bool:
 
 def _fields(w: TermCompiler, record: Term) -> dict[Term, Term]:
     """The values of the fields by name; empty unless the term is written or defined as a record."""
-    while (definition := w.facts.definition(record)) is not None and not definition.recursive:
-        assert isinstance(record, Apply)
-        record = expand_call(definition, record.args)
+    while (body := unfold_call(record, w.facts.definitions)) is not None:
+        record = body
     if not is_builtin(record, "REC"):
         return {}
     return dict(zip(record.args[::2], record.args[1::2], strict=True))

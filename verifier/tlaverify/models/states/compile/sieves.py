@@ -18,9 +18,8 @@ from itertools import islice, takewhile
 from typing import TYPE_CHECKING, Any, Final, TypeAlias
 
 from tlaverify.kernel.binders import open_first
-from tlaverify.kernel.rewrite import expand_call, subterms
+from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import (
-    Apply,
     Bind,
     Binder,
     Let,
@@ -36,6 +35,7 @@ from tlaverify.models.states.compile import lets
 from tlaverify.models.states.compile.facts import NOTHING
 from tlaverify.models.states.compile.views import CodeScope, StateView, Var
 from tlaverify.models.states.problems import FAILURES
+from tlaverify.models.systems.unfold import unfold_call
 
 if TYPE_CHECKING:
     from tlaverify.models.states.compile.expressions import TermCompiler
@@ -118,9 +118,8 @@ def _conditions(w: TermCompiler, term: Bind) -> Iterator[Term]:
 
 
 def _unfold_conjuncts(w: TermCompiler, formula: Term) -> Iterator[Term]:
-    definition = w.facts.definition(formula)
-    if isinstance(formula, Apply) and definition is not None and not definition.recursive:
-        yield from _unfold_conjuncts(w, expand_call(definition, formula.args))
+    if (body := unfold_call(formula, w.facts.definitions)) is not None:
+        yield from _unfold_conjuncts(w, body)
     elif isinstance(formula, Let) and not formula.defs[0].recursive:
         yield from _unfold_conjuncts(w, lets.inline(*open_first(formula)))
     elif is_builtin(formula, "/\\"):

@@ -75,7 +75,7 @@ def apply_record(configuration: Configuration, record: ModelRecord, module: Modu
         configuration,
         values={**configuration.values, **dict(record.initialised)},
         others=sections,
-        listed=(*configuration.named("invariants"), *configuration.named("properties")),
+        listed=configuration.named("invariants", "properties"),
         environment=environment,
         allows_deadlock=record.deadlock is False or configuration.named("check_deadlock") == ("FALSE",),
         data_folders=(*record.data, *record.writable),

@@ -84,9 +84,9 @@ class Configuration(Struct, frozen=True):
     listed: tuple[str, ...] = ()
     allows_deadlock: bool = False
 
-    def named(self, section: str) -> tuple[str, ...]:
-        """The names listed in a section such as ``invariants``."""
-        return self.others.get(section, ())
+    def named(self, *sections: str) -> tuple[str, ...]:
+        """The names listed in these sections, such as ``invariants``."""
+        return tuple(name for section in sections for name in self.others.get(section, ()))
 
 
 def read_configuration(text: str, path: str) -> Configuration:
