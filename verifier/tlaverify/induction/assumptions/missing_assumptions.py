@@ -33,9 +33,8 @@ def guess_assumptions(problem: Problem, lemmas: Iterable[Term] = ()) -> list[Ter
     - ``IsFiniteSet(S)`` if the goal or the lemmas mention the cardinality of S or its subsets.
     """
     assumed = set(all_subterms(problem.system.assumed))
-    types = reached_subterms(
-        problem.typing.types.values(), problem.system.definitions
-    )  # as PlusCal's ProcSet
+    # A type may be behind a definition, as PlusCal's ProcSet is.
+    types = reached_subterms(problem.typing.types.values(), problem.system.definitions)
     found = dict.fromkeys(pair for term in types for pair in _find_outsiders(term, problem.system))
     apart: list[Term] = [
         builtin("\\notin", *pair)
