@@ -289,7 +289,7 @@ def test_suggestions_keep_the_steps_of_the_configuration(capsys: Capture) -> Non
     assert asked(capsys, file)["next"][0]["command"] == "verify inductive Even.tla --write"
     edit(file, "Odd == x < 6", "Odd == x # 6")
     found = asked(capsys, file, "--lemma", "Far == x # 8")
-    expected = "verify infer Even.tla --property TypeOK --hint 'x # 8' --config Even.cfg"
+    expected = "verify infer Even.tla --property TypeOK --config Even.cfg --hint 'x # 8'"
     assert found["next"][0]["command"] == expected
     found = asked(capsys, file, "--invariant", "TypeOK")
     assert found["specification"] == "Spec" and "(Init, Odd) are not used" in found["notes"][0]
