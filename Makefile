@@ -5,14 +5,13 @@ BIN := .venv/Scripts
 CANDIDATES := python py python3
 else
 BIN := .venv/bin
-# A distribution builds its Python with profile-guided optimisation, which saves a quarter of the suite's time.
-CANDIDATES := /usr/bin/python3 python3 python3.14 python3.13 python3.12 python3.11 python
+CANDIDATES := python3.15 python3 python
 endif
 
 # The first Python that is new enough and can create environments (asked once, and only when a target needs it).
 PYTHON ?= $(eval PYTHON := $(shell for p in $(CANDIDATES); do \
-	if $$p -c 'import ensurepip, sys, venv; sys.exit(sys.version_info < (3, 11))' >/dev/null 2>&1; then echo $$p; break; fi; \
-	done))$(or $(PYTHON),$(error found no Python 3.11 or newer with venv (on Debian: apt install python3-venv); name one with PYTHON=...))
+	if $$p -c 'import ensurepip, sys, venv; sys.exit(sys.version_info < (3, 15))' >/dev/null 2>&1; then echo $$p; break; fi; \
+	done))$(or $(PYTHON),$(error found no Python 3.15 or newer with venv (uv python install 3.15 gets one); name one with PYTHON=...))
 
 # Tests start the program a thousand times, and uv compiles nothing in advance.
 unexport PYTHONDONTWRITEBYTECODE
@@ -99,7 +98,7 @@ find-again: .venv/.runtime-stamp
 # The same versions as in runtime.txt, for every platform, with the hashes that pip checks.
 lock: .venv/.dev-stamp
 	(echo '# runtime.txt with the hashes of all files that may be installed: `make lock` writes it.'; \
-	$(BIN)/uv --quiet pip compile --universal --python-version 3.11 --generate-hashes --no-header --no-annotate \
+	$(BIN)/uv --quiet pip compile --universal --python-version 3.15 --generate-hashes --no-header --no-annotate \
 	requirements/runtime.txt) >requirements/locked.new && mv requirements/locked.new requirements/locked.txt
 
 release-check: .venv/.dev-stamp docs

@@ -61,7 +61,7 @@ def works() -> bool:
     if not interpreter().exists():
         return False
     try:
-        probe = [str(interpreter()), "-c", "import pip, sys; sys.exit(sys.version_info < (3, 11))"]
+        probe = [str(interpreter()), "-c", "import pip, sys; sys.exit(sys.version_info < (3, 15))"]
         return subprocess.run(probe, capture_output=True, check=False).returncode == 0
     except OSError:
         return False

@@ -20,7 +20,7 @@ from pathlib import Path
 import yaml
 
 ROOT = Path(__file__).resolve().parent.parent
-SUPPORTED = ("3.11", "3.12", "3.13", "3.14")
+SUPPORTED = ("3.15",)
 PIP = ("-m", "pip", "--disable-pip-version-check", "--quiet")
 MODULE = """---- MODULE Tried ----
 EXTENDS Integers, TLAPS

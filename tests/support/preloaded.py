@@ -26,6 +26,7 @@ import subprocess
 import sys
 import sysconfig
 import tempfile
+import threading
 import traceback
 from pathlib import Path
 from typing import Any, Final, NoReturn
@@ -55,7 +56,7 @@ def command() -> str:
     """A ``verify`` that starts at once, until this process ends."""
     installed = shutil.which("verify", path=sysconfig.get_path("scripts"))
     assert installed is not None, "verify is not installed here: pip install -e ."
-    if not hasattr(os, "pidfd_open"):  # only Linux has it, and conda-forge builds Python without it
+    if sys.platform != "linux":
         return installed
     folder = Path(tempfile.mkdtemp(prefix="verify-"))
     atexit.register(shutil.rmtree, folder, ignore_errors=True)
@@ -128,13 +129,20 @@ def _attend(client: socket.socket) -> None:
 
 def _watch(client: socket.socket, child: int) -> NoReturn:
     """Hand signals on until the child ends; if the client is gone, kill it."""
-    ended = os.pidfd_open(child)
-    while ended not in (ready := select.select([client.fileno(), ended], [], [])[0]):
-        assert ready
-        sent = client.recv(1)
-        os.kill(child, sent[0] if sent else signal.SIGKILL)
-    code = os.waitstatus_to_exitcode(os.waitpid(child, 0)[1])
-    client.send(bytes([code if code >= 0 else 128 - code]))
+
+    def forward() -> None:
+        with contextlib.suppress(ConnectionError):
+            while sent := client.recv(1):
+                os.kill(child, sent[0])
+        os.kill(child, signal.SIGKILL)
+
+    # A thread, because conda-forge builds Python without os.pidfd_open.
+    threading.Thread(target=forward, daemon=True).start()
+    # The child stays a zombie, so that no other process gets its id while ``forward`` runs.
+    ended = os.waitid(os.P_PID, child, os.WEXITED | os.WNOWAIT)
+    assert ended is not None
+    code = ended.si_status if ended.si_code == os.CLD_EXITED else 128 + ended.si_status
+    client.send(bytes([code]))
     os._exit(0)
 
 

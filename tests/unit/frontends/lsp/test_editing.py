@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import json
-import os
-import select
 import subprocess
 from collections.abc import Callable
+from contextlib import suppress
 from pathlib import Path
 
+import psutil
 import pytest
 from wire import DATA, WITH_CACHE, Editor
 
@@ -47,11 +47,14 @@ def children(process: int) -> list[str]:
 
 def gone(pid: str) -> bool:
     """Whether a process has ended, or does within a minute."""
-    try:
-        process = os.pidfd_open(int(pid))
-    except ProcessLookupError:
-        return True
-    return bool(select.select([process], [], [], 60)[0])
+    with suppress(psutil.NoSuchProcess):
+        process = psutil.Process(int(pid))
+        for _ in range(600):
+            if process.status() == psutil.STATUS_ZOMBIE:  # a container may have no process that reaps orphans
+                return True
+            psutil.wait_procs([process], timeout=0.1)
+        return False
+    return True
 
 
 @pytest.mark.usefixtures("installed")

@@ -10,7 +10,6 @@ from itertools import pairwise
 from pathlib import Path
 
 from tlaverify.frontends.cli.guard import run_guarded
-from tlaverify.frontends.cli.lazy_methods import defer_dataclass_methods
 from tlaverify.frontends.cli.modes import resolve_mode
 from tlaverify.kernel.deep import more_recursion, with_room_for_frames
 from tlaverify.kernel.garbage import rarely_collected
@@ -18,7 +17,6 @@ from tlaverify.kernel.garbage import rarely_collected
 
 def main() -> None:
     """Run the command line, and end the process with the exit code."""
-    defer_dataclass_methods()
     more_recursion()
     _open_streams()
     with rarely_collected():
