@@ -3,8 +3,6 @@
 Without a name, it lists them.  The docstring of ``bench/NAME.py`` describes the arguments.
 """
 
-from __future__ import annotations
-
 import os
 import sys
 from pathlib import Path

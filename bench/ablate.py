@@ -10,8 +10,6 @@ A PART is a name in ``STAGES``, ``atoms:`` and a key of ``SOURCES``, or ``tactic
 in ``tactics.py``.  ``ablation.md`` has the results.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Callable, Sequence
@@ -55,7 +53,7 @@ class Recorder:
         try:
             result = attempt(run, stage)
             succeeded = result is not None
-        except (Violated, AssumptionsMissing):
+        except Violated, AssumptionsMissing:
             succeeded = True
             raise
         finally:

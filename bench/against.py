@@ -8,8 +8,6 @@ command starts; what counts is the ratio of the medians.
 ``--examples DIR`` adds rows for a checkout of github.com/tlaplus/Examples.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -7,8 +7,6 @@ disjunctions may differ.  The script also lists the files whose translation we c
 that of ``pcal.trans`` differs from the file's, too.  It needs a JDK, and changes no file.
 """
 
-from __future__ import annotations
-
 import subprocess
 import sys
 import tempfile

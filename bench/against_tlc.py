@@ -10,8 +10,6 @@ The exit code is 1 if, without a warning, a verdict is the opposite of TLC's, a 
 an error, or the numbers of states of a complete exploration differ.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import random

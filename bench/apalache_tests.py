@@ -5,8 +5,6 @@ single ``check`` with ``--inv``, and that passes or finds a violation, runs as `
 The exit code is 1 if we pass one in which Apalache finds a violation.
 """
 
-from __future__ import annotations
-
 import argparse
 import re
 import shlex

@@ -7,8 +7,6 @@ The script prints the CPU seconds for each nominal second.  It fails if two part
 of three.  The weights that it tests are in ``kernel/meter.py``.
 """
 
-from __future__ import annotations
-
 import os
 import signal
 import sys

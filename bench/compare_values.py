@@ -9,8 +9,6 @@ value is wrong; read the unfounded ones by hand.
 ``tests/data/expressions.jsonl`` is such a file.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import subprocess

@@ -7,8 +7,6 @@ The exit code is 0 when every module was parsed and elaborated and gave its obli
 proved is a figure, not a test.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import re
@@ -114,7 +112,7 @@ def in_process(file: Path, arguments: argparse.Namespace) -> dict[str, Any]:
         return blank(file, f"more than {arguments.timeout:.0f} s") | {"wall_s": time.perf_counter() - started}
     try:
         row = json.loads(done.stdout.strip().splitlines()[-1])
-    except (IndexError, ValueError):
+    except IndexError, ValueError:
         row = blank(file, f"no answer: {done.stderr.strip().splitlines()[-1:] or done.returncode}")
     row["wall_s"] = time.perf_counter() - started
     return row

@@ -8,8 +8,6 @@ names has been proved to suffice.  The drill succeeds if it names something for 
 line for each drill, the share at the end, and exits with 1 if that is below ``--share``.
 """
 
-from __future__ import annotations
-
 import argparse
 import random
 import time

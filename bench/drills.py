@@ -6,8 +6,6 @@
 Each ends with 0 if all verdicts were right, else with 1 and what was wrong.
 """
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import json

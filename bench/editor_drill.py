@@ -7,8 +7,6 @@ Ends with 0 if memory is then what it was, no process is left over, nothing is s
 verdicts are those of the beginning; else with 1 and what was wrong.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import random

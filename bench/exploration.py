@@ -7,8 +7,6 @@ states, and half between 10,000 and 100,000.
 The models are protocols of ``specs/``.  CPU times include the start of the programs.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -3,8 +3,6 @@
 In a form, ``$N`` stands for an expression of type N, and a name that begins with an underscore is bound.
 """
 
-from __future__ import annotations
-
 import re
 from itertools import count
 from random import Random

@@ -3,8 +3,6 @@
 Each command runs once, with one job and without the cache.  A command that fails ends the script.
 """
 
-from __future__ import annotations
-
 import shlex
 import sys
 from pathlib import Path

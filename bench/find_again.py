@@ -10,8 +10,6 @@ A whole collection takes many hours.  With ``--keep`` the theorems come in an or
 same, and those in FILE are done: it holds a fair sample at any time, and the next run adds to it.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import random
@@ -123,7 +121,7 @@ def in_process(file: Path, name: str, arguments: argparse.Namespace) -> dict[str
     try:
         found: dict[str, Any] = json.loads(done.stdout.strip().splitlines()[-1])
         return row | found
-    except (IndexError, ValueError):
+    except IndexError, ValueError:
         return row | {"kind": f"no answer: {done.stderr.strip().splitlines()[-1:] or done.returncode}"}
 
 

@@ -8,8 +8,6 @@ shows no counterexample, ``verify inductive`` says whether the invariant is stil
 the gate with ``--trust-cache`` and of ``verify repair``.  Run it beside itself with ``--verify OTHER``.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import shutil

@@ -1,7 +1,5 @@
 """A module with as many obligations as wanted, all true and all alike, to see how the cost grows."""
 
-from __future__ import annotations
-
 __all__ = ["module"]
 
 HEAD = """\

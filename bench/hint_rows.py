@@ -1,7 +1,5 @@
 """What hints save: the rows of ``python -m bench against --hints REV``, for a revision without them."""
 
-from __future__ import annotations
-
 import json
 import re
 import shutil

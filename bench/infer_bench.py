@@ -4,8 +4,6 @@ DIR holds the modules of github.com/will62794/endive (folder ``benchmarks``); no
 repository.
 """
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

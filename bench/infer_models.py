@@ -6,8 +6,6 @@ counts.  Each is asked for the first INVARIANT that is not called a type invaria
 below DIR is kept here.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os
@@ -147,7 +145,7 @@ def cpu_seconds(pid: int) -> float:
         try:
             fields = (folder / "stat").read_text().rpartition(")")[2].split()
             todo += map(int, (folder / "task" / folder.name / "children").read_text().split())
-        except (OSError, ValueError):  # it has ended
+        except OSError, ValueError:  # it has ended
             continue
         total += sum(map(int, fields[11:15]))  # its own, and that of children that have ended
     return total / os.sysconf("SC_CLK_TCK")

@@ -4,8 +4,6 @@ A guard is a conjunct of an action that speaks of no next state.  TRUE takes the
 which the property is false in a small instance; the trace that the installed command writes is given to TLC.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

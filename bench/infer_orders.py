@@ -3,8 +3,6 @@
 Runs ``verify infer`` on copies of each module whose variables, constants and actions are in another order.
 """
 
-from __future__ import annotations
-
 import argparse
 import shutil
 import sys

@@ -8,8 +8,6 @@ An invariant is settled if it is proved for every size, or violated.  The comman
 with one job and without the cache, and the figures are read from its text.
 """
 
-from __future__ import annotations
-
 import argparse
 import re
 import subprocess

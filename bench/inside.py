@@ -3,8 +3,6 @@
 It is run with the Python of the build that is measured, and uses only what has been there for long.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import sys

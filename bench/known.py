@@ -11,8 +11,6 @@ has none.  ``--mypyvy PYTHON`` runs mypyvy on the originals of its protocols ins
 its requirements.
 """
 
-from __future__ import annotations
-
 import argparse
 import compileall
 import csv
@@ -127,7 +125,7 @@ def measure(row: dict[str, str], folder: Path, limit: float, verify: Sequence[st
 def list_statuses(output: str) -> list[str]:
     try:
         return [cell["status"] for row in json.loads(output)["conjuncts"] for cell in row["cells"]]
-    except (ValueError, KeyError):
+    except ValueError, KeyError:
         return []
 
 

@@ -8,8 +8,6 @@ time, so its ratio is an upper bound.  The exit code is 1 if a check does not pa
 is not the expected one.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import re

@@ -9,8 +9,6 @@ citations     delete 100 citations and find them again, and minimise whole modul
 The arguments go to pytest, for example ``-k paxos``.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import subprocess

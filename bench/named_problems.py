@@ -1,7 +1,5 @@
 """Problems for ``tlaverify.search.infer`` from the names in a module, for measurements and tests."""
 
-from __future__ import annotations
-
 from tlaverify.induction.problem.additions import Additions
 from tlaverify.induction.problem.problem import Problem, SafetyGoal, make_goal, make_problem
 from tlaverify.induction.question.subject import find_check

@@ -4,8 +4,6 @@ The tables show which pass of the default portfolio proves how many obligations,
 proves alone in a random sample, and how many resource units each solver counts in a second.
 """
 
-from __future__ import annotations
-
 import argparse
 import random
 import sys

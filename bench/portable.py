@@ -11,8 +11,6 @@ Obligations that tlapm calls trivial are not counted. Those that cite an inducti
 counted apart. A module is whole only if tlapm accepts all its obligations, including these.
 """
 
-from __future__ import annotations
-
 import argparse
 import re
 import shutil

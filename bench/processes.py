@@ -1,7 +1,5 @@
 """What a command costs with all the processes that it starts."""
 
-from __future__ import annotations
-
 import ctypes
 import os
 import subprocess

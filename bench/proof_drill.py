@@ -6,8 +6,6 @@ Module N of a run depends only on the seed and on N.  Each fault is printed as a
 exit code is 1 if there is one.  ``random_proofs`` describes the method.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 import time

@@ -6,8 +6,6 @@ A row has a repository, a commit, a module, a configuration and TLC's flags.  Th
 CHECKOUTS/OWNER+NAME.  Each tool gets the seconds as CPU time.  FILE keeps TLC's answers for the next run.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import re

@@ -6,8 +6,6 @@ table also explains the steps that must stay open.  The exit code is 1 if anothe
 With ``--against VERIFY``, it compares the CPU time of a cold run and of edits with another installation.
 """
 
-from __future__ import annotations
-
 import argparse
 import csv
 import json

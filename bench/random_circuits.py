@@ -6,8 +6,6 @@ outside their domains.  A cell that "holds for these constants" must hold for al
 must find a violation at the same depth as the exploration.
 """
 
-from __future__ import annotations
-
 import inspect
 import re
 import textwrap

@@ -4,8 +4,6 @@
 what is true without TLC.  Every step is valid as its own file reads it: only the citations can be wrong.
 """
 
-from __future__ import annotations
-
 import io
 from collections.abc import Iterable
 from contextlib import redirect_stderr, redirect_stdout

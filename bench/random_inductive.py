@@ -9,8 +9,6 @@ its model, which ``verify inductive`` must not prove if other constants break it
 ``FAULTS`` is planted in the encoder in turn, and some seed must expose it.
 """
 
-from __future__ import annotations
-
 import argparse
 import io
 import json

@@ -5,8 +5,6 @@ value, a replacement, an instance, a constraint, a VIEW or a SYMMETRY.  ``bench/
 verdicts with TLC's, and ``tests/unit/models`` those of the commands with each other.
 """
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Callable
 from dataclasses import dataclass, field

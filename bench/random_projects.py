@@ -13,8 +13,6 @@ With ``--proofs``, the projects cite theorems instead (``random_citations``).
 TLC can be wrong, too: project 653 shows ``findings/tlc-inherited-constant-ignores-with.sh``.
 """
 
-from __future__ import annotations
-
 import argparse
 import hashlib
 import io

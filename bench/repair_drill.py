@@ -6,8 +6,6 @@ FOLDER keeps each model with its proof and ledger, TLC's verdicts and the result
 DIR has more specifications with configurations.  The exit code is 1 if a bug was repaired or got no trace.
 """
 
-from __future__ import annotations
-
 import argparse
 import difflib
 import hashlib
@@ -116,7 +114,7 @@ class Model:
             for _ in range(ATTEMPTS):
                 try:
                     edit = make(spec, chance)
-                except (DiagnosticError, IndexError, KeyError):
+                except DiagnosticError, IndexError, KeyError:
                     continue
                 if edit is not None and edit.text != spec.editor.text and (verdict := self._tlc(edit)):
                     yield kind, edit, verdict

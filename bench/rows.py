@@ -1,7 +1,5 @@
 """The builds and the commands that ``against.py`` compares."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable
 from dataclasses import dataclass

@@ -16,8 +16,6 @@ Wall times are this machine's, and wrong while it does something else; so CPU ti
 Figures go to ``bench/results.json``, and to ``bench/results.png`` where matplotlib is installed.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import multiprocessing

@@ -1,7 +1,5 @@
 """Random edits of a specification, of the kinds that its authors make.  No edit touches a proof."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass

@@ -10,8 +10,6 @@ code is 1 unless they have the same verdicts and numbers of states.
 workers for the same states.  Then follow the main process's share, and the gain that these allow on 32 cores.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import re

@@ -10,8 +10,6 @@ Needs micromamba (for conda-forge's code-server), npm, Java, Debian's chromium a
 first run takes some minutes: it installs code-server and builds the extension in DIR.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -4,8 +4,6 @@ The script needs only Python's standard library.  It does nothing if the environ
 files.  Installing the project itself never fetches a build tool: the pinned one is installed first.
 """
 
-from __future__ import annotations
-
 import hashlib
 import shutil
 import subprocess

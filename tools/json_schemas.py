@@ -4,8 +4,6 @@ pydantic writes the schemas.  It does not know the conventions of ``report/seria
 first restated as a TypedDict with the keys that its JSON object has.  The commands never import pydantic.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import inspect
 import json

@@ -5,8 +5,6 @@ It writes ``library/proved.json`` and the table in ``docs/library.md``; whether 
 hold is what ``tests/library/test_proofs.py`` finds out.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 from pathlib import Path

@@ -6,8 +6,6 @@ its properties, and only the listed files of ``obligations/`` may use a rule tha
 Exits with 1 and prints each violation.
 """
 
-from __future__ import annotations
-
 import ast
 import re
 import sys

@@ -4,8 +4,6 @@ Exits with 1 if a package has more lines than ``lines.toml`` allows.  ``--record
 there.  A commit that raises one says why.  Never compress code to fit.
 """
 
-from __future__ import annotations
-
 import sys
 import tomllib
 from collections import Counter

@@ -3,8 +3,6 @@
 Exits with 1 and prints each violation.
 """
 
-from __future__ import annotations
-
 import ast
 import sys
 from collections.abc import Iterator

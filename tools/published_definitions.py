@@ -5,8 +5,6 @@ of these counts as faithful.  The script adds digests to ``library/published.jso
 Compare each such definition with ours before you commit the result: nothing else checks that they agree.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 from pathlib import Path

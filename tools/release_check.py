@@ -6,8 +6,6 @@ the wheel allows, as README installs them; the steps of the Containerfile, witho
 and what the GitHub Action installs.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

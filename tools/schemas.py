@@ -4,8 +4,6 @@ It stands in the source archive of pytest, whose own tests use it; pip fetches t
 checked.  It is not committed here.  Where it cannot be had, one line says so and the test is skipped.
 """
 
-from __future__ import annotations
-
 import hashlib
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """The Sphinx extension of ``make docs``: the generated reference, and syntax highlighting for TLA+."""
 
-from __future__ import annotations
-
 import inspect
 import re
 from collections.abc import Iterator

@@ -4,8 +4,6 @@ A file is trusted if a mistake in it can make a false theorem ``proved``.  The l
 ``ROOTS`` import, directly or not, without those in ``UNTRUSTED``; and it has the modules in ``ALONE``.
 """
 
-from __future__ import annotations
-
 import ast
 import re
 import textwrap

@@ -4,8 +4,6 @@ The context has only assumptions, never earlier steps.  A step that follows from
 every interpretation that satisfies the assumptions around it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 

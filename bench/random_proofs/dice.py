@@ -4,8 +4,6 @@ A fault needs several rare features at once.  So each module favours a few featu
 Source: A. Groce et al., "Swarm testing", ISSTA 2012.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Mapping, Sequence
 from random import Random
 from typing import Final, TypeVar

@@ -1,7 +1,5 @@
 """Random expressions.  Most are variations of earlier ones, because unrelated formulas prove nothing."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from typing import Final, NamedTuple
 

@@ -4,8 +4,6 @@ A step is *established* if the program proves its obligations and all steps that
 An established step with a counterexample is a fault.  The program is used only through its public interface.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field

@@ -4,8 +4,6 @@ Most steps are valid, and later steps cite them.  The others are near misses, wh
 cites: they are the tests, because a correct prover proves none of them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 from typing import Final

@@ -9,8 +9,6 @@ Symbols have the values 0, 1 and 2, and operators treat all values above 1 alike
 for equality.  So an unbounded quantifier, or ENABLED, needs to try just the values in use and one new value.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache, reduce

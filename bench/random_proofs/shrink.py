@@ -1,7 +1,5 @@
 """Minimise a module while it still shows a fault."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from typing import TypeVar
 

@@ -1,7 +1,5 @@
 """Random statements: ASSUME/PROVE sequents, valid goals, near misses and instances of schemas."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """The syntax trees of generated modules, and their text.  Symbols are names, as they are in the text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final

@@ -1,7 +1,5 @@
 """The modules from which generated proofs copy their laws are proved as they stand."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

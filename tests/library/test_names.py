@@ -1,7 +1,5 @@
 """Our copies of the standard modules add no names, so SANY and tlapm can read what we can read."""
 
-from __future__ import annotations
-
 import tomllib
 from pathlib import Path
 

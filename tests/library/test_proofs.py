@@ -1,7 +1,5 @@
 """Most theorems of the library are proved here, from the others: what ``docs/library.md`` says is so."""
 
-from __future__ import annotations
-
 import importlib.util
 from collections.abc import Mapping
 from pathlib import Path

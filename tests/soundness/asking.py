@@ -1,7 +1,5 @@
 """Questions to solvers in this process, with what they answered before."""
 
-from __future__ import annotations
-
 from functools import cache
 
 from tlaverify.kernel.verdict import Outcome

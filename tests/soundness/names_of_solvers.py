@@ -4,8 +4,6 @@ Candidates are all texts within the solvers' libraries, and what their bindings 
 is asked of each.  Nothing is listed here, so that the next version is asked for its own.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import cache

@@ -11,8 +11,6 @@ variable ``ENABLED (v' = e /\\ ... /\\ P)`` stands for P where e takes the place
 Levels are upper bounds: a symbol stands for a constant or for a state function, by how it was drawn.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from itertools import count

@@ -1,8 +1,6 @@
 # ruff: noqa: E501 (the shapes read better in long lines)
 """Random expressions, definitions and instances, see ``plain_meanings``."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from itertools import count

@@ -5,8 +5,6 @@ value from a pool of small ones, or from its domain, and what is assumed is eval
 Operators are tables that are filled at random as they are asked, or arithmetic.
 """
 
-from __future__ import annotations
-
 import operator
 import random
 from collections.abc import Callable, Iterator, Mapping, Sequence

@@ -3,8 +3,6 @@
 The names of what a module binds are from a few, so that they meet the names of other modules.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Final

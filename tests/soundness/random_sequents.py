@@ -1,7 +1,5 @@
 """Random sequents over the numbers 0 to 2, whose quantifiers nest, rebind names and depend on each other."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Callable, Sequence
 from itertools import product

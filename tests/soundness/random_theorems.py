@@ -8,8 +8,6 @@ hold, or nearly hold, of all values; a mistake in an encoding shows where one ne
 with a fact of its own, ``r = [a |-> int1] |- r.a = int1``: so what is equal to r, f or s comes to r, f or s.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from functools import cache

@@ -4,8 +4,6 @@ From each false theorem a true variant is made, which keeps its id; the proof of
 proof of the theorem.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path

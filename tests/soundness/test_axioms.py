@@ -7,8 +7,6 @@ quantifier, so it can refute an axiom but often cannot confirm one.
 TLAVERIFY_INTERPRETATIONS (default 2) is the number of interpretations for each axiom.
 """
 
-from __future__ import annotations
-
 import os
 import random
 from collections import Counter

@@ -1,7 +1,5 @@
 """Random theorems: what is refuted in a wider scope is confirmed anew, and never provable."""
 
-from __future__ import annotations
-
 import os
 import tempfile
 from pathlib import Path

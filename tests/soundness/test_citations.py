@@ -1,7 +1,5 @@
 """A citation means what was proved, and a theorem rests on no contradiction (ADR 088)."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

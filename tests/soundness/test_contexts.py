@@ -5,8 +5,6 @@ Steps that argue by contradiction, or from a case that cannot be, are listed wit
 ``--full-budget`` every encoding and solver, until values are found under which all that may be used holds.
 """
 
-from __future__ import annotations
-
 import tomllib
 from pathlib import Path
 

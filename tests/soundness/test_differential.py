@@ -10,8 +10,6 @@ nominal seconds: of those that are proved 99 in 100 take less than 0.05, so that
 more time.  With TLAVERIFY_DIFFERENTIAL_FIGURES the figures of the run are added to that file.
 """
 
-from __future__ import annotations
-
 import os
 import random
 import tempfile

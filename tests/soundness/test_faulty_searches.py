@@ -4,8 +4,6 @@ Each test replaces one search by a faulty one, and asks for a false statement th
 result were believed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

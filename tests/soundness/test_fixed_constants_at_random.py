@@ -1,7 +1,5 @@
 """A sample of ``python -m bench random_inductive``: circuits agree with listing all states."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

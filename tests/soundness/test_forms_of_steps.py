@@ -1,7 +1,5 @@
 """The form of a primed variable may use only the hypotheses of its own sequent."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

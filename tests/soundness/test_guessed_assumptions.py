@@ -1,7 +1,5 @@
 """An assumption from a TLC model hides no behaviour, and a verdict names the fixed sizes (ADR 089)."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

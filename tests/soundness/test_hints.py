@@ -5,8 +5,6 @@ that name nothing, everything, a random part, or what another obligation has.  T
 contexts, as in a run.  An obligation counts as proved if any of these hints proves it.
 """
 
-from __future__ import annotations
-
 import random
 from collections.abc import Iterator
 from functools import cache

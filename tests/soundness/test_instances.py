@@ -9,8 +9,6 @@ which they are; one in TLAVERIFY_INSTANCES_PROVED (default 10) goes to the prove
 TLAVERIFY_INSTANCES_FIGURES the figures of the run are added to that file.
 """
 
-from __future__ import annotations
-
 import os
 import random
 import re

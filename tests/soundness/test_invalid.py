@@ -12,8 +12,6 @@ sample of each module.
 With ``--all-cases``, each query gets TLAVERIFY_SOUNDNESS_BUDGET (default 0.02) nominal seconds.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from functools import cache

@@ -1,7 +1,5 @@
 """A process that has seen one version of a module must not use its levels for the next version."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

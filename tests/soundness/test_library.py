@@ -4,8 +4,6 @@ What a theorem says of infinite sets the evaluator cannot tell; most others it c
 TLAVERIFY_LIBRARY_TRIES (default 40) says how often values are drawn for each conjunct of each theorem.
 """
 
-from __future__ import annotations
-
 import os
 import random
 from collections.abc import Iterator

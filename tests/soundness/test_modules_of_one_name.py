@@ -1,7 +1,5 @@
 """A theorem that was checked with one module H must not be cited with another one."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -4,8 +4,6 @@ One obligation has all such names, each with a fact that does not fit what a sol
 FALSE must not follow, and no solver may refuse it; what the facts say must follow.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from functools import cache

@@ -5,8 +5,6 @@ predecessor's theorem or only passes it on.  The test tries all places for the m
 next module, after the end of the next module) and all ways to give them equal names.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import product
 from pathlib import Path

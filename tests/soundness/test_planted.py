@@ -3,8 +3,6 @@
 Each mistake is made in the text of the queries, where the axioms stand.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path

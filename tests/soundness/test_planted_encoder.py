@@ -4,8 +4,6 @@ Each mistake is made in a copy of the encoder's source, as a change of its text;
 on that copy in a process of its own, must then find something false that is proved.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

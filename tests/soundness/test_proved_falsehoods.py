@@ -1,7 +1,5 @@
 """A proof of ``1 = 2`` shows a contradiction that the search for one may miss."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

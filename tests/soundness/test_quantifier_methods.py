@@ -4,8 +4,6 @@ Each obligation is made for one small interpretation, whose sets may be empty, o
 hypotheses are random formulas that are true there, and its goal is false.
 """
 
-from __future__ import annotations
-
 import random
 from collections.abc import Callable, Iterator
 from contextlib import suppress

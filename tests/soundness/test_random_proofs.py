@@ -1,7 +1,5 @@
 """No false step of a random hierarchical proof is proved.  ``bench/proof_drill.py`` tries more."""
 
-from __future__ import annotations
-
 from collections import Counter
 from itertools import islice
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A project is read as TLC reads it, or it is refused."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

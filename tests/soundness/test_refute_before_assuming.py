@@ -1,7 +1,5 @@
 """A guess never narrows an ASSUME, a verdict names every other guess, and the gate makes none (ADR 089)."""
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Callable
 from pathlib import Path

@@ -7,8 +7,6 @@ obligations that are taken from each module of ``specs/``.
 Source: V. Le, M. Afshari and Z. Su, "Compiler validation via equivalence modulo inputs", PLDI 2014.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import lru_cache, partial

@@ -4,8 +4,6 @@ Where the code gives a formula a truth value, it is the evaluator's: both choose
 decides what TLA+ leaves open.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from pathlib import Path
 

@@ -6,8 +6,6 @@ a domain, at what may be no number.  ``PLACES`` say of ``@`` that it is such a t
 to give a symbol the type of a term; no strategy may prove the claim then.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Theorems that rest on what is not proved are not proved, by whatever way they rest on it."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 from pathlib import Path

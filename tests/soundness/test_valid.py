@@ -4,8 +4,6 @@ They are the true twins of those in ``invalid/``; one that stops being proved sa
 the encodings have become too weak rather than wrong.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

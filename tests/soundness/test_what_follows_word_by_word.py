@@ -10,8 +10,6 @@ TLAVERIFY_FOLLOWS (default 1000) is the number of random sequents, TLAVERIFY_FOL
 which they are.
 """
 
-from __future__ import annotations
-
 import os
 from collections import Counter
 from collections.abc import Sequence

@@ -4,8 +4,6 @@ Random closed terms over a few values, in which formulas stand as values (``(\\A
 and F gives numbers as well as Booleans.  A value that is no Boolean counts as not TRUE, as in TLAPS.
 """
 
-from __future__ import annotations
-
 import random
 from collections.abc import Mapping, Sequence
 from itertools import product

@@ -1,7 +1,5 @@
 """Projects in the style of tlapm's users pass unchanged, and their false twins do not."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The instance of a TLC configuration, without a model checker around it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from tlaverify.kernel.sequent import Place

@@ -1,7 +1,5 @@
 """A real Dask scheduler and its workers, as processes on this machine."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import signal

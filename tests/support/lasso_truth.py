@@ -1,7 +1,5 @@
 """The truth values of temporal formulas on a lasso: the oracle for the decision procedure."""
 
-from __future__ import annotations
-
 from tlaverify.obligations.ptl.formula import Formula
 from tlaverify.obligations.ptl.lasso import Lasso, nodes
 

@@ -3,8 +3,6 @@
 A test that edits a module or plants a mistake in the program must load the module itself.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from pathlib import Path
 

@@ -7,8 +7,6 @@ TLC cannot evaluate quantifiers over all values.  Assumptions with such quantifi
 comment says so. Nat and Int are replaced by finite intervals that contain the numbers of the counterexample.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final

@@ -8,8 +8,6 @@ installed command: for another setting of Python itself, and on a terminal.  It 
 Tests of signals, of what is left of processes, and of the start itself use the installed command.
 """
 
-from __future__ import annotations
-
 import array
 import atexit
 import contextlib

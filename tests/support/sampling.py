@@ -1,7 +1,5 @@
 """CI runs a sample of the cases of a long test; ``python -m bench long_tests cases`` runs them all."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import TypeVar
 

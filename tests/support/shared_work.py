@@ -12,8 +12,6 @@ Importing this module changes the process, and all that are forked from it:
 The installed command never imports it.
 """
 
-from __future__ import annotations
-
 import os
 import pickle
 import threading

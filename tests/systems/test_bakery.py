@@ -5,8 +5,6 @@ usual budget.  With ``--full-budget`` they get all of it, but what has a counter
 is found.  Without that option, a mutant that is marked ``slow`` has only its false steps checked.
 """
 
-from __future__ import annotations
-
 import shutil
 import tomllib
 from functools import cache

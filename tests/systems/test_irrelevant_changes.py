@@ -3,8 +3,6 @@
 Source: Le, Afshari and Su, "Compiler validation via equivalence modulo inputs" (PLDI 2014).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from itertools import product

@@ -5,8 +5,6 @@ some BY of its module cites.  In the suite one theorem of each system gets it, a
 ``--full-budget``.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Citations deleted at random are named again: a few in the suite, a hundred with ``--full-budget``."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from pathlib import Path

@@ -5,8 +5,6 @@ usual budget.  With ``--full-budget`` they get all of it, but what has a counter
 is found: no budget would prove it.
 """
 
-from __future__ import annotations
-
 import shutil
 import tomllib
 from pathlib import Path

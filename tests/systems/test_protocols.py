@@ -1,8 +1,6 @@
 """The gallery of ``specs/protocols``, and Paxos with history variables: invariants are found and proved;
 without a guard there is a trace."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -4,8 +4,6 @@
 people make to a real proof.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

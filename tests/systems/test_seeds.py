@@ -1,7 +1,5 @@
 """The proofs of Paxos and the Bakery family pass."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """The proofs of the systems hold with any seed: Paxos in one line each, or all with ``--full-budget``."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The functions that ``docs/walkthrough.md`` names exist, in the files that it gives."""
 
-from __future__ import annotations
-
 import ast
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Integer bounds from comparisons with literals, for example to see that a sequence is not empty."""
 
-from __future__ import annotations
-
 from tlaverify.encodings.smt import Expr
 
 

@@ -8,8 +8,6 @@ r"""Build the sets and functions that a step needs, but that no term names.
 This is a search: ``kernel.rules`` makes the instances.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import islice
 from typing import Final

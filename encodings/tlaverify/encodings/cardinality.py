@@ -8,8 +8,6 @@ whose cardinality or finiteness occurs in the sequent, and their parts.  If a qu
 inside a value, then also for the sets that an equation stores.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import combinations, islice, permutations, product
 from typing import Final, TypeGuard

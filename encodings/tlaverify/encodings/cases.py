@@ -7,8 +7,6 @@ A solver also splits cases by itself.  But the syntactic matching (``matching``)
 certainly hold. And the terms of all cases together may be too many for a solver, even if each case is simple.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

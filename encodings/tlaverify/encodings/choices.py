@@ -8,8 +8,6 @@ The encoder states the first axiom, too, but for values of the sort U: elements 
 records lose their form there.  It does not compare two choices.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import combinations, islice
 from typing import Final

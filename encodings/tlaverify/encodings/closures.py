@@ -5,8 +5,6 @@ largest subterms without x.  So expressions with equal subterms are equal by con
 ``[f EXCEPT ![p] = s]`` for all f, p, s uses the same symbol as ``[pc EXCEPT ![i] = "L"]``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from msgspec import Struct

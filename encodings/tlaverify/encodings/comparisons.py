@@ -3,8 +3,6 @@
 ``extensionality`` marks these pairs.  A mark is true for every pair, so no choice can change a formula.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from itertools import combinations
 

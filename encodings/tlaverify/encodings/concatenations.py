@@ -4,8 +4,6 @@ Before: ``s = a \o t``, ``t = b \o u`` |- ``\E x : s = x \o u``.
 After:  the value ``a \o b`` for x.  No trigger finds it, because no formula has that term.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from functools import partial, reduce
 from itertools import islice

@@ -7,8 +7,6 @@ Dropping hypotheses is sound by weakening.  All guards stay.  A dropped type may
 empty, so the later passes have all hypotheses.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from functools import lru_cache
 

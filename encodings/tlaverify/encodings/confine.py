@@ -9,8 +9,6 @@ form.  The hypothesis itself is asserted, too, in terms of that form.
 these hypotheses, and nothing has used a symbol before it gets its form.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from math import prod
 from typing import Final, TypeAlias

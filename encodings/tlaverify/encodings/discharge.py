@@ -7,8 +7,6 @@ The assumptions of a cited lemma are nearly always among the hypotheses, verbati
 equivalent, because everything that is left out is itself a hypothesis.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Set
 from functools import lru_cache
 

@@ -1,7 +1,5 @@
 """Encode an obligation as SMT-LIB queries."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from itertools import chain, count, islice

@@ -10,8 +10,6 @@ Symbols for sets, functions and CHOOSE are definitional: their axioms only defin
 See docs/encoding.md.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any, Final, TypeAlias

@@ -7,8 +7,6 @@ A solver could find this by congruence, if the encoder did not encode equal term
 depends on whether ``g(s)`` is known to be a sequence, and explicit functions are compared value by value.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Mark the pairs of sets and functions to which the axiom of extensionality should apply."""
 
-from __future__ import annotations
-
 from tlaverify.encodings import smt
 from tlaverify.encodings.comparisons import arguments_to_compare, sides_to_compare
 from tlaverify.encodings.encoder import Encoder

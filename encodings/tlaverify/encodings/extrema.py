@@ -8,8 +8,6 @@ The CHOOSE may also compare a part of each element, as in ``\A n \in S : n.bal <
 A solver for first-order logic cannot derive these facts, because they need induction.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from tlaverify.encodings.choices import closed_choices

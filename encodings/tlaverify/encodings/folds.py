@@ -7,8 +7,6 @@ The reading is only a guess.  The laws of sums, and the theorems about other fol
 definition agrees with it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Final, Literal, TypeAlias
 

@@ -5,8 +5,6 @@ one symbol, which gets a weaker form or none.  The choice depends on the terms a
 a symbol is first needed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container
 from functools import lru_cache
 

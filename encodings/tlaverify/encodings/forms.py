@@ -1,7 +1,5 @@
 """Build values of a given type, and test whether a value has a given type."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 

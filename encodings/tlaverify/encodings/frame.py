@@ -5,8 +5,6 @@ Before: ``P(x) /\ Q(y), x' = x, y' = e |- P(x') /\ Q(y')``.  After: the same hyp
 Most actions change few variables, so this settles many cases of a proof of invariance.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container
 from functools import lru_cache
 

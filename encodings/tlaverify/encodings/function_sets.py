@@ -4,8 +4,6 @@ Before: ``UNION {[1..k -> S] : k \in K}`` occurs in the sequent, and so does Seq
 After:  a hypothesis says that its elements are the sequences over S whose length is in K.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator, Sequence
 from itertools import islice
 from typing import Final

@@ -4,8 +4,6 @@ Before: ``f[g[x]]`` is ``IF g(x) \in S THEN f(g(x)) ELSE`` an unknown value.
 After:  it is ``f(g(x))``, because ``x \in T`` and ``\A x : x \in T => g(x) \in S`` are known.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import lru_cache
 from typing import Final, NamedTuple

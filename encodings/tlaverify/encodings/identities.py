@@ -3,8 +3,6 @@
 See docs/adr/005.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from functools import cache
 from typing import Final

@@ -10,8 +10,6 @@ length is an IF. Three equivalences remove these obstacles. They hold for any P,
   In each case, P may then assume the guards of its quantifier.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from functools import reduce
 from typing import Final

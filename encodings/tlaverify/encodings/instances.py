@@ -10,8 +10,6 @@ Such instances quantify over all sequences, including those that the instances t
 proofs do not need them.  So only some strategies add them, such as ``typed-sizes`` and ``typed-inst``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from itertools import islice
 from typing import Final

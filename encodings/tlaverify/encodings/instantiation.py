@@ -11,8 +11,6 @@ counterexample if there is one.  Then all lemmas are true.  A search only names 
 cannot supply a formula, nor choose the name of a witness, which belongs to one variable of one quantifier.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """The facts that are known at the place where an expression is built."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import AbstractContextManager, contextmanager
 from typing import Final, NamedTuple

@@ -4,8 +4,6 @@ The searches in ``cardinality``, ``extrema`` and others choose the instances.  T
 them, so a wrong choice gives a useless fact, never a false one.
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Mapping
 from functools import cache, lru_cache

@@ -5,8 +5,6 @@ it is triggered by elements of Fs.  So its trigger is the term in its conclusion
 ``[f EXCEPT ![x] = 0]``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -11,8 +11,6 @@ has many such terms, which depend on what is known about it.  In the sequent its
 comparison of two terms up to the names of bound variables.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import islice
 from typing import Final

@@ -9,8 +9,6 @@ value without a form.  If both sides have a form, as in ``{x \\in S : P(x)} = f[
 need the second equation; ``EQUAL_VALUES`` states it nevertheless.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import lru_cache
 from typing import Final

@@ -5,8 +5,6 @@ solver gives it a built-in meaning: the symbols of SMT-LIB theories are written 
 contain a colon, and symbols that solvers generate, such as ``log!7``, end differently.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from typing import Any, Final
 

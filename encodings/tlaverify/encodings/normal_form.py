@@ -5,8 +5,6 @@ Both functions keep the meaning of a formula.  ``sorts`` and ``instantiation`` b
 Source: A. Nonnengart and C. Weidenbach, "Computing small clause normal forms", 2001, sections 3 and 5.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from itertools import product
 from math import prod

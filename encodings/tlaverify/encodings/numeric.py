@@ -7,8 +7,6 @@ Source: A. Reynolds, T. King and V. Kuncak, "Solving quantified linear arithmeti
 instantiation", 2017.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from itertools import zip_longest
 

@@ -1,7 +1,5 @@
 """Disjoint sets (union-find)."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable
 
 

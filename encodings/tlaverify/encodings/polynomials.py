@@ -14,8 +14,6 @@ The normal forms are proposals: ``identities`` has Z3 confirm each before it is 
 See docs/adr/005.
 """
 
-from __future__ import annotations
-
 import itertools
 from collections import Counter
 from collections.abc import Callable, Iterable

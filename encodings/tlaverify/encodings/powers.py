@@ -6,8 +6,6 @@ After:  ``2 ^ (n + 1) = 2 * 2 ^ n`` is added, for natural numbers n.
 The encoding of a power with a non-literal exponent only says that it is an integer.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Final
 

@@ -4,8 +4,6 @@ The searches in ``triggers`` and ``loops`` return only patterns, which have no m
 to mark, and a mark is true in the intended model.  So the formula keeps its meaning, whatever they choose.
 """
 
-from __future__ import annotations
-
 from itertools import filterfalse
 
 from tlaverify.encodings import smt

@@ -1,7 +1,5 @@
 """Write a script: from expressions to SMT-LIB text with triggers, theories and declarations."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cache

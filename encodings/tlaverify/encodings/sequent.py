@@ -5,8 +5,6 @@ After:  a list of sequents, which must all be proved.  Their hypotheses are sing
 constants in place of existential variables.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 

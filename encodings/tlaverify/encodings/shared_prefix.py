@@ -6,8 +6,6 @@ If these are the same as in the previous sequent, the encoding is reused.  So th
 function of its sequent, whatever was encoded before.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache, partial
 from typing import Final, TypeAlias

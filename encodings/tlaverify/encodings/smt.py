@@ -5,8 +5,6 @@ fold constants, flatten conjunctions and disjunctions, and apply the one-point r
 expression that is equivalent to the plain application.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from typing import Final
 

@@ -17,8 +17,6 @@ Source: K. Claessen, A. Lillieström and N. Smallbone, "Sort it out with monoton
 for step 2; O. Padon et al., "Paxos made EPR", OOPSLA 2017, section 3, for why Z3 decides such scripts.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Hashable, Iterator, Mapping, Sequence, Set
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Assertions in the form in which scripts contain them: with triggers, as text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from functools import cache, cached_property
 from typing import Final

@@ -8,8 +8,6 @@ After an edit, some hypotheses are new.  The hint says nothing about them, so th
 stand in the place of a hypothesis that the earlier proof used.
 """
 
-from __future__ import annotations
-
 import base64
 import hashlib
 from collections.abc import Iterable, Sequence

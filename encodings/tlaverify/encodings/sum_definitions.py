@@ -7,8 +7,6 @@ After:  ``IsSum(Sum(g, T), 0, [i \in T |-> g[i]], T)``, if T is finite and all `
 the premise that the definition agrees with the guess, and the solver proves that premise in each query.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from msgspec import Struct

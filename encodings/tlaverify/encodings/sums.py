@@ -7,8 +7,6 @@ Each law is an instance of a theorem of ImplicitSums.  Only closed terms get law
 needs an instance first, or the same call in the other state.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from itertools import combinations, islice

@@ -8,8 +8,6 @@ for existential variables.
 No choice can change the meaning of a formula: ``quantifiers`` only attaches what is chosen here.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import combinations
 from typing import Final

@@ -8,8 +8,6 @@ A mark is true in the intended model, so adding or deleting one keeps the meanin
 no meaning, and leaving out a hypothesis is sound.  Nothing else happens here (ADR 116).
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import Final
 from zlib import crc32

@@ -5,8 +5,6 @@ a term only gets a type from a set that contains it by a hypothesis, and the mem
 too. ``AnyT`` covers all values, so a list of types that contains it is always correct.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from itertools import product
 from math import prod

@@ -6,8 +6,6 @@ After:  only the equation for ``k + 1``; for ``Sum(3)``, the equations for 3, 2,
 With the universal axiom itself, a solver would enter a matching loop: Sum(k), Sum(k - 1), Sum(k - 2) ...
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from typing import Final

@@ -11,8 +11,6 @@ of its arguments' values.  A replaced term with bound variables is a function of
 subterms that contain none of these variables.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from tlaverify.encodings.sequent import OpenSequent

@@ -4,8 +4,6 @@ Each class is one form.  ``UVal`` is a value of unknown form.  Every other value
 (``Encoder.to_u``), so a missing form only costs speed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TypeAlias
 

@@ -1,7 +1,5 @@
 """The symbols of a query and their axioms: sets, functions and sequences as values of sort U."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from functools import cache

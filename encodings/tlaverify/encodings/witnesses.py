@@ -4,8 +4,6 @@ Before: ``c \\in S``, ``A(c)`` |- ``\\E x \\in S : A(x) /\\ B(x)``.
 After:  the hypothesis ``~(c \\in S /\\ A(c) /\\ B(c))`` is added; it follows from the negated goal.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from tlaverify.encodings.cases import equal_sets

@@ -1,7 +1,5 @@
 """Expand action notation: ``UNCHANGED e``, ``[A]_v`` and ``<<A>>_v``."""
 
-from __future__ import annotations
-
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.rewrite import map_children
 from tlaverify.kernel.term import Apply, Kind, Term, builtin, conjunction, is_builtin

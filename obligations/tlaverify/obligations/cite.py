@@ -1,7 +1,5 @@
 """BY, USE and HIDE: which facts and definitions a citation makes usable."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from tlaverify.kernel import hypotheses

@@ -3,8 +3,6 @@
 These facts would slow down the proofs that do not need them, so only one late strategy adds them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from itertools import islice
 from typing import Final

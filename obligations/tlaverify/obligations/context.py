@@ -6,8 +6,6 @@ own ASSUME introduced it; it is the domain of a NEW symbol; or BY or USE cites i
 "TLA+2: A Preliminary Guide", section 7; the TLAPS documentation on USE and HIDE.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from itertools import chain
 

@@ -4,8 +4,6 @@ The obligations of a module share many terms.  A result depends only on the term
 uses, and on which of these are visible.  It is cached under this key, so that each is computed once.
 """
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from tlaverify.kernel.levels import Levels

@@ -1,7 +1,5 @@
 """Collecting the obligations and diagnostics of one theorem."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from msgspec import Struct, field

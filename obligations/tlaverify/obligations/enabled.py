@@ -5,8 +5,6 @@ have the same value, which is rigid.  ``A \\cdot B`` holds of a step if some int
 of its first half and B of its second.  Source: "Specifying Systems", 16.2.3.
 """
 
-from __future__ import annotations
-
 from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.operators import OPERATOR_LEVEL

@@ -3,8 +3,6 @@
 Bound variables are renamed to avoid capture.  LET is expanded, too.  RECURSIVE operators are not.
 """
 
-from __future__ import annotations
-
 from collections.abc import Set
 from typing import Final
 

@@ -6,8 +6,6 @@ arity 0 is an ordinary value, rigid or not, and can be quantified: the sequent i
 sequent is a schema.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import lru_cache
 from typing import Final

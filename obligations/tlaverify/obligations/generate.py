@@ -1,7 +1,5 @@
 """Generate the obligations of a module, one list for each theorem; each list can be made separately."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from msgspec import Struct

@@ -4,8 +4,6 @@ To find this operator, they expand definitions, even if these are not cited, and
 is sound, because it only depends on the meaning of the goal, and not on what a prover may use.
 """
 
-from __future__ import annotations
-
 from tlaverify.kernel.binders import fresh_like, instantiate
 from tlaverify.kernel.declarations import local_constant
 from tlaverify.kernel.diagnostic import error_at

@@ -8,8 +8,6 @@ The variables are rigid and must not occur under a prime, ENABLED or a temporal 
 ``e`` cannot replace them there.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from tlaverify.kernel.binders import bind, free_variables, open_bind

@@ -7,8 +7,6 @@ This is sound: for given values of these arguments, the value of the pattern onl
 which is the same for all formulas of one obligation.  Terms with the same pattern share the symbol.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 
 from tlaverify.kernel.binders import ScopeError, abstract_subterms

@@ -5,8 +5,6 @@ siblings: ``<4>#2`` is the second step of its list.  A QED step at level n is na
 its label.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from tlaverify.kernel.sequent import Place

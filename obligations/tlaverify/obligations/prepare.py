@@ -1,7 +1,5 @@
 """Convert an obligation to first-order terms, the input of the encodings."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Final
 

@@ -6,8 +6,6 @@ It cannot move into ENABLED, nor into an unexpanded operator that itself depends
 "Specifying Systems", 17.4; the levels are those of 17.2.
 """
 
-from __future__ import annotations
-
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.operators import OPERATOR_LEVEL, is_operator

@@ -1,7 +1,5 @@
 """Traverse proofs: leaf proofs become obligations, and each step makes the context for the next one."""
 
-from __future__ import annotations
-
 from msgspec import Struct
 
 from tlaverify.kernel.declarations import close_sequent

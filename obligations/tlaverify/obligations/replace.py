@@ -1,7 +1,5 @@
 """The declared symbols of terms, and the terms of statements."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from tlaverify.kernel.rewrite import children

@@ -12,8 +12,6 @@ the facts. The matching is pattern unification: Miller, "A logic programming lan
 lambda-abstraction", 1991.  The operators that the proof defines are tried, too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from tlaverify.kernel.binders import bind, fresh, lambda_, open_bind, open_lambda, release

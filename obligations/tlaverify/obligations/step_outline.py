@@ -1,7 +1,5 @@
 """The nodes of a tree of steps.  This file does not import the parser, so that stored reports load fast."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from msgspec import Struct

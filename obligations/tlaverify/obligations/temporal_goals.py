@@ -8,8 +8,6 @@ constant level. So must the bounds of a PICK with a temporal formula.  Source: S
 Soundness does not depend on these rules: ``kernel.hypotheses`` knows which assumptions are about one state.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from tlaverify.kernel.diagnostic import error_at

@@ -1,7 +1,5 @@
 """The facts that a step could cite but does not.  They serve for advice only: no prover reads them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
 from itertools import islice

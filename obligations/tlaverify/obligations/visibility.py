@@ -4,8 +4,6 @@ Every definition is true, so a wrong choice here makes a proof fail or succeed a
 cannot prove anything false.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from tlaverify.kernel.term import Symbol, Term

@@ -1,7 +1,5 @@
 """The Python interface: paths and texts, frozen results, progress, cancellation, and no output."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """``api.try_proofs`` says "proved" only of a proof of the very step that was named."""
 
-from __future__ import annotations
-
 import pytest
 
 from tlaverify import api

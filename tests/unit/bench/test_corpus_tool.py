@@ -1,7 +1,5 @@
 """``make corpus``: a row for each module with proofs, whatever it holds."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Short forms of the drills; ``python -m bench drills`` runs the long ones."""
 
-from __future__ import annotations
-
 import importlib.util
 import sys
 from pathlib import Path

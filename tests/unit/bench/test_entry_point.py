@@ -1,7 +1,5 @@
 """``python -m bench`` lists the measuring scripts and starts them."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 import sys

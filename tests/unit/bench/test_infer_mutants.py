@@ -1,7 +1,5 @@
 """Mutants of specifications: one guard less, and everything else in its place."""
 
-from __future__ import annotations
-
 import importlib.util
 from pathlib import Path
 

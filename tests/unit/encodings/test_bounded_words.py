@@ -1,7 +1,5 @@
 """What is found word by word stays small, however many equations and witnesses there are."""
 
-from __future__ import annotations
-
 import random
 
 import pytest

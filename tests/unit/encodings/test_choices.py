@@ -1,7 +1,5 @@
 """Two values of which each is one of several are equal under exactly those inputs that choose equal ones."""
 
-from __future__ import annotations
-
 from itertools import product
 
 from hypothesis import example, given, settings

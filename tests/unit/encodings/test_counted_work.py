@@ -1,7 +1,5 @@
 """What would be written for ever ends at a step that is counted, with a reason."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Restating the quantifiers over indices does not change the value of a formula."""
 
-from __future__ import annotations
-
 import operator
 from collections.abc import Callable, Mapping
 from functools import cache

@@ -1,7 +1,5 @@
 """Normal forms of integer polynomials: right, unique, and confirmed before they are used."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from collections.abc import Callable, Mapping

@@ -1,7 +1,5 @@
 """What is encoded before an obligation has no influence on its queries, and no case goes without a query."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The simplifying constructors give expressions equivalent to the plain applications."""
 
-from __future__ import annotations
-
 import pytest
 import z3
 from hypothesis import given, settings

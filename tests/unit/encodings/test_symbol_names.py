@@ -1,7 +1,5 @@
 """Names in SMT-LIB: no two alike, none that a solver may know, and to be read back."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

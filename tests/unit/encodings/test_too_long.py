@@ -1,7 +1,5 @@
 """What has few parts can have any length when it is written out: that ends an encoding, not the machine."""
 
-from __future__ import annotations
-
 import tracemalloc
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The strategy ``uninterpreted``: proofs by what lemmas say of sets and functions, not by what these are."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """What the encoder and the wire keep from one obligation to the next does not grow with their number."""
 
-from __future__ import annotations
-
 import pickle
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Contexts that contradict themselves are told apart from arguments by contradiction."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Counterexamples: found where there is one, confirmed, small, and never for what holds."""
 
-from __future__ import annotations
-
 import multiprocessing
 import shutil
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """A counterexample as a module: our front end reads it, our evaluator finds in it what it found before."""
 
-from __future__ import annotations
-
 import re
 import tomllib
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Counterexamples that something else in the step could hide, found by the quick search of every run."""
 
-from __future__ import annotations
-
 import pytest
 
 from tlaverify.explain.refute import refute

@@ -1,7 +1,5 @@
 """Actions that never happen, or never change anything, are told of by everything that speaks of a proof."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Counterexamples that speak of infinite sets and functions reach the process that prints them."""
 
-from __future__ import annotations
-
 import pickle
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The Informal Trace Format: each kind of value in the form that Apalache's ADR 015 gives it."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Missing citations, found by proving; refutations by the workers; the command."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from pathlib import Path

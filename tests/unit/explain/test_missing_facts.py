@@ -1,7 +1,5 @@
 """Citations taken out of proofs that hold: what is named puts them right."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from pathlib import Path

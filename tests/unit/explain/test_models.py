@@ -1,7 +1,5 @@
 """Counterexamples with large numbers, long sequences or more elements, where small scopes do not reach."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """What fails in the mutants of the two systems has a counterexample: small, and confirmed twice."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import tomllib

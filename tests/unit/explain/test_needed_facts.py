@@ -1,7 +1,5 @@
 """What a proof's citations come to: those that suffice, and the text without the others."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from pathlib import Path

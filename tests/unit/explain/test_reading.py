@@ -1,7 +1,5 @@
 """How a counterexample reads: words, names, what changed, which conjunct is false and why, at every width."""
 
-from __future__ import annotations
-
 import pytest
 
 from tlaverify.explain.counterexample.finite_search import find_counterexample

@@ -1,7 +1,5 @@
 """Counterexamples to what is said with ``f[x \\in S] == e``, in which e uses f."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

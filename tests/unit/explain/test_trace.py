@@ -1,7 +1,5 @@
 """Theorems ``Spec => []P`` that are false: a shortest way to a state that shows it."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from pathlib import Path

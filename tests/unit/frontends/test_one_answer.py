@@ -1,7 +1,5 @@
 """The command line and the Python interface agree, and so do the commands that look for a violation."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Each kind of fold gets its facts as instances of ``Folding.tla``."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

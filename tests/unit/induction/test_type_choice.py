@@ -1,7 +1,5 @@
 """The candidates for a variable's type, and what replaces one that fails."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from tlaverify.induction.question.types import TypeCandidates, TypeChoice, TypeFact

@@ -1,7 +1,5 @@
 """The verifier stands without its searches."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

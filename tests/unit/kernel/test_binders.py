@@ -1,7 +1,5 @@
 """Opening, closing and substitution never capture, and a pass that would capture is refused."""
 
-from __future__ import annotations
-
 import pickle
 from collections.abc import Mapping
 from pathlib import Path

@@ -1,7 +1,5 @@
 """What the kernel takes as evidence: answers to the very queries of the very obligation, and nothing else."""
 
-from __future__ import annotations
-
 import pickle
 from collections.abc import Callable
 

@@ -1,7 +1,5 @@
 """Hypotheses carry their assumptions, and declarations are opened and closed."""
 
-from __future__ import annotations
-
 import pickle
 from pathlib import Path
 

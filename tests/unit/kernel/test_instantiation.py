@@ -1,7 +1,5 @@
 """The side conditions of the instantiation rule, without the callers that prepare terms for it."""
 
-from __future__ import annotations
-
 import pytest
 
 from tlaverify.kernel.binders import fresh, lambda_

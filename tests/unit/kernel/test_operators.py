@@ -1,7 +1,5 @@
 """The table of operators: each has a row, a value and an SMT rule, and nothing else has."""
 
-from __future__ import annotations
-
 from tlaverify.encodings.rules import RULES
 from tlaverify.kernel.operators import OPERATORS, is_formula
 from tlaverify.kernel.term import Kind, Level, Num, Symbol, builtin, ref

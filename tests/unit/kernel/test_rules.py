@@ -1,7 +1,5 @@
 """The side conditions of the inference rules.  ``tests/soundness`` evaluates their results."""
 
-from __future__ import annotations
-
 import pytest
 
 from tlaverify.kernel import rules

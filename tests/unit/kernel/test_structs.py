@@ -1,7 +1,5 @@
 """Structs and dataclasses are copied and listed alike, and none is declared with the other's ``field``."""
 
-from __future__ import annotations
-
 import dataclasses
 import pkgutil
 from importlib import import_module

@@ -1,7 +1,5 @@
 """From TLA+ text to obligations, for the tests of this folder; ``sany`` within their reach."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable
 from pathlib import Path

@@ -4,8 +4,6 @@
 been replaced by what it names.  Only the operators of the tests here are known.
 """
 
-from __future__ import annotations
-
 import re
 import shutil
 import subprocess

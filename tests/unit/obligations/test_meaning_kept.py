@@ -1,7 +1,5 @@
 """Expansion, distribution of primes and preparation keep the value of random actions on random steps."""
 
-from __future__ import annotations
-
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

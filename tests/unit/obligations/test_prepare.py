@@ -1,7 +1,5 @@
 """Preparation of obligations built by hand: expansion, primes, opaque atoms, schemas."""
 
-from __future__ import annotations
-
 import pytest
 
 from tlaverify.kernel.declarations import close_sequent, open_sequent

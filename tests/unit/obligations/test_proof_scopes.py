@@ -1,7 +1,5 @@
 """What reaches a proof from around it, and what must not: tuples, instances, nested modules, binders."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

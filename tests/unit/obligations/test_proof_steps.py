@@ -3,8 +3,6 @@
 Facts are compared as printed TLA+.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

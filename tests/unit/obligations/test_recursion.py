@@ -1,7 +1,5 @@
 """What is said of recursive definitions, and why nothing is where nothing can be."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """A step that is wrong is an error, and so is what depends on it; nothing of it is ever proved."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Where instances of facts that declare operators are found."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

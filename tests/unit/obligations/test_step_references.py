@@ -1,7 +1,5 @@
 """What ``<1>1!1`` and the like name, for each kind of step and from each place, as SANY reads it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import product
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A run with every kind of verdict, as plain data; nothing of it was ever proved."""
 
-from __future__ import annotations
-
 import pytest
 
 from tlaverify.check.session.outcome.results import VERDICTS, Summary

@@ -1,7 +1,5 @@
 """A behaviour that violates a property, as a picture: columns, changes, messages, in a real browser."""
 
-from __future__ import annotations
-
 import subprocess
 from importlib import resources
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The formats that programs read, from a small run with every kind of verdict."""
 
-from __future__ import annotations
-
 import json
 from xml.etree import ElementTree as ET
 

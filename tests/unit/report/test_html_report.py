@@ -1,7 +1,5 @@
 """The HTML report in a real browser: folding, filters, keyboard, no script, dark, nothing from outside."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from collections.abc import Iterator

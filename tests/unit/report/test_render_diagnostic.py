@@ -1,7 +1,5 @@
 """Diagnostics as text."""
 
-from __future__ import annotations
-
 from hypothesis import given
 from hypothesis import strategies as st
 from rich.cells import cell_len

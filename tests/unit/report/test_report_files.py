@@ -1,7 +1,5 @@
 """``--report`` of ``verify check`` and of the gate."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """JUnit XML and SARIF against the schemas that their readers use, which stand in packages of others."""
 
-from __future__ import annotations
-
 import json
 import sys
 from importlib import resources

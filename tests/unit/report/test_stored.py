@@ -1,7 +1,5 @@
 """A stored report reads back as it was written; what is not one is refused."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

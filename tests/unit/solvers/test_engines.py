@@ -1,7 +1,5 @@
 """What Z3, cvc5 and external programs say of a query, and that no failure looks like ``unsat``."""
 
-from __future__ import annotations
-
 import sys
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The incremental solver: assertions, values, and Ctrl-C."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 

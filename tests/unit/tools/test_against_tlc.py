@@ -1,7 +1,5 @@
 """``tools/against_tlc.py`` compares what is said about the model itself."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

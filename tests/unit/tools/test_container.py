@@ -1,7 +1,5 @@
 """The container file, instruction by instruction, without an engine for containers."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

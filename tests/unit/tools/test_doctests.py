@@ -1,7 +1,5 @@
 """The examples in the program's docstrings are run."""
 
-from __future__ import annotations
-
 import doctest
 from importlib import import_module
 from pathlib import Path

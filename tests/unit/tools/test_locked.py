@@ -1,7 +1,5 @@
 """The lock with hashes, which users install, names what the suite runs with."""
 
-from __future__ import annotations
-
 import re
 import tomllib
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The manuals are short, README's links lead somewhere, and its figures are those of ``docs/figures.md``."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The type checker reads all three source roots: an error in any of them is reported."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 import sys

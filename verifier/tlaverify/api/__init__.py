@@ -9,8 +9,6 @@ module are among the result's ``diagnostics``. A ``Job`` gives the options, rece
 {'M!Sum': 'proved'}
 """
 
-from __future__ import annotations
-
 from importlib import import_module
 from typing import TYPE_CHECKING
 

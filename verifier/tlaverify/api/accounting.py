@@ -1,7 +1,5 @@
 """Account for every file of a command: none is passed over in silence."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from pathlib import Path

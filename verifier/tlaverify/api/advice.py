@@ -3,8 +3,6 @@
 It suggests ``verify infer`` for invariants that are not inductive, and for modules without theorems.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Final

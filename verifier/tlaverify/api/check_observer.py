@@ -1,7 +1,5 @@
 """The events of a check of proofs and models, and those of the gate."""
 
-from __future__ import annotations
-
 from contextlib import AbstractContextManager, nullcontext
 from pathlib import Path
 from typing import TYPE_CHECKING

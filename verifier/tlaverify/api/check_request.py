@@ -1,7 +1,5 @@
 """How proofs and models are to be checked.  A cached run imports this, but not the exploration."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Sequence
 from pathlib import Path

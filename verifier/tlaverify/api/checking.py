@@ -1,7 +1,5 @@
 """Check proofs and TLC models, as ``verify all`` and ``verify check`` do."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext

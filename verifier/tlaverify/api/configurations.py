@@ -1,7 +1,5 @@
 """Find the TLC configurations that a command is about."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 from glob import glob

@@ -3,8 +3,6 @@
 A diagnosis is advice.  It never makes a theorem count as proved.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterable, Sequence, Set
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Evaluate a constant expression, as ``verify eval`` does."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Final

@@ -1,7 +1,5 @@
 """Explain why steps are not proved, as ``verify explain`` does."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from msgspec import Struct

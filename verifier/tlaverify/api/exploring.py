@@ -1,7 +1,5 @@
 """Explore TLC models without searching for proofs, and report them, as ``verify check`` does."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Callable, Iterator, Sequence
 from functools import cached_property, partial

@@ -1,7 +1,5 @@
 """Check a candidate invariant, as ``verify inductive`` does."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Final

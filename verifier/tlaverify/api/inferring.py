@@ -1,7 +1,5 @@
 """Check a TLC model and prove its invariants, as ``verify infer`` does."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """What all functions of the interface take: a module, and the settings of the job."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from os import PathLike

@@ -1,7 +1,5 @@
 """Answer an unchanged model from the cache, without parsing it."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """Check the selected TLC models.  The slow imports wait until a model is not in the cache."""
 
-from __future__ import annotations
-
 from functools import cache
 from itertools import chain
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Save what a model has written, and change no other file without the user's consent."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Sequence
 from contextlib import suppress

@@ -3,8 +3,6 @@
 What a script says about a model becomes a setting.  A guess becomes a comment, which the user confirms.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """Search for proofs, as ``verify prove`` does."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from functools import partial

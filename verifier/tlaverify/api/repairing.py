@@ -1,7 +1,5 @@
 """Repair the proofs of a module after a change of its specification, as ``verify repair`` does."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence, Set
 from functools import partial
 from pathlib import Path

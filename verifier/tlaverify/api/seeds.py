@@ -1,7 +1,5 @@
 """Find proofs that depend on the solvers' random seed, as ``verify check --stability`` does."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from tlaverify.kernel.sequent import Obligation

@@ -1,7 +1,5 @@
 """Which proofs and TLC models a check is about."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

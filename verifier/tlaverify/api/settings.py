@@ -1,7 +1,5 @@
 """The settings of a project, and what follows from them.  ``cli.config`` reads them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from pathlib import Path
 from typing import TYPE_CHECKING, Any

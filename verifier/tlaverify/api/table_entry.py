@@ -1,7 +1,5 @@
 """Add the question of a finished table to the settings, so that the gate repeats it."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Sequence

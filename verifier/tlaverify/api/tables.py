@@ -1,7 +1,5 @@
 """The ``[[inductive]]`` tables of the settings, for ``verify all``, ``verify check`` and the gate."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING

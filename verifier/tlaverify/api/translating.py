@@ -1,7 +1,5 @@
 """Write the translation of a PlusCal algorithm into its file, as ``verify translate`` does."""
 
-from __future__ import annotations
-
 import codecs
 import os
 from contextlib import suppress

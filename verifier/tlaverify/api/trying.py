@@ -4,8 +4,6 @@ Each candidate replaces the step's proof in the module's text, and the ordinary 
 candidate counts only if the new syntax tree differs from the old one in this proof alone.
 """
 
-from __future__ import annotations
-
 import textwrap
 from collections.abc import Iterator, Sequence
 from pathlib import Path

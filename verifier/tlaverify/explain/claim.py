@@ -3,8 +3,6 @@
 This also shows whether a counterexample to an inductive step begins in a reachable state.
 """
 
-from __future__ import annotations
-
 import textwrap
 from collections.abc import Mapping, Sequence
 from contextlib import suppress

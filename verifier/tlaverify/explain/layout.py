@@ -1,7 +1,5 @@
 """Print values and formulas within a number of columns."""
 
-from __future__ import annotations
-
 import textwrap
 from collections.abc import Mapping, Sequence
 

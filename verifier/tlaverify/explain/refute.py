@@ -1,7 +1,5 @@
 """The quick counterexample search that workers run for each unproved obligation."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from msgspec import Struct

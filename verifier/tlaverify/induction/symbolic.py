@@ -1,7 +1,5 @@
 """``verify check --symbolic``: search a model's first steps with a solver."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property, partial

@@ -10,8 +10,6 @@ binds fresh variables, and gives them names that depend on the text alone.  To t
 Source: A. Charguéraud, "The locally nameless representation", 2012, sections 3.1 and 3.2; ADR 030.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from functools import cache
 

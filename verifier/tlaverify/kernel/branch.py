@@ -7,8 +7,6 @@ Source: M. Fitting, "First-Order Logic and Automated Theorem Proving", 1996, sec
 delta rules).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Set
 from functools import lru_cache
 from typing import Final

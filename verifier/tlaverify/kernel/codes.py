@@ -1,7 +1,5 @@
 """The registry of diagnostic codes, with one line of explanation for each."""
 
-from __future__ import annotations
-
 CODES: dict[str, str] = {
     # syntax
     "unreadable-file": "a file cannot be opened",

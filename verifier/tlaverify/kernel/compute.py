@@ -5,8 +5,6 @@ Before: ``IF 3 = 0 THEN 0 ELSE 3 + Sum(3 - 1)``, ``Len(Tail(<<a, b>>))``,
 After:  ``3 + Sum(2)``, ``1``, ``P(a, {})``, ``\\A x \\in S : F(x) > 0``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final
 

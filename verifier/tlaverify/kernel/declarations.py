@@ -13,8 +13,6 @@ of the proof that uses it, and a local symbol that has left its scope can be rec
 Source: J. McKinna and R. Pollack, "Some lambda calculus and type theory formalized", 1999; ADR 049.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from functools import lru_cache
 from typing import Final

@@ -4,8 +4,6 @@ Texts may nest some hundred levels deep, and chains of operators may have thousa
 thread's stack has a fixed size, which Python's recursion limit protects.
 """
 
-from __future__ import annotations
-
 import sys
 import threading
 from collections.abc import Callable, Iterator

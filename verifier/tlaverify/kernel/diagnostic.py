@@ -1,7 +1,5 @@
 """The diagnostic type: every message to the user, whatever its source."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Literal

@@ -5,8 +5,6 @@ temporal decision procedure guarantee it, and declare it here.  The import contr
 prevent every other module from importing this one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from tlaverify.kernel.sequent import Obligation

@@ -13,8 +13,6 @@ at a point of a proof, and admits only the hypotheses that depend on nothing els
 Source: L. Lamport, "TLA+2: A Preliminary Guide", section 8 (temporal proofs); ADR 049.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, fields
 from typing import Final

@@ -1,7 +1,5 @@
 """The identities of modules and theorems.  Ids such as ``Module!Theorem`` are for people."""
 
-from __future__ import annotations
-
 import os
 from dataclasses import dataclass
 

@@ -12,8 +12,6 @@ from state to state, and an operator can read its argument in another state.  So
 Source: L. Lamport, "Specifying Systems", sections 17.5.5 and 17.8; ADR 049.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import cached_property
 from typing import Final

@@ -4,8 +4,6 @@ An operator is Leibniz if equal arguments give equal results.  ``Same(a) == a' =
 argument in the next state.  Source: L. Lamport, "TLA+2: A Preliminary Guide", section 5.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence, Set
 
 from tlaverify.kernel.operators import OPERATOR_LEVEL

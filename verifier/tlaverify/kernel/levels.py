@@ -1,7 +1,5 @@
 """An upper bound for the level of a term ("Specifying Systems", section 17.2)."""
 
-from __future__ import annotations
-
 from tlaverify.kernel.operators import OPERATOR_LEVEL
 from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.term import Apply, Bind, Kind, Level, Term

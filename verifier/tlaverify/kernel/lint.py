@@ -6,8 +6,6 @@ nothing.
 Source: S. Peyton Jones and S. Marlow, "The Glasgow Haskell Compiler", 2012, section 5.2 (Core Lint).
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Iterable
 from functools import wraps

@@ -1,7 +1,5 @@
 """Measure and limit the resources of a process, on each platform."""
 
-from __future__ import annotations
-
 import contextlib
 import sys
 from functools import lru_cache
@@ -25,7 +23,7 @@ def resident(pid: int) -> int | None:
 
     try:
         return _process(pid).memory_info().rss >> 20
-    except (psutil.Error, OSError):
+    except psutil.Error, OSError:
         return None
 
 
@@ -35,7 +33,7 @@ def cpu_seconds(pid: int) -> float:
 
     try:
         times = _process(pid).cpu_times()
-    except (psutil.Error, OSError):
+    except psutil.Error, OSError:
         return inf
     return times.user + times.system + times.children_user + times.children_system
 

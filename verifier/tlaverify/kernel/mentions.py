@@ -1,7 +1,5 @@
 """The symbols that terms mention, directly and through definitions."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterable, Iterator, Mapping
 from functools import lru_cache

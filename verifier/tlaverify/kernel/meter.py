@@ -8,8 +8,6 @@ A scheduled job must not charge inside ``work.at_most``: that limit belongs to t
 apply to the job that runs during a pause.
 """
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager

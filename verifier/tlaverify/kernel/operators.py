@@ -4,8 +4,6 @@ The elaborator produces no others.  A new operator needs a row here, a value in 
 ``encodings``, both registered under its name.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from itertools import cycle, islice

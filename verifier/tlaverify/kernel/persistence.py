@@ -1,7 +1,5 @@
 """Find stable formulas: once true they stay true, or once false they stay false."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final, NamedTuple
 

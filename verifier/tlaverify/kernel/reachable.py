@@ -1,7 +1,5 @@
 """Breadth-first search in any graph."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from typing import TypeVar
 

@@ -5,8 +5,6 @@ cannot bind or substitute them.
 ``map_children`` opens each binder that it enters, so its callback sees only fresh variables.
 """
 
-from __future__ import annotations
-
 import sys
 import threading
 from collections.abc import Callable, Iterable, Iterator, Mapping, Set

@@ -3,8 +3,6 @@
 Source: L. Lamport, "Specifying Systems", section 17.2.
 """
 
-from __future__ import annotations
-
 from collections.abc import Set
 
 from tlaverify.kernel.operators import OPERATOR_LEVEL

@@ -10,8 +10,6 @@ function of its arguments' values, unless it takes an operator (ADR 004).
 Source: J. Harrison, "HOL Light: an overview", 2009, section 2; ADR 031.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import InitVar, dataclass
 from functools import lru_cache

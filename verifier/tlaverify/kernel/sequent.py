@@ -1,7 +1,5 @@
 """Definitions, sequents and obligations."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import lru_cache

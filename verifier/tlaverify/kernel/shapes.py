@@ -1,7 +1,5 @@
 """Recognise and build the forms of terms that all packages meet."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import TypeGuard
 

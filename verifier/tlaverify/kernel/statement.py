@@ -1,7 +1,5 @@
 """Digests of obligations.  A statement has the same digest in every process; different statements differ."""
 
-from __future__ import annotations
-
 import hashlib
 from dataclasses import dataclass, fields
 from enum import Enum

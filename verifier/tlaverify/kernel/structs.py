@@ -7,8 +7,6 @@ give it metadata, or have two bases with fields.  Most of the kernel's records a
 The hash of a Struct depends on the address of its class, so it differs between runs, like that of a string.
 """
 
-from __future__ import annotations
-
 import dataclasses
 from typing import TYPE_CHECKING, Any
 

@@ -7,8 +7,6 @@ binds it.  So substituting a term whose variables are fresh never captures.
 Source: J. McKinna and R. Pollack, "Some lambda calculus and type theory formalized", 1999, section 2.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Iterable, Iterator, Mapping, Set
 from itertools import count

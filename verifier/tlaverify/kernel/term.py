@@ -12,8 +12,6 @@ Only the kernel calls the constructors of ``Bind``, ``Lambda``, ``Let`` and BOUN
 uses ``kernel.binders`` (ADR 030).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Iterable, Sequence
 from enum import Enum, IntEnum
 from functools import lru_cache

@@ -9,8 +9,6 @@ of the query's text, and a ``Proved`` contains the digest of the statement.  Evi
 ``kernel.exact`` created it, and only the encoder and the decision procedure may use that module.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Sequence

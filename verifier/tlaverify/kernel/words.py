@@ -1,7 +1,5 @@
 """English for the messages of all packages."""
 
-from __future__ import annotations
-
 
 def plural(count: int, noun: str) -> str:
     """``1 step``, ``2 steps``."""

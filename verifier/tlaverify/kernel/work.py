@@ -4,8 +4,6 @@ Terms share their parts.  So a few definitions, each of which uses the next one 
 term.
 """
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Iterator
 from contextlib import contextmanager

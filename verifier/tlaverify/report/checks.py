@@ -1,7 +1,5 @@
 """Render the checks of TLC models in machine-readable and CI formats."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 

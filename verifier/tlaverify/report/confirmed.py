@@ -1,7 +1,5 @@
 """Count the confirmed proofs and the tested theorems.  All reports use these figures."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator
 

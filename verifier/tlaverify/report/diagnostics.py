@@ -1,7 +1,5 @@
 """Diagnostics as text: the message, the place, the source line with carets, notes and hints."""
 
-from __future__ import annotations
-
 import textwrap
 import unicodedata
 from collections.abc import Callable, Sequence
@@ -24,7 +22,7 @@ def source_lines(path: str) -> Sequence[str]:
     """The lines of a file as diagnostics count them; none if the file is not readable text."""
     try:
         text = Path(path).read_text(encoding="utf-8-sig", errors="replace")
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return ()
     return text.replace("\r\n", "\n").replace("\r", "\n").split("\n")
 

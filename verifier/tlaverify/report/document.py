@@ -1,7 +1,5 @@
 """The envelope that all JSON documents share (docs/json.md)."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Sequence

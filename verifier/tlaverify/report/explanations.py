@@ -1,7 +1,5 @@
 """Explanations of failed steps, as text."""
 
-from __future__ import annotations
-
 from tlaverify.check.audit.citations import LINK
 from tlaverify.check.session.advice.explanation import Explanation
 from tlaverify.check.session.files import shown_place

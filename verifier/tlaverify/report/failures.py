@@ -1,7 +1,5 @@
 """Diagnostics for unproved steps."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

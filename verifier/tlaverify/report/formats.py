@@ -1,7 +1,5 @@
 """The machine-readable formats, by name."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from tlaverify.check.session.outcome.results import ModuleRun, Run

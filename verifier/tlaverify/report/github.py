@@ -3,8 +3,6 @@
 Source: GitHub Docs, "Workflow commands for GitHub Actions" (error, warning, notice; escapes of the toolkit).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from tlaverify.check.session.files import shown_path

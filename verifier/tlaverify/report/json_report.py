@@ -3,8 +3,6 @@
 As JSON Lines, it has one object for each obligation as soon as its verdict is known, and the summary last.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field

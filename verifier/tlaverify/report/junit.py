@@ -3,8 +3,6 @@
 Source: the schema that Jenkins and others use for JUnit's reports (junit-10.xsd of its xUnit plugin).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Sequence
 from xml.etree import ElementTree as ET

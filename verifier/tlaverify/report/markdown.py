@@ -1,7 +1,5 @@
 """A summary in Markdown, for a pull request or a job's summary page."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from textwrap import indent
 

@@ -1,7 +1,5 @@
 """The list of unproved steps at the end of a run: one line for each, with its place and the failing part."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The display during a run: a live tree on a terminal, plain lines in a pipe."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Self

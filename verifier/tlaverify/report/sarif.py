@@ -3,8 +3,6 @@
 Source: OASIS, "Static Analysis Results Interchange Format (SARIF) Version 2.1.0".
 """
 
-from __future__ import annotations
-
 import hashlib
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """An obligation as TLA+ text: the usable facts above a line, the goal below it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from itertools import groupby
 

@@ -11,8 +11,6 @@ field ``for_`` gives the key ``for``, which is a keyword of Python.
 [{'text': 'fix it', 'command': None}]
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import fields, is_dataclass
 from enum import Enum

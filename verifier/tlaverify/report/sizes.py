@@ -1,7 +1,5 @@
 """Say for which constants a proof holds."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The state graph of a model in the DOT language of Graphviz."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from tlaverify.models.evaluate.values import to_text

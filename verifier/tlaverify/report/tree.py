@@ -1,7 +1,5 @@
 """The proof tree as lines of text, with a verdict for each step."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final

@@ -4,8 +4,6 @@ A query assumes some literals.  The answer is a model of the circuit, or else an
 the circuit was exact.  The steps of a system and the obligations of a proof are both asked in this way.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from enum import Enum, auto
 from typing import Final, TypeVar

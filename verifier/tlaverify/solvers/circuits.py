@@ -1,7 +1,5 @@
 """Find models of a circuit with Z3, and choose the solver for a circuit."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from typing import Final

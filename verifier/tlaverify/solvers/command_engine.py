@@ -1,7 +1,5 @@
 """An external solver that reads SMT-LIB text from standard input; one process for each query."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 import tempfile
@@ -110,7 +108,7 @@ def read_version(driver: Driver) -> str:
         done = subprocess.run(
             driver.version_command, stdin=subprocess.DEVNULL, capture_output=True, timeout=20, check=True
         )
-    except (OSError, subprocess.SubprocessError):
+    except OSError, subprocess.SubprocessError:
         return "unknown"
     lines = done.stdout.decode("utf-8", "replace").splitlines()
     return lines[0].strip() if lines else "unknown"

@@ -1,7 +1,5 @@
 """cvc5 in this process: the wheel's InputParser reads the SMT-LIB text; each query gets a fresh solver."""
 
-from __future__ import annotations
-
 import time
 from typing import Any
 

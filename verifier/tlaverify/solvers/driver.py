@@ -21,8 +21,6 @@ A driver is a TOML file:
 deterministic budget, and only the hang guard ends it.
 """
 
-from __future__ import annotations
-
 import tomllib
 from functools import cache
 from pathlib import Path

@@ -8,8 +8,6 @@ most shows that a cell *holds* for fixed constants (ADR 090).
 Use it in a worker process, where a crash of Z3 does no harm.
 """
 
-from __future__ import annotations
-
 import re
 import weakref
 from collections.abc import Iterable, Mapping, Sequence

@@ -4,8 +4,6 @@ Source: Marques-Silva and Lynce, "On improving MUS extraction algorithms" (SAT 2
 clause-set refinement.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Iterable, Iterator
 from typing import TypeVar
 

@@ -5,8 +5,6 @@ when a worker is free, and reports the outcome to it.  A crash, a hang or excess
 worker concerned; the job then decides whether another worker gets it.
 """
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import multiprocessing

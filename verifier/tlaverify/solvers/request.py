@@ -1,7 +1,5 @@
 """The input of a solver, and the base of the engines, which convert its output to an Outcome."""
 
-from __future__ import annotations
-
 import json
 import re
 from abc import ABC, abstractmethod

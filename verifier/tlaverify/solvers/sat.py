@@ -4,8 +4,6 @@ Source: G. Audemard, J.-M. Lagniez and L. Simon, "Improving Glucose for incremen
 assumptions", SAT 2013.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Final
 

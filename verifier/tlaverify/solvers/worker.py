@@ -7,8 +7,6 @@ worker dies right after it.  ``guard`` is the number of wall seconds that the wo
 the parent kills it.
 """
 
-from __future__ import annotations
-
 import contextlib
 import gc
 import importlib
@@ -142,7 +140,7 @@ def _loop(connection: Connection, factory: str, settings: bytes, memory: int) ->
     while True:
         try:
             packed = connection.recv_bytes()
-        except (EOFError, OSError):
+        except EOFError, OSError:
             return
         try:
             if handler is None:
@@ -154,7 +152,7 @@ def _loop(connection: Connection, factory: str, settings: bytes, memory: int) ->
             answer = _describe_failure(problem)
         try:
             connection.send(answer)
-        except (BrokenPipeError, OSError):
+        except BrokenPipeError, OSError:
             return
         except Exception as problem:  # a reply that cannot be pickled
             connection.send(_describe_failure(problem))

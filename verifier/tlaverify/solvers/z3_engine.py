@@ -1,7 +1,5 @@
 """Z3 in this process: it reads SMT-LIB text; each query gets a fresh context, unless it may share one."""
 
-from __future__ import annotations
-
 import re
 import time
 from contextlib import closing

@@ -4,8 +4,6 @@ The wheel's own Python module defines a wrapper for each of Z3's thousand functi
 longer than most proofs.
 """
 
-from __future__ import annotations
-
 import ctypes
 import importlib.util
 import mmap
@@ -80,7 +78,7 @@ def _prepare_arena() -> None:
     try:
         libc = ctypes.CDLL(None)
         malloc, free, madvise = libc.malloc, libc.free, libc.madvise
-    except (OSError, AttributeError):
+    except OSError, AttributeError:
         return
     malloc.restype, malloc.argtypes = ctypes.c_void_p, (ctypes.c_size_t,)
     free.restype, free.argtypes = None, (ctypes.c_void_p,)

@@ -1,7 +1,5 @@
 """Ground the constructors of sets and functions."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import product
 from math import prod

@@ -5,8 +5,6 @@ because TLA+ only says that equal sets of candidates give equal choices ("Specif
 16.1.2).
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import combinations
 from typing import TYPE_CHECKING, Final

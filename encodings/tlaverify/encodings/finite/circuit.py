@@ -4,8 +4,6 @@ Nodes are simplified when they are made.  Simplification knows that exactly one 
 group is true.  A circuit may also have integer nodes; only an SMT solver can then decide it.
 """
 
-from __future__ import annotations
-
 import operator
 from collections.abc import Callable, Iterable, Mapping, Sequence, Set
 from itertools import pairwise

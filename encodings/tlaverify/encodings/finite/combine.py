@@ -1,7 +1,5 @@
 """Join formulas, merge symbolic values, and list the concrete values that one may have."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from itertools import product
 from math import inf, prod

@@ -1,7 +1,5 @@
 """Apply the built-in operators that have no bound variables to symbolic values."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import partial
 from math import inf, prod

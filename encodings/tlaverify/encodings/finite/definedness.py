@@ -5,8 +5,6 @@ So this module visits the subterms in TLC's order, and requires a value for each
 The condition is sufficient, but not necessary.  It is FALSE for recursion, ENABLED and unbounded quantifiers.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterator, Sequence
 from typing import Final
 

@@ -4,8 +4,6 @@ It may also take values outside the set, so its user asserts the membership.  If
 the set, the grounder records the cut.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Final
 

@@ -4,8 +4,6 @@ A term has one result for the same bindings of its free variables and the same v
 that it reads.  So the parts of an invariant that an action does not touch are grounded once for both states.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Sequence
 from typing import Final
 

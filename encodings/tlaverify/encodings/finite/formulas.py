@@ -1,7 +1,5 @@
 """Ground formulas: a rule for each built-in operator whose result is a truth value."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Final
 

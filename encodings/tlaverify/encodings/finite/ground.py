@@ -1,7 +1,5 @@
 """Ground terms: quantifiers are expanded, and unknowns become inputs of a circuit."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Sequence
 from enum import Enum, auto
 from typing import Any, Final
@@ -439,7 +437,7 @@ class Grounder:
         )
         try:
             found = Machine(meaning, work).value(term, bound, ConcreteFrame({}, None))
-        except (OutOfFuel, RecursionError):
+        except OutOfFuel, RecursionError:
             # the caller grounds the term instead; otherwise it would fail here again at each recursion level
             self.spend(_MAX_CONCRETE_STEPS - work.steps)
             return None

@@ -1,7 +1,5 @@
 """Arithmetic on integers whose possible values are not listed."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -6,8 +6,6 @@ elements.  For the right value of w, this has the quantifier's truth value, so n
 wrong w, a model may take a true quantifier for false.  ``list_refinements`` then finds further instances.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import combinations, islice, product
 from math import inf, prod

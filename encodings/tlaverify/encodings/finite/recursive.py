@@ -1,7 +1,5 @@
 """Ground recursive operators, and the folds of the library without their recursion."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final, NamedTuple
 

@@ -4,8 +4,6 @@ TLA+ does not say whether ``1 = "a"``.  So two concrete values count as differen
 so.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.encodings.finite.circuit import FALSE

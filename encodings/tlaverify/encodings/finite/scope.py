@@ -7,8 +7,6 @@ A constant that is used as a set, and about which there is no such fact, becomes
 are named after it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from functools import partial
 from itertools import chain, count

@@ -1,7 +1,5 @@
 """Ground the operators of Sequences, for functions on ``1..n`` whose domain may be smaller."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from itertools import pairwise
 from typing import TYPE_CHECKING, Final

@@ -1,7 +1,5 @@
 """Sets that are not listed: decide membership by their structure, and list their elements on demand."""
 
-from __future__ import annotations
-
 from itertools import combinations, product
 from math import inf, prod
 from typing import TYPE_CHECKING, Final

@@ -8,8 +8,6 @@ Source: J. Kukovec, T.-H. Tran and I. Konnov, "Extracting symbolic transitions f
 2018.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from itertools import product

@@ -5,8 +5,6 @@ None is undefined for all inputs.  A ``Choice`` or ``Cases`` is undefined if non
 at most one is.  The other classes are always defined, although their parts need not be.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import cached_property

@@ -1,7 +1,5 @@
 """Infer the types of an obligation's symbols from its facts, its goal and the definitions."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable, Iterator, Sequence
 from functools import cached_property
 from typing import Final

@@ -1,7 +1,5 @@
 """Make an unknown for the next value of a variable that the action does not determine."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The encoder's rules, one operator family per file."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

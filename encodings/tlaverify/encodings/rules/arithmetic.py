@@ -1,7 +1,5 @@
 """Integer operators: exact if the operands are integers, otherwise an unknown value."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial, reduce
 

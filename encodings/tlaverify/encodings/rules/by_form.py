@@ -1,7 +1,5 @@
 """Encode equality, application and DOMAIN for every form of value.  The three are mutually recursive."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from functools import partial
 

@@ -1,7 +1,5 @@
 """CHOOSE: a symbol for each predicate; the chosen value has no known form."""
 
-from __future__ import annotations
-
 from tlaverify.encodings import smt
 from tlaverify.encodings.encoder import BindRule, Encoder, Env
 from tlaverify.encodings.smt import FALSE, U

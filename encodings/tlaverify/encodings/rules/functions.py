@@ -1,7 +1,5 @@
 """Functions: application, DOMAIN, constructors, EXCEPT and function sets."""
 
-from __future__ import annotations
-
 from tlaverify.encodings import smt
 from tlaverify.encodings.encoder import BindRule, Encoder, Env, Rule
 from tlaverify.encodings.forms import type_of

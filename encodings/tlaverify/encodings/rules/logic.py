@@ -1,7 +1,5 @@
 """Propositional operators, quantifiers, IF and CASE, prime of a variable."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from tlaverify.encodings import smt

@@ -1,7 +1,5 @@
 """Tuples, records and record sets."""
 
-from __future__ import annotations
-
 from tlaverify.encodings import smt
 from tlaverify.encodings.encoder import Encoder, Env, Rule, Unencodable
 from tlaverify.encodings.forms import match

@@ -1,7 +1,5 @@
 """Sequences: functions with a domain 1..n."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from tlaverify.encodings import smt

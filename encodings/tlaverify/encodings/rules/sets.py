@@ -1,7 +1,5 @@
 """Sets: membership, inclusion, enumeration, union, filter, map, powerset, products."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from tlaverify.encodings import smt

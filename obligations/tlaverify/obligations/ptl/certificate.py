@@ -14,8 +14,6 @@ Source: R. Gerth, D. Peled, M. Vardi and P. Wolper, "Simple on-the-fly automatic
 temporal logic", 1995 (the unfolding); ADR 050.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import Final
 

@@ -7,8 +7,6 @@ without such a cycle becomes a layer of the certificate.
 Source: J.-M. Couvreur, "On-the-fly verification of linear temporal logic", 1999.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import closing

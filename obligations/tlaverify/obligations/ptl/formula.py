@@ -5,8 +5,6 @@ following instant.  ``always``, ``eventually`` and ``until`` include the present
 Source: Manna & Pnueli, "The Temporal Logic of Reactive and Concurrent Systems", 1992, section 3.1.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import Final
 

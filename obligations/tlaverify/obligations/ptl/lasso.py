@@ -1,7 +1,5 @@
 """Ultimately periodic words ("lassos"), which are the models of temporal formulas."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from msgspec import Struct

@@ -4,8 +4,6 @@ A proof often cites more than it needs, such as the fairness of other actions.  
 multiply the number of states.  Dropping them keeps satisfiability, because formulas are monotone in literals.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from typing import Final
 

@@ -6,8 +6,6 @@ models with a minimal set of promises matter, because fewer requirements have mo
 Source: J. Li, S. Zhu, G. Pu and M. Vardi, "SAT-based explicit LTL reasoning", 2015.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import islice
 from typing import Final

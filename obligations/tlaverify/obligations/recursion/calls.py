@@ -1,7 +1,5 @@
 """Find the recursive calls in a definition, with the conditions under which they are made."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 
 from msgspec import Struct

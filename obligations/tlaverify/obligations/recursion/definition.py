@@ -1,7 +1,5 @@
 """Recursive definitions with a candidate well-founded order, and the axioms derived from them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 
 from msgspec import Struct

@@ -6,8 +6,6 @@ After:  ``(\\A n \\in Nat : n # 0 => n - 1 \\in Nat /\\ n - 1 < n) => \\A n \\in
 The solver has to prove the premise, so soundness does not depend on how it was found.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 
 from tlaverify.kernel.binders import bind, fresh, lambda_, open_bind

@@ -3,8 +3,6 @@
 The guess needs no justification: the solver has to prove that each call descends (``order``).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from tlaverify.kernel.rewrite import substitute, subterms

@@ -1,7 +1,5 @@
 """Find the recursive definitions that an obligation uses, and their axioms."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from functools import lru_cache
 from typing import Final

@@ -4,8 +4,6 @@ All axioms have the premise that each call descends (``Order.descends``), which 
 it does not matter how the order was chosen (``guess``).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Final, TypeAlias
 

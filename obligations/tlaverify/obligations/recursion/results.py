@@ -4,8 +4,6 @@ Before: ``Sum(n) == IF n = 0 THEN 0 ELSE n + Sum(n - 1)``, on Nat.
 After:  ``\\A n \\in Nat : Sum(n) \\in Nat``, if ``IF n = 0 THEN 0 ELSE n + v`` is in Nat for all such n, v.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from tlaverify.kernel.binders import fresh, fresh_like

@@ -13,8 +13,6 @@ A hidden operator that is not recursive gets a first-order form without a defini
 applies to the variable ``queue``.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import Final
 

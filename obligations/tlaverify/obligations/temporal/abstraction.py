@@ -26,8 +26,6 @@ A fact is used at the present instant.  Its ``[]`` is only used if ``Hypothesis.
 fact holds at all later instants, too (``kernel.hypotheses``).
 """
 
-from __future__ import annotations
-
 from msgspec import Struct
 
 from tlaverify.kernel.binders import bind, open_bind

@@ -9,8 +9,6 @@ After:  ``Q(c) |- [](c \\in S => (P(c) => <>P(c)))``.
 This is sound: c is fresh, so a proof for c covers every value.  A quantified fact holds for c, too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from tlaverify.kernel import rules

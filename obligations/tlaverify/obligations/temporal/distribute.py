@@ -6,8 +6,6 @@ If S may change and Q is temporal, ``[](\\A i \\in S : Q)`` becomes ``\\A i : []
 ``(\\E i \\in S : P) => Q`` becomes ``\\A i \\in S : P => Q``.  All these are equivalences.
 """
 
-from __future__ import annotations
-
 from functools import partial
 
 from tlaverify.kernel.binders import bind, map_body, open_bind

@@ -8,8 +8,6 @@ A fact holds for every possible next state if it was proved from assumptions of 
 (``Hypothesis.under``).  An action or a temporal formula among the assumptions could restrict the next state.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 
 from msgspec import Struct

@@ -6,8 +6,6 @@ It follows from the substituted ``WF_v(A)`` if E implies ``ENABLED <<A>>_v`` in 
 Source: "Specifying Systems", sections 8.9.4 and 17.6.
 """
 
-from __future__ import annotations
-
 from tlaverify.kernel.binders import bind, forall, open_bind
 from tlaverify.kernel.rigidity import is_rigid
 from tlaverify.kernel.sequent import Obligation

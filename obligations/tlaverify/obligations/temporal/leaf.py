@@ -1,7 +1,5 @@
 """Prove an obligation by propositional temporal reasoning."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Convert ASSUME/PROVE statements to formulas."""
 
-from __future__ import annotations
-
 from tlaverify.kernel.binders import forall, fresh
 from tlaverify.kernel.rewrite import with_symbols
 from tlaverify.kernel.sequent import New, Sequent

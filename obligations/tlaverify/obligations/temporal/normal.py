@@ -9,8 +9,6 @@ Boolean laws are only applied where a formula is expected.  As a *term*, ``~~e``
 not ("Specifying Systems", 16.1.3, the liberal interpretation).
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable
 
 from tlaverify.kernel.binders import bind, fresh_like, instantiate, lambda_, let, open_let

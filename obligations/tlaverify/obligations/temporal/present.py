@@ -1,7 +1,5 @@
 """Explain a failed temporal proof by facts that only hold at the present instant."""
 
-from __future__ import annotations
-
 from tlaverify.kernel.hypotheses import theorem
 from tlaverify.kernel.sequent import Hypothesis, Obligation
 from tlaverify.kernel.structs import replace

@@ -5,8 +5,6 @@ quantifies over the next value of x.  So the result is not ``WF_v(A)`` with e fo
 Systems", section 17.6.
 """
 
-from __future__ import annotations
-
 from tlaverify.kernel.hypotheses import restate
 from tlaverify.kernel.rewrite import map_children
 from tlaverify.kernel.sequent import Obligation

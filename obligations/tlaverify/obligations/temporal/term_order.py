@@ -1,7 +1,5 @@
 """An order on terms that depends only on their text.  ``normal`` sorts with it; any order would be sound."""
 
-from __future__ import annotations
-
 import hashlib
 
 from tlaverify.kernel.rewrite import children

@@ -1,7 +1,5 @@
 """Remove a prime from a term."""
 
-from __future__ import annotations
-
 from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.operators import OPERATOR_LEVEL
 from tlaverify.kernel.rewrite import children, map_children

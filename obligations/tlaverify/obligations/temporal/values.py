@@ -1,7 +1,5 @@
 """Propose values for the variables of a universal fact in a temporal step.  This is a search."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import islice, product
 from typing import Final

@@ -1,7 +1,5 @@
 """The test of a statement finds false ones, and never calls a true or an undetermined one false."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

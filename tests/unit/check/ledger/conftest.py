@@ -1,7 +1,5 @@
 """A small project with its ledgers, and the command as users start it."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

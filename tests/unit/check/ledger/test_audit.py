@@ -1,7 +1,5 @@
 """``verify explain --audit``: what theorems rest on, and the chain that leads there."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """The gate refuses the known ways to make a check pass without a proof."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The gate tells a bug from a stale proof."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from pathlib import Path

@@ -1,7 +1,5 @@
 """``verify ledger update`` writes hints beside the ledgers, and other commands use them."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -1,7 +1,5 @@
 """What a ledger looks like, and how it is written."""
 
-from __future__ import annotations
-
 import json
 import sqlite3
 from importlib import resources

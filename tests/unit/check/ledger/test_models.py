@@ -1,7 +1,5 @@
 """The gate knows the TLC models: it is green only if each check is covered by a theorem or tested in full."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """The regression drill: after each edit the gate gives the right code and names the cause."""
 
-from __future__ import annotations
-
 import pytest
 
 pytestmark = pytest.mark.slow

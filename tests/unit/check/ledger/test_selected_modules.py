@@ -1,7 +1,5 @@
 """The gate on some of the modules only: what they cite is run with them."""
 
-from __future__ import annotations
-
 import pytest
 
 BELOW = """\

@@ -1,7 +1,5 @@
 """The same theorem with a proof that rests on something more: the audit names it, and the gate stops it."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

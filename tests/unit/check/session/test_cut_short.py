@@ -1,7 +1,5 @@
 """A search for contradictory assumptions that has used up its budget is not reported as complete."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """An example replaces the search for contradictory assumptions only if it rules out a contradiction."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

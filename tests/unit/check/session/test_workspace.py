@@ -1,7 +1,5 @@
 """A workspace: unsaved text before the file's, and obligations made only where a change reaches them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

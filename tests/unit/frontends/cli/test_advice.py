@@ -1,7 +1,5 @@
 """What is suggested for a step holds: nothing refuted or contradictory, and what is unproved is named so."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 from pathlib import Path

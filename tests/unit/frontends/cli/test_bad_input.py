@@ -1,7 +1,5 @@
 """Bad input gets a clear error and nothing else: its golden text, exit code 4, no stack trace."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """The table is the output: details need ``--verbose``, and ``--quiet`` is quiet."""
 
-from __future__ import annotations
-
 import io
 import sys
 from pathlib import Path

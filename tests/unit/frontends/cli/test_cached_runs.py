@@ -1,7 +1,5 @@
 """Runs that find whole modules in the cache: the same words, without a parser or a solver, and no trust."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -1,7 +1,5 @@
 """``verify check`` explores TLC models, and exits with 0 only if every check has passed."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A theorem is proved only if all that it rests on is: what the installed command says of any other."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """``--confirm``, through the installed command: what is told of a second opinion, and the exit codes."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

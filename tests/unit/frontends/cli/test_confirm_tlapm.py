@@ -1,7 +1,5 @@
 """``--confirm tlapm``, with a program that repeats what tlapm 4600b24 has printed for Opinion.tla."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import signal

@@ -1,7 +1,5 @@
 """What is proved from assumptions that contradict one another is not proved, whatever command is asked."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """After an edit only what the edit changes is asked anew, and nothing else than without a cache is told."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

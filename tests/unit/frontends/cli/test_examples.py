@@ -3,8 +3,6 @@
 CONTRIBUTING.md describes the fenced blocks.  ``--write-golden`` puts the current output into the pages.
 """
 
-from __future__ import annotations
-
 import re
 import shlex
 import shutil

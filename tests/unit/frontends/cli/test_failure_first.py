@@ -1,7 +1,5 @@
 """What is not proved stands last, before the counts; in a run of many modules the rest takes a line each."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
 from xml.etree import ElementTree as ET

@@ -1,7 +1,5 @@
 """The gate and ``--confirm`` test proved theorems.  A solver that proves everything is the planted fault."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """An action that leaves a variable open is told so, and no other is."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 from pathlib import Path

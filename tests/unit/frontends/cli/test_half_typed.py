@@ -1,7 +1,5 @@
 """One theorem half typed: it is an error, the exit code is 4, and the others are checked."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 from pathlib import Path

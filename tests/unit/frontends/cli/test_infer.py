@@ -1,7 +1,5 @@
 """``verify infer``: what people and programs are told of a search for an invariant."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -1,7 +1,5 @@
 """``verify infer`` on whole configurations: the table, exit codes, warnings, folders and output formats."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import signal

@@ -1,7 +1,5 @@
 """``verify init``, and what it writes: the workflow with this repository's action, and the hook, are run."""
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

@@ -1,7 +1,5 @@
 """Ctrl-C in what comes after the proofs: nothing that was not found out is kept, or taken for found out."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Each command prints one JSON document that fits its schema, also after errors and after Ctrl-C."""
 
-from __future__ import annotations
-
 import json
 import os
 import shlex

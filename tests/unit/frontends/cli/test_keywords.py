@@ -1,7 +1,5 @@
 """The expressions of -k."""
 
-from __future__ import annotations
-
 import pytest
 
 from tlaverify.check.session.selection.selectors import parse_keywords

@@ -1,7 +1,5 @@
 """Models as projects run them: flags and settings describe them, and every file is accounted for."""
 
-from __future__ import annotations
-
 import json
 import shlex
 import shutil

@@ -1,7 +1,5 @@
 """Variables whose names solvers know, through the installed command."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """``verify init --new``: where it writes, and what it leaves alone."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
 

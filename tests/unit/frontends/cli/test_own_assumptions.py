@@ -1,7 +1,5 @@
 """Where the proof of a step does not cite the step's own assumptions, that is what is told."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 from pathlib import Path

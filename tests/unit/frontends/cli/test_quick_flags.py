@@ -1,7 +1,5 @@
 """``verify all`` and ``check`` are read without typer where that is plain: then as typer reads them."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from pathlib import Path
@@ -50,7 +48,7 @@ def by_typer(words: list[str]) -> tuple[tuple[str, ...], RunFlags] | None:
     usage_error: Any = typer.BadParameter.__bases__[0]
     try:
         parsed = command.commands["all"].make_context("all", list(words)).params
-    except (typer.Exit, usage_error):
+    except typer.Exit, usage_error:
         return None
     selectors = tuple(parsed.pop("selectors") or ())
     return selectors, RunFlags(**parsed)

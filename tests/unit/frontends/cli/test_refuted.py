@@ -1,7 +1,5 @@
 """What a model of an exact query helps to refute, through the installed command."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 from pathlib import Path

@@ -1,7 +1,5 @@
 """What selectors select."""
 
-from __future__ import annotations
-
 import pytest
 
 from tlaverify.check.session.selection.selectors import (

@@ -1,7 +1,5 @@
 """Command line before environment before configuration file before defaults."""
 
-from __future__ import annotations
-
 import pytest
 
 from tlaverify.check.session.usage import UsageProblem

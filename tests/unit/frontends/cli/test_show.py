@@ -1,7 +1,5 @@
 """``verify explain --show`` calls everything what it is called where the step stands."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
 

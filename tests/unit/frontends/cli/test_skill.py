@@ -1,7 +1,5 @@
 """``verify init --skill`` installs instructions in the Agent Skills format, and their commands work."""
 
-from __future__ import annotations
-
 import re
 import shlex
 import shutil

@@ -1,7 +1,5 @@
 """``verify check --stability`` proves each obligation with several seeds."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

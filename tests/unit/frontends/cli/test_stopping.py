@@ -1,7 +1,5 @@
 """A time limit or Ctrl-C ends a command with what is known, and never with the exit code 0."""
 
-from __future__ import annotations
-
 import json
 import signal
 import threading

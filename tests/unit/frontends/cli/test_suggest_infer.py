@@ -1,7 +1,5 @@
 """Where an invariant is not inductive, one line says how to ask ``verify infer`` for what it lacks."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Each command that is suggested as a next step can be typed as it stands, and leads on."""
 
-from __future__ import annotations
-
 import inspect
 import re
 import shlex

@@ -1,7 +1,5 @@
 """What a terminal is shown: read from a pseudo-terminal, as a user would see it."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

@@ -1,7 +1,5 @@
 """PlusCal on the command line: ``verify translate``, and the translation in memory."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

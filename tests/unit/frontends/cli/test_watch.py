@@ -1,7 +1,5 @@
 """``verify check --watch``: what was saved last is checked, again at each save."""
 
-from __future__ import annotations
-
 import signal
 import subprocess
 from pathlib import Path

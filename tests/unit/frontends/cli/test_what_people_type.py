@@ -1,7 +1,5 @@
 """What is typed out of habit, or nearly right, is answered with what to type."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Modules that ``verify`` writes: each proof at its own theorem, and nothing lost that others wrote."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
 

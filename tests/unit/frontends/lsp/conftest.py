@@ -1,7 +1,5 @@
 """Editors for the tests: ``edit()`` starts a server and greets it."""
 
-from __future__ import annotations
-
 import os
 import sys
 from collections.abc import Callable, Iterator

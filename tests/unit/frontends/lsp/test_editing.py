@@ -1,7 +1,5 @@
 """An editor's session with ``verify lsp``: what it sees of proofs while texts change."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 from collections.abc import Callable
@@ -41,7 +39,7 @@ def children(process: int) -> list[str]:
         threads = Path(f"/proc/{process}/task").iterdir()
         try:
             return [pid for t in threads for pid in (t / "children").read_text(encoding="ascii").split()]
-        except (FileNotFoundError, ProcessLookupError):
+        except FileNotFoundError, ProcessLookupError:
             continue  # a thread has ended, and another one has its children now
 
 

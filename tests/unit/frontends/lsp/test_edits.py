@@ -1,7 +1,5 @@
 """What the light bulb offers: each edit leaves a module that is read, and says the same."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from pathlib import Path

@@ -1,7 +1,5 @@
 """What a hover says, and what is known of a module that was closed and is opened again."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

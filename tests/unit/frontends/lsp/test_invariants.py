@@ -1,7 +1,5 @@
 """The quick fix that finds an inductive invariant."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The whole way through a real editor: Debian's Neovim, without a screen."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from pathlib import Path

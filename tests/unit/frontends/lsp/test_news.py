@@ -1,7 +1,5 @@
 """What an editor is told while proofs go on: no more than is new, and all of that."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """The first marks come from the text and the cache, before anybody knows what the text means."""
 
-from __future__ import annotations
-
 import subprocess
 from collections.abc import Callable
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A theorem that rests on one of another module that was not checked is no green mark."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any

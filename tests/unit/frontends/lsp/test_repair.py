@@ -1,7 +1,5 @@
 """The gate's outcomes in the editor, and the quick fix that repairs a module."""
 
-from __future__ import annotations
-
 import subprocess
 from collections.abc import Callable
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Where an editor looks for modules: folders and archives, without what the package library has."""
 
-from __future__ import annotations
-
 import zipfile
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """What is offered for single steps, for selections and for names; and how the view of a step reads."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any

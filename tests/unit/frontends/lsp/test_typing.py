@@ -1,7 +1,5 @@
 """Somebody goes on typing while the server edits: no character is lost."""
 
-from __future__ import annotations
-
 import random
 import re
 from collections import Counter

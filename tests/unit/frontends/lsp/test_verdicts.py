@@ -1,7 +1,5 @@
 """An editor is told what ``verify all`` says of the same text, for all of ``specs/``."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import sqlite3

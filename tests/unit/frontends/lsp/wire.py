@@ -1,7 +1,5 @@
 """An editor's side of the protocol, over the pipes of the installed command."""
 
-from __future__ import annotations
-
 import json
 import os
 import queue

@@ -1,7 +1,5 @@
 """``verify mcp``, driven by the SDK's client over stdio.  Each result must fit its schema."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import subprocess

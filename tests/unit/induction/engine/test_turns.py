@@ -1,7 +1,5 @@
 """The scheduler: bounded turns, one budget, and an order that depends only on counted work."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from math import inf
 

@@ -1,7 +1,5 @@
 """A folder with the modules of ``tests/data/induction``, and a way to ask about them."""
 
-from __future__ import annotations
-
 import json
 import shlex
 import shutil

@@ -1,7 +1,5 @@
 """Cells that are decided for fixed constants: the three results, the exit codes, and their false twins."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any

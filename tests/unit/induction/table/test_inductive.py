@@ -1,7 +1,5 @@
 """``verify inductive`` and ``api.inductive``: the table, its false twins, its formats and its cache."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

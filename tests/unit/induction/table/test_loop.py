@@ -1,7 +1,5 @@
 """The loop tries cheap proofs first, and does no work that no open cell needs."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any

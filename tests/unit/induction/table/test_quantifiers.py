@@ -1,7 +1,5 @@
 """Sorts, built sets and instances from models prove cells, and their steps check again without the table."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from pathlib import Path

@@ -1,7 +1,5 @@
 """What a reviewer reads: the verdict's words, the entry for the gate, and the written proof."""
 
-from __future__ import annotations
-
 import shutil
 import tempfile
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """The loop of counterexample and lemma: rounds, the user's model, and the user's theorems."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Thresholds, counts, sums, variants and queues are proved for every size, and their false twins are not."""
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Callable
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A table whose cells need a set to have just two elements."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """The file of ``verify inductive --write``: with the user's edits, other commands, and a change."""
 
-from __future__ import annotations
-
 import json
 import shlex
 import shutil

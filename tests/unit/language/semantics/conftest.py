@@ -1,7 +1,5 @@
 """Loading modules from text; ``nameless`` within reach of the tests here."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable
 from pathlib import Path

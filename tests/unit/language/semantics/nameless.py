@@ -1,7 +1,5 @@
 """Terms and statements without the names that are bound in them: equal if they say the same word by word."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 
 from tlaverify.kernel.sequent import Definition, New, Sequent

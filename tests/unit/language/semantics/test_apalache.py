@@ -1,7 +1,5 @@
 """Modules for Apalache can be read: its operators, its type annotations, folds that take operators."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Where two extended modules define a name differently, a warning says that it cannot be used."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Deep terms: read in a thread with a stack of its own."""
 
-from __future__ import annotations
-
 import sys
 import threading
 from pathlib import Path

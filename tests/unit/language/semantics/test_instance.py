@@ -1,7 +1,5 @@
 """INSTANCE: what the names of an instance mean."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

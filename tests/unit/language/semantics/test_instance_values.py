@@ -1,7 +1,5 @@
 """An operator of an instance has the value that the module's operator has at the values of WITH."""
 
-from __future__ import annotations
-
 from functools import cache
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Finding modules: folders, roots, the library; EXTENDS."""
 
-from __future__ import annotations
-
 import gc
 from collections.abc import Callable
 from pathlib import Path

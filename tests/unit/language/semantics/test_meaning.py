@@ -1,7 +1,5 @@
 """Digests tell statements apart by what they say, and by nothing else."""
 
-from __future__ import annotations
-
 from itertools import combinations
 from pathlib import Path
 

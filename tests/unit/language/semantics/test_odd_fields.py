@@ -1,7 +1,5 @@
 """Warnings for record fields that look like slips of the pen."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from tlaverify.language.semantics.fields import odd_fields

@@ -1,7 +1,5 @@
 """Subexpression references: what they name."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

@@ -1,7 +1,5 @@
 """Tuple patterns, EXCEPT and the rest mean what "Specifying Systems" says: checked by their values."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

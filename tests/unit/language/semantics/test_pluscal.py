@@ -1,7 +1,5 @@
 """An algorithm and a translation that do not belong together get a warning, what was just translated none."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """What is printed reads back as the same term."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import cache
 

@@ -1,7 +1,5 @@
 """What owner of a proof asks for: facts, definitions, declarations, steps."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Module RealTime, whose operators are given actions."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from tlaverify.kernel.term import Level

@@ -1,7 +1,5 @@
 """What is refused, and with which code; what is accepted.  The expectations are those of the TLA+ tools."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final
 

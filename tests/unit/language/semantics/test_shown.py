@@ -1,7 +1,5 @@
 """What ``verify explain --show`` prints, read again where the step stands, is what is to be proved."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """What expressions elaborate to, shown as TLA+ again."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

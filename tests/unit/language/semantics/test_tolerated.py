@@ -1,7 +1,5 @@
 """Text that tlapm accepts, and that SANY rejects or ignores, gets a warning."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

@@ -1,7 +1,5 @@
 """Text that the tools read in two ways: read as TLAPS does, and told."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from tlaverify.language.semantics.load import load_module

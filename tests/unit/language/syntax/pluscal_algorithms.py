@@ -1,7 +1,5 @@
 """Algorithms that have, together, all that PlusCal has."""
 
-from __future__ import annotations
-
 CALLS = r"""--algorithm Calls
 variables total = 0, log = << >>, box = [i \in 1..3 |-> [a |-> 0, b |-> << "end", 1 >>]];
 define

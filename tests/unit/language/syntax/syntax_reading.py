@@ -1,7 +1,5 @@
 """Helpers for the tests of the parser: small texts, and expressions written back with all parentheses."""
 
-from __future__ import annotations
-
 import textwrap
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError

@@ -1,7 +1,5 @@
 """Modules of which a theorem is not TLA+ just now: the rest means what it meant, or nothing is read."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """Where expressions end: definitions, PROVE, DEF, EXCEPT and [] to the right of open bulleted lists."""
 
-from __future__ import annotations
-
 import pytest
 from syntax_reading import module, refusal
 

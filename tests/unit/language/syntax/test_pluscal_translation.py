@@ -1,7 +1,5 @@
 """The translator of PlusCal agrees with the official one, and explains what it cannot translate."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import subprocess

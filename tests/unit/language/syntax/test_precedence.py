@@ -1,7 +1,5 @@
 """Operators nest by the published precedences, and conflicts are refused."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """Proofs: steps, levels, names, leaf proofs."""
 
-from __future__ import annotations
-
 import pytest
 from syntax_reading import module, refusal, steps, steps_of, theorem
 

@@ -1,7 +1,5 @@
 """Files: encodings, line ends, tabs; comments and the text around the module."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

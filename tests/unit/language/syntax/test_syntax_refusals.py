@@ -1,7 +1,5 @@
 """What is no TLA+ is refused, at the token that does not belong, with a hint where one helps."""
 
-from __future__ import annotations
-
 import pytest
 from syntax_reading import refusal
 

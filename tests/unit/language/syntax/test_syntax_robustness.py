@@ -1,7 +1,5 @@
 """Garbage, depth and size: a module or a diagnostic, never anything else."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

@@ -1,7 +1,5 @@
 """What each construct becomes."""
 
-from __future__ import annotations
-
 import pytest
 from syntax_reading import expression, module, shown, unit
 

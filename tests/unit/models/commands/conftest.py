@@ -1,7 +1,5 @@
 """Run commands in a temporary folder, on inputs from ``tests/data/models`` or on texts."""
 
-from __future__ import annotations
-
 import shlex
 import shutil
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Each format says how often an action was taken, and how many new states it found."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """``--init``, ``--next`` and ``--cinit`` choose the question, with or without a configuration."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

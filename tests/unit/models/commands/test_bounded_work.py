@@ -1,7 +1,5 @@
 """A run with a budget ends, also if one evaluation would take years."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

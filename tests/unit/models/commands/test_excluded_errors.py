@@ -1,7 +1,5 @@
 """A proof ends the exploration early only if no further state can have an evaluation error (ADR 113)."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from random import Random

@@ -1,7 +1,5 @@
 """Links, patterns and unusual markers do not hide a file or a stale translation."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """The gate repeats the ``[[inductive]]`` tables, and fails if an answer gets weaker."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

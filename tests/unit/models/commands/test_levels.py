@@ -1,7 +1,5 @@
 """Models that read ``TLCGet("level")``, and other ways in which ``verify check`` could skip a violation."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """The exploration evaluates what TLC evaluates, and nothing else.  The outcomes are those of TLC."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

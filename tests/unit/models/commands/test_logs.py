@@ -1,7 +1,5 @@
 """Logs, data files, registers and statistics.  The answers are those of TLC of April 2026."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The disk and the checkpoints change no count, verdict or trace."""
 
-from __future__ import annotations
-
 import errno
 import os
 import re

@@ -1,7 +1,5 @@
 """A repair makes no false statement true, and the gate sees no new meaning where there is none."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """A Dask cluster changes no count, verdict or trace."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

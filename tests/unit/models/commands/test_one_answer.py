@@ -1,7 +1,5 @@
 """Every command gives a model the same answer, and a proof never hides what the exploration finds."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -1,7 +1,5 @@
 """``verify infer`` reports a violation that the constants of the model hide."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """A function from an infinite set is explored if the next conjunct gives all its entries."""
 
-from __future__ import annotations
-
 import pytest
 
 MODULE = r"""VARIABLE v

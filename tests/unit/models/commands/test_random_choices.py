@@ -1,7 +1,5 @@
 """Random choices with too many outcomes to try: violations are found, and the model never passes."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

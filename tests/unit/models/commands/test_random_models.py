@@ -1,7 +1,5 @@
 """No command is greener than the exploration, on the models of ``bench/random_models.py``."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

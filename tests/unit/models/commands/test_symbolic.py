@@ -1,7 +1,5 @@
 """``check --symbolic``, and Gen and Guess as free choices.  Each pass has a false twin."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from pathlib import Path

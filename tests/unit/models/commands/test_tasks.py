@@ -1,7 +1,5 @@
 """The weekly tasks of TLC's users, and the cache of models."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A pass answers the question that the user has asked, and the model checker confirms it."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from pathlib import Path

@@ -1,7 +1,5 @@
 """No command passes a vacuous proof, and none raises an alarm without evidence."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 from typing import Any

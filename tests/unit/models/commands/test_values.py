@@ -1,7 +1,5 @@
 """A model has TLC's values or no verdict.  The answers are those of TLC of April 2026."""
 
-from __future__ import annotations
-
 import json
 import sys
 from collections import Counter

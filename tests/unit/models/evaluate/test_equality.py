@@ -1,7 +1,5 @@
 """Equality of values is what TLA+ says of them, part by part, however it is found."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st

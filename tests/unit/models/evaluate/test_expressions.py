@@ -8,8 +8,6 @@ case, lines ``> text`` are put into the module, ``constant c = e``, ``state x = 
 ``next x = e`` give values (a name that means nothing yet is a model value).
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from functools import cache

@@ -1,7 +1,5 @@
 """Definitions of the library, evaluated."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

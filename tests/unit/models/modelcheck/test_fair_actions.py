@@ -1,7 +1,5 @@
 """The shortcuts for fair actions apply only to parts of Next."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

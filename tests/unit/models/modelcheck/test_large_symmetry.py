@@ -1,7 +1,5 @@
 """A SYMMETRY with thousands of permutations costs more than it saves, so it is not used."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

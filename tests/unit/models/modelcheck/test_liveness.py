@@ -1,7 +1,5 @@
 """Liveness in a model: against an enumeration of all short lassos, and against TLC."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Invariants, action properties, deadlocks, errors, constraints and reductions in one exploration."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

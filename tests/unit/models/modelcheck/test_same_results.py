@@ -1,7 +1,5 @@
 """Caches by cells, waves and workers change no result, and limits never look like success."""
 
-from __future__ import annotations
-
 import os
 import signal
 import socket
@@ -353,7 +351,7 @@ def children() -> set[int]:
     for file in Path("/proc").glob("[0-9]*/stat"):
         try:
             parent = int(file.read_text().rpartition(")")[2].split()[1])
-        except (OSError, IndexError):
+        except OSError, IndexError:
             continue
         if parent == os.getpid():
             found.add(int(file.parent.name))

@@ -1,7 +1,5 @@
 """As many distinct states as TLC finds, on this repository's own systems."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """TLC's configuration files, read as TLC reads them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Constants for small instances, from what the module says of them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

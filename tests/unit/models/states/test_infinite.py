@@ -1,7 +1,5 @@
 """Infinite sets in guards, values and invariants: what was listed in part decides nothing."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

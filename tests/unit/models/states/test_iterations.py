@@ -1,7 +1,5 @@
 """The iterations of generated code are charged and limited."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

@@ -1,7 +1,5 @@
 """A state's key stays valid and unique while the cells grow."""
 
-from __future__ import annotations
-
 from tlaverify.models.states.cells import StateLayout
 
 

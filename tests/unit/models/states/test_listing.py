@@ -1,8 +1,6 @@
 # ruff: noqa: E501 (the cases read better in long lines)
 """The states that a specification allows, however it is written."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

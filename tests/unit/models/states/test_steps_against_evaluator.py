@@ -1,7 +1,5 @@
 """What the generated code takes for a step is one by the evaluator, and what it does not is none."""
 
-from __future__ import annotations
-
 import random
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Random walks reach rare actions, and end however fast the number of successors grows."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from tlaverify.kernel.meter import METER

@@ -1,7 +1,5 @@
 """Modules from text."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

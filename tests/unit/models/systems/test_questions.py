@@ -1,7 +1,5 @@
 """Inductive invariants, asked of the real solvers."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

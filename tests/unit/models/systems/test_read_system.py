@@ -1,7 +1,5 @@
 """Transition systems read from the formulas that specify them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

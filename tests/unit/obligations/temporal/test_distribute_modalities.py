@@ -1,7 +1,5 @@
 """Temporal operators move inwards where that is an equivalence, and nowhere else."""
 
-from __future__ import annotations
-
 import pytest
 
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Level, Num, Symbol, Term, builtin, ref

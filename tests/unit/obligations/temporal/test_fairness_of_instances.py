@@ -1,7 +1,5 @@
 """Fairness in an instance is that of the instantiated module's own action: who takes another is told so."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

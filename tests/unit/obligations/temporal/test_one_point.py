@@ -1,7 +1,5 @@
 """Elimination of existential quantifiers: equivalence on finite values, and the forms that matter."""
 
-from __future__ import annotations
-
 import itertools
 
 import pytest

@@ -1,7 +1,5 @@
 """The decision procedure against known laws and against brute force over all small lassos."""
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Sequence
 from functools import cache

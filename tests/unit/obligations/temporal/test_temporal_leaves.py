@@ -1,7 +1,5 @@
 """What temporal leaves prove, and the false twins that they must not prove."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 import pytest

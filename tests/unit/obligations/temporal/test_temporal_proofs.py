@@ -1,7 +1,5 @@
 """Temporal leaves in proofs as they are written: which facts may be boxed, and which may not."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Invariants whose proof depends on constants that the model lacks, or on a count.  Each has a false twin."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Proofs that each action by itself preserves the invariant, for specifications with long actions."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Where atoms hold is found for all states at once, and is what their formula says of each."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from named_problems import read_problem

@@ -1,7 +1,5 @@
 """Properties that count to one: searched and proved without counting, said as the module says them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Linear equations that the states of small instances satisfy, and what is proved with them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

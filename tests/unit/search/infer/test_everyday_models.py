@@ -1,7 +1,5 @@
 """Models as engineers write them: definedness, shared lemmas, procedures, queues and unfinished proofs."""
 
-from __future__ import annotations
-
 import json
 import re
 import shutil

@@ -1,7 +1,5 @@
 """A CHOOSE of a greatest element needs a bounded or finite set.  Each model has a false twin."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

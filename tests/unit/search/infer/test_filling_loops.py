@@ -1,7 +1,5 @@
 """Each way to record the progress of a loop tells which entries it has filled."""
 
-from __future__ import annotations
-
 import pytest
 
 from tlaverify.kernel.binders import fresh

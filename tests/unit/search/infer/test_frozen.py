@@ -1,7 +1,5 @@
 """What Init says of variables that no step changes is known for ever, and of no others."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

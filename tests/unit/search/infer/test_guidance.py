@@ -1,7 +1,5 @@
 """What keeps the search on its way: symmetry, units, single conjuncts, any order."""
 
-from __future__ import annotations
-
 from itertools import permutations, product
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Invariants beside a value whose type no solver proves.  Each false twin is true in the model."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

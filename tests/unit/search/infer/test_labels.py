@@ -1,7 +1,5 @@
 """Lemmas that say the same for several labels are one, and simple lemmas have a sentence."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 from pathlib import Path

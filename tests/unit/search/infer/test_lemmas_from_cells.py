@@ -1,7 +1,5 @@
 """Invariants whose lemmas come from counterexamples for fixed constants, and their false twins."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Models with many invariants.  Each false twin is true for the model's own constants."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

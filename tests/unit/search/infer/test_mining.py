@@ -1,7 +1,5 @@
 """Lemmas from random walks and the plain proof, through ``infer``.  Each model has a false twin."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

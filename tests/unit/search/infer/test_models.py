@@ -1,7 +1,5 @@
 """``verify infer`` on specifications with a TLC configuration beside them, as people have them at work."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """What lemmas are called: after what they say, in the module's words."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

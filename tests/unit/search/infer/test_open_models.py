@@ -1,7 +1,5 @@
 """Invariants about folds, choices, counters and queues, each with a false twin and in another spelling."""
 
-from __future__ import annotations
-
 import json
 import re
 import shutil

@@ -1,7 +1,5 @@
 """Cheap answers come before long searches, and an interrupted search says where it stood."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

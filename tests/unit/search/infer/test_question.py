@@ -1,7 +1,5 @@
 """``verify infer`` and ``verify prove`` say "proved" only of what was asked, and name what they left out."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from collections.abc import Callable

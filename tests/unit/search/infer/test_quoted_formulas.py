@@ -1,7 +1,5 @@
 """A formula that a proof quotes from the user's text keeps its meaning."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """What is said of specifications whose steps are too many to be searched."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Systems that replicate sequences: which states are listed, and that an invariant is found and proved."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """``verify infer --write`` loses no theorem, and says what each one assumes."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

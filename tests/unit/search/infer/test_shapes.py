@@ -1,7 +1,5 @@
 """The types of a module's variables, read off its reachable states."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """The search among short clauses, and majorities of a set that is part of the state."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """How large the instances are that a search looks at."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """One small module for each reason why ``verify infer`` once had no answer (``tests/data/small_models``)."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

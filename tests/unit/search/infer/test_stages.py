@@ -1,7 +1,5 @@
 """The ways to a proof that need no search, or that come after it, each with a false twin."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """What a proof assumes from the model depends on what the ASSUMEs say, and not on how they are written."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

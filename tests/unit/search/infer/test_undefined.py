@@ -1,7 +1,5 @@
 """Atoms that have no value in some instances, and types that are a part of a larger set."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from named_problems import read_problem

@@ -1,7 +1,5 @@
 """Assumptions that a module leaves unsaid."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """The predicates that a specification's own formulas give."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from tlaverify.induction.problem.types import find_typing

@@ -1,7 +1,5 @@
 """Lemmas name terms instead of the bound numbers that stand for them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

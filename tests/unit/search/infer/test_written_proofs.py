@@ -1,7 +1,5 @@
 """Written proofs state the user's own specification, whatever its shape and its names."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

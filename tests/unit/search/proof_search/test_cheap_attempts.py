@@ -1,7 +1,5 @@
 """Short proofs that need only a small budget, each with a false twin."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Functions, sequences and numbers that a proof has to construct, and induction over indices."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

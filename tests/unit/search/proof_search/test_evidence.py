@@ -1,7 +1,5 @@
 """Goals whose lemmas show only in well-chosen instances, each with a false twin."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

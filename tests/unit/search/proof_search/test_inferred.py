@@ -1,7 +1,5 @@
 """Proofs that need types or lemmas which no theorem of the module states."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Proofs that need a lemma which nobody wrote, and their false twins (``tests/data/proofs``)."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from pathlib import Path

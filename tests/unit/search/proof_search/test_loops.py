@@ -1,7 +1,5 @@
 """Invariants of loops and of sums, which no theorem states; false ones are not proved."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

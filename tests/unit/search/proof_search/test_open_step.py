@@ -1,7 +1,5 @@
 """The facts that the search for an open step may cite."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """``verify prove``: proofs that it writes pass like any other, and what is false gets none."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

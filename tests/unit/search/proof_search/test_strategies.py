@@ -1,7 +1,5 @@
 """Proofs that take more than citations: other predicates, refinement; and none for what is false."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Steps that nothing cites are removed from a found proof."""
 
-from __future__ import annotations
-
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof, Draft, DraftStep, OpenLeaf, StepsProof, lines
 from tlaverify.search.proof_search.unused_steps import drop_unused_steps
 

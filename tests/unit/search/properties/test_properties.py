@@ -1,7 +1,5 @@
 """``verify infer`` proves the PROPERTYs of a configuration. Each way to prove has false twins."""
 
-from __future__ import annotations
-
 import json
 import re
 import shutil

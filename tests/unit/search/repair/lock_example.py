@@ -1,7 +1,5 @@
 """A lock with a proof as a person writes it, for the tests of repairs."""
 
-from __future__ import annotations
-
 import difflib
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A goal that other conjuncts imply leaves the invariant of the written proof."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

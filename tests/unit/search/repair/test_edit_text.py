@@ -1,7 +1,5 @@
 """Edits of a module's text keep its comments and its meaning."""
 
-from __future__ import annotations
-
 from itertools import combinations, product
 
 import pytest

@@ -1,7 +1,5 @@
 """The form and the name that a lemma gets in a written proof."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

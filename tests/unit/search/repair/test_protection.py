@@ -1,7 +1,5 @@
 """A repair changes no specification, assumption, property or statement of a person."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """The text that ``verify infer --write`` leaves for a reviewer and for tlapm."""
 
-from __future__ import annotations
-
 import json
 import re
 import shutil

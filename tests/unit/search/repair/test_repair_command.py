@@ -1,7 +1,5 @@
 """``verify repair``, ``verify infer --write`` and ``verify prove --write`` as users type them."""
 
-from __future__ import annotations
-
 import json
 import os
 import signal

@@ -1,7 +1,5 @@
 """Each kind of change gets its repair, and the repair is small."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

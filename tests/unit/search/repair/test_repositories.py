@@ -1,7 +1,5 @@
 """The gate and ``verify repair`` find every model of a repository, and follow only credible renamings."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Obligations whose goal tells the stub encoder, which the workers import from ``support``, what to do."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Work that is no longer wanted: one obligation is stopped, the others go on."""
 
-from __future__ import annotations
-
 import multiprocessing
 from collections.abc import Callable
 

@@ -1,7 +1,5 @@
 """Proving on a real Dask cluster: a scheduler and two worker processes on this machine."""
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

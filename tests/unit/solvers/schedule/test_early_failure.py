@@ -1,7 +1,5 @@
 """A trial asks each query as soon as it is written, and proves no more than an ordinary run."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

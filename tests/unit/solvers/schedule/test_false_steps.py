@@ -1,7 +1,5 @@
 """A false obligation ends with its counterexample; the expensive passes are not run for it."""
 
-from __future__ import annotations
-
 from itertools import takewhile
 
 import pytest

@@ -1,7 +1,5 @@
 """Hints make proofs faster, survive edits elsewhere, and change no verdict, whatever is in their files."""
 
-from __future__ import annotations
-
 import json
 import random
 from collections.abc import Sequence

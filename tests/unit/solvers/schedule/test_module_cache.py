@@ -1,7 +1,5 @@
 """Whole modules from the cache: what is kept, what is believed, what makes it read the module again."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Mapping
 from pathlib import Path

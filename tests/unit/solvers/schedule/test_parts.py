@@ -1,7 +1,5 @@
 """Of a step that fails is told for which actions and conjuncts it holds, also where it stays unknown."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

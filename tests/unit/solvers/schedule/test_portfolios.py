@@ -1,7 +1,5 @@
 """What is asked many times is asked as the default portfolio asks it."""
 
-from __future__ import annotations
-
 import pytest
 
 from tlaverify.solvers.schedule.portfolio import load_portfolio

@@ -1,7 +1,5 @@
 """Verdicts, their order, and that no failure of one obligation stops, or proves, another."""
 
-from __future__ import annotations
-
 import os
 import signal
 import sys

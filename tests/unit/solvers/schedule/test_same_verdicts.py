@@ -1,7 +1,5 @@
 """A verdict is a function of the text: not of the order, the number of workers, or how they fare."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

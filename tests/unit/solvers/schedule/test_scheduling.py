@@ -1,7 +1,5 @@
 """What is run first, what is not run at all, and what an interrupted run leaves to the next."""
 
-from __future__ import annotations
-
 import json
 import os
 import signal

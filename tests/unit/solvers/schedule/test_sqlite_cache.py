@@ -1,7 +1,5 @@
 """The cache loses, rather than invents: damaged, foreign, full, shared and killed databases."""
 
-from __future__ import annotations
-
 import os
 import pickle
 import sqlite3

@@ -1,7 +1,5 @@
 """Workers that several runs share: the same processes, each run's own orders, and none left behind."""
 
-from __future__ import annotations
-
 import multiprocessing
 import os
 import signal

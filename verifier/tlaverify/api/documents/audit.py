@@ -1,7 +1,5 @@
 """The document of ``verify explain --audit``."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from msgspec import Struct

@@ -1,7 +1,5 @@
 """The document of ``api.check``."""
 
-from __future__ import annotations
-
 from tlaverify.api.checking import CheckResult
 from tlaverify.check.session.internal import version
 from tlaverify.check.session.outcome.transcript import Circumstances

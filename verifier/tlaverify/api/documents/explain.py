@@ -1,7 +1,5 @@
 """The document of ``verify explain``."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Literal
 

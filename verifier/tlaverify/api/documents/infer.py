@@ -1,7 +1,5 @@
 """The documents of ``verify infer``: one for a model, and one for several models."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The document of ``verify check --list``."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """The body of the document of ``verify prove --minimise``."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The document of ``verify prove``."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final

@@ -1,7 +1,5 @@
 """The bodies of the documents that only have a value or a list of files."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Annotated, Literal
 

@@ -1,7 +1,5 @@
 """The document of ``verify explain --show``."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from msgspec import Struct

@@ -1,7 +1,5 @@
 """The document of ``api.try_proofs``."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Annotated, Literal
 

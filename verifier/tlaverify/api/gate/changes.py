@@ -1,7 +1,5 @@
 """The differences between a run of the gate and the ledgers, and the violations that explain them."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterable, Sequence
 from pathlib import Path

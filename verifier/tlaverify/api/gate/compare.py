@@ -1,7 +1,5 @@
 """Compare a run of the gate with the ledgers, and choose the exit code."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Sequence
 from enum import Enum
 

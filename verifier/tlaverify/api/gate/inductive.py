@@ -1,7 +1,5 @@
 """The inductive invariants of the gate: find them in the settings, check them, and record their strength."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The TLC models of the gate: find them, establish their checks, and look for violations."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from pathlib import Path

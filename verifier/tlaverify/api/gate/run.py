@@ -1,7 +1,5 @@
 """Run the gate: find the ledgers and modules, check the proofs, and test the TLC models."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Sequence
 from functools import cached_property

@@ -4,8 +4,6 @@ If the first passes fail, the table is asked before the other passes.  They are 
 A new action breaks many steps at once, and each would use up all passes.  The first one decides the gate.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from pathlib import Path

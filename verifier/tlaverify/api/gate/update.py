@@ -1,7 +1,5 @@
 """Decide whether a run of the gate may replace the ledgers, and write them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Literal

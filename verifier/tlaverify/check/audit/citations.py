@@ -9,8 +9,6 @@ may find other modules for the names in it.  So a citation counts only if, as th
 A link (``selection.cited``) gets the same check, with the stated theorem in place of the cited one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import cache
 from typing import Final

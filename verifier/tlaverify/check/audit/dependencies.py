@@ -4,8 +4,6 @@ Theorems are added after those that they cite (``selection.cited.in_citation_ord
 added yet counts as not checked.  So no theorem can depend on itself, whatever the order.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from functools import cache
 from typing import Final, Protocol

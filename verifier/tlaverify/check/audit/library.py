@@ -4,8 +4,6 @@ The proofs are in ``tests/library``.  ``library/proved.json`` lists the library 
 cites.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from functools import cache

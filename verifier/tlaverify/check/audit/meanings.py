@@ -1,7 +1,5 @@
 """Compute the digests by which the audit compares two readings of a theorem (``audit.citations``)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from functools import cached_property, partial
 from typing import Final

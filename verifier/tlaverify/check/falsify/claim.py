@@ -4,8 +4,6 @@ r"""Split the statement of a theorem into premises and a conclusion.
 An interpretation in which all premises are TRUE and the conclusion is FALSE falsifies the theorem.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from msgspec import Struct

@@ -1,7 +1,5 @@
 """Draw small random values: of a sort, from a set, or as the meaning of an operator."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from random import Random
 from typing import Final

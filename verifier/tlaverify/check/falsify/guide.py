@@ -8,8 +8,6 @@ state.  A symbol that is read before it has a value gets a random one.
 The guide only proposes.  A mistake in it cannot make a theorem count as false.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import product
 from typing import Final, NamedTuple

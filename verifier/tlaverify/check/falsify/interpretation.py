@@ -1,7 +1,5 @@
 """Small interpretations, and the truth of formulas and of ASSUME/PROVE rules in them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 

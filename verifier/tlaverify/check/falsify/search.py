@@ -1,7 +1,5 @@
 """Look for a small interpretation in which a theorem is false."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 from itertools import cycle

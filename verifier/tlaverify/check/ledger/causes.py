@@ -1,7 +1,5 @@
 """What has changed in a specification since its ledger was written."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from msgspec import Struct, field

@@ -1,7 +1,5 @@
 """Compare a run with the ledger, and decide which differences are regressions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 

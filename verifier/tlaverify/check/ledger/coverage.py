@@ -1,7 +1,5 @@
 """Decide which checks of a TLC model a theorem covers, and test all of them in the model."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property, lru_cache, partial

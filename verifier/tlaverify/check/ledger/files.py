@@ -4,8 +4,6 @@
 TLC models are in the subfolder ``models``, and those of inductive invariants in ``inductive``.
 """
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Collection

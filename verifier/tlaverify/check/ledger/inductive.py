@@ -1,7 +1,5 @@
 """Compare the inductive invariants of a module with their ledger."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from tlaverify.check.ledger.compare import ACCEPT, Change

@@ -1,7 +1,5 @@
 """The data of a ledger: the theorems and obligations of one module, as they were when it was written."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from hashlib import sha256
 

@@ -1,7 +1,5 @@
 """Create the ledger of a TLC model, and compare it with the committed one."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Final

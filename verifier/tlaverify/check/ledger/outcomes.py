@@ -4,8 +4,6 @@ A property is now false; or no violation was found and a proof needs repair; or 
 has changed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator, Mapping, Sequence
 from itertools import islice
 from typing import Final

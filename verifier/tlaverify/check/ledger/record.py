@@ -1,7 +1,5 @@
 """Create the ledger of a module from the results of a run."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
@@ -236,5 +234,5 @@ def find_ledger(folder: Path, module: str, file: Path) -> Ledger | None:
     """The ledger in ``folder`` for the module with this name and file; None if it has no readable one."""
     try:
         return read_ledger(ledger_file(folder, module, relative_path(file, folder)), Ledger)
-    except (LedgerProblem, ValueError):
+    except LedgerProblem, ValueError:
         return None

@@ -1,7 +1,5 @@
 """Find behaviours that violate theorems, and report violations in a few lines."""
 
-from __future__ import annotations
-
 import textwrap
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import suppress

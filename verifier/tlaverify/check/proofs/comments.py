@@ -4,8 +4,6 @@ A repair keeps every word that a person has written. It recognises these sentenc
 with what they describe. Only names may fill their gaps, so a sentence that someone has reworded stays.
 """
 
-from __future__ import annotations
-
 import re
 from enum import StrEnum
 from typing import Final

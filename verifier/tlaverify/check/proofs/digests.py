@@ -3,8 +3,6 @@
 All other text is the user's.  So is a generated part once it is edited, and all of a file without digests.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 from collections.abc import Iterable

@@ -1,7 +1,5 @@
 """Unfinished proofs: trees of steps whose leaves are citations or still open, and their TLA+ text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Final, TypeAlias

@@ -1,7 +1,5 @@
 """Edit the text of a module in place.  No edit loses a person's comment or misaligns a bulleted list."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property

@@ -1,7 +1,5 @@
 """The obligations of an unfinished proof, made by the ordinary parser and obligation generator."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from tlaverify.check.proofs.draft import Draft, level_below, lines

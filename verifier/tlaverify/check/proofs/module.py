@@ -5,8 +5,6 @@ Before: ``Inv == ...  THEOREM A == ... BY DEF Inv  THEOREM B == ... BY A``.
 After:  ``<1> DEFINE Inv == ...  <1> HIDE DEF Inv  <1>1. ... BY DEF Inv  <1> QED BY <1>1``.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from textwrap import wrap

@@ -1,7 +1,5 @@
 """The comments of a generated proof module: the command that writes it, and the question that it answers."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Mapping

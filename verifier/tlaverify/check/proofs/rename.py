@@ -1,7 +1,5 @@
 """Rename identifiers and number the steps in generated proofs.  The caller checks the result."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from itertools import count

@@ -4,8 +4,6 @@ tlapm compares the atoms of temporal formulas by their text. Terms have lost som
 ``a <= b``, ``a # b`` is ``~(a = b)``, and a bulleted list is a plain conjunction.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator
 from typing import Final

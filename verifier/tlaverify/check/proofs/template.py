@@ -1,7 +1,5 @@
 """Read the definitions and theorems that are written into generated modules from a fixed text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof, Draft, DraftStep, StepsProof

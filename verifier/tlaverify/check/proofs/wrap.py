@@ -4,8 +4,6 @@ Before: ``TypeOK /\ Mutex /\ Next => Mutex'``
 After:  ``TypeOK /\ Mutex /\ Next`` and, indented on the next line, ``=> Mutex'``
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Insert proofs into the text of a module."""
 
-from __future__ import annotations
-
 import textwrap
 
 from tlaverify.check.proofs.edit import ModuleEditor

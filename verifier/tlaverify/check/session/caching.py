@@ -1,7 +1,5 @@
 """Both levels of the cache for a run: the outcomes of solvers, and the results of whole modules."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from pathlib import Path

@@ -9,8 +9,6 @@ search nor that text is trusted.  The theorem answers the question if
 - the audit finds no unproved theorem under it.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Container, Mapping, Sequence
 from typing import TYPE_CHECKING

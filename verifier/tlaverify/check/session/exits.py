@@ -1,7 +1,5 @@
 """The exit codes and their priorities."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from enum import IntEnum
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Write files atomically or without overwriting, and shorten their paths for messages."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 
@@ -45,7 +43,7 @@ def shown_path(path: str | Path) -> str:
     """``path`` relative to the working directory, if it is inside."""
     try:
         return named_path(Path(path)).relative_to(Path.cwd().resolve()).as_posix()
-    except (ValueError, OSError, RuntimeError):  # a symbolic link that points to itself raises RuntimeError
+    except ValueError, OSError, RuntimeError:  # a symbolic link that points to itself raises RuntimeError
         return str(path)
 
 

@@ -1,7 +1,5 @@
 """Report a bug in this program: details go to a report file, and the user sees no stack trace."""
 
-from __future__ import annotations
-
 import os
 import sys
 from pathlib import Path

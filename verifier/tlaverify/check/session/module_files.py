@@ -1,7 +1,5 @@
 """Write module files atomically, and never overwrite somebody else's changes."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterator

@@ -9,8 +9,6 @@ A variant of an obligation (``replace`` with other hypotheses or another goal) i
 obligation.  Its result says nothing about the original.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, Final
 

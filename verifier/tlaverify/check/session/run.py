@@ -1,7 +1,5 @@
 """Prove the selected obligations of a project, module by module, using the caches."""
 
-from __future__ import annotations
-
 import os
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Find out whether the theorems that a proof cites are proved themselves."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final
 

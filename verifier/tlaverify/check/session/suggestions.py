@@ -3,8 +3,6 @@
 All suggestions are built here, and ``tests/unit/frontends/cli/test_suggestions.py`` runs each one verbatim.
 """
 
-from __future__ import annotations
-
 import shlex
 
 

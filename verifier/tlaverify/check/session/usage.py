@@ -1,7 +1,5 @@
 """Mistakes in the user's request."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path

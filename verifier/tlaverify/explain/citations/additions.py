@@ -4,8 +4,6 @@ Growing sets of additions are tried, and the first that succeeds is minimised.  
 may be cited, and how hard the prover tries.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from typing import Final
 

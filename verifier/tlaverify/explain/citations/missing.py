@@ -6,8 +6,6 @@ Usually a single citation is missing.  So each addition is first tried alone, an
 The result is only a suggestion; the step's verdict does not change.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Final
 

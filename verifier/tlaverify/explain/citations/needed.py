@@ -9,8 +9,6 @@ definition may also be visible for another reason.
 A BY list only affects its own step.  So all leaf proofs are shortened at the same time.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 

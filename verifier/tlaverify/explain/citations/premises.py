@@ -4,8 +4,6 @@ r"""Name the premises of a cited lemma that a step does not establish.
 conclusion is matched with the goal.  Premises are reported only if the step is proved with them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import islice
 from typing import Final
@@ -81,7 +79,7 @@ def _candidates(step: Obligation) -> Iterator[tuple[str, list[Term]]]:
     """The names of cited lemmas, each with the premises of an instance for the terms of the step."""
     try:
         prepared = prepare(step)
-    except (OutOfWork, DiagnosticError):
+    except OutOfWork, DiagnosticError:
         return
     facts = [part for hypothesis in prepared.hypotheses for part in conjuncts(hypothesis)]
     terms = [t for t in dict.fromkeys((*subterms(prepared.goal), *facts)) if not t.free]

@@ -4,8 +4,6 @@
 ``Init /\\ [][Next]_v => []Inv``, but ``Inv /\\ [Next]_v => Inv'`` does.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from msgspec import Struct
@@ -78,7 +76,7 @@ def _with(fact: Hypothesis, values: Mapping[Term, Term]) -> Hypothesis:
 def _follows(obligation: Obligation) -> bool:
     try:
         return is_temporal_tautology(obligation)
-    except (DiagnosticError, OutOfWork):
+    except DiagnosticError, OutOfWork:
         return False
 
 

@@ -1,7 +1,5 @@
 """Determine which action a step took, and with which parameters."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -3,8 +3,6 @@
 For a membership, a note explains why a value is not an element, or a set not a subset, of another set.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain, islice, product
 from typing import Final

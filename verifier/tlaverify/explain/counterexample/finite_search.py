@@ -1,7 +1,5 @@
 """Search for a counterexample to an obligation, and check it with the evaluator."""
 
-from __future__ import annotations
-
 import pickle
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence

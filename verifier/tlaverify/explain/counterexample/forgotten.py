@@ -6,8 +6,6 @@ The evaluator decides this: the action does not determine the variable if it is 
 no next value.
 """
 
-from __future__ import annotations
-
 from msgspec import Struct
 
 from tlaverify.encodings.finite.type_facts import TypeFacts

@@ -4,8 +4,6 @@ The model itself refutes nothing.  The finite search tries these sizes, and the 
 finds.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator
@@ -32,7 +30,7 @@ def list_model_sizes(obligation: Obligation) -> Iterator[dict[Symbol, int]]:
     """For each part of the query that has a model, the number of elements of each set with a sort."""
     try:
         queries = encode(obligation, "sorted")
-    except (NotApplicable, RecursionError):
+    except NotApplicable, RecursionError:
         return
     constants = {s.name: s for s in obligation.declared if s.kind is Kind.CONSTANT and s.arity == 0}
     for query in queries[:_MAX_PARTS]:

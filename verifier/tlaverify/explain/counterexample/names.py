@@ -1,7 +1,5 @@
 """Readable names for the chosen values of a counterexample, and the order of its record fields."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from tlaverify.explain.counterexample.finite_search import Counterexample

@@ -1,7 +1,5 @@
 """The contents of a counterexample, independent of the output format."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from msgspec import Struct
@@ -93,7 +91,7 @@ def read_counterexample(obligation: Obligation, found: Counterexample, conjunct:
         reasons = why_false(machine, obligation.goal, frame)
         action = action_taken(machine, stated, frame)
         chosen = chosen_names(obligation, machine, frame)
-    except (OutOfFuel, RecursionError):
+    except OutOfFuel, RecursionError:
         reasons, action, chosen = [], None, {}
     names = _plain_names(found, chosen)
     formulas = (*stated, obligation.goal)

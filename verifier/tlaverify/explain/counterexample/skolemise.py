@@ -3,8 +3,6 @@ r"""Replace the universally quantified variables of a goal by constants.
 ``\A k \in Nat : k > 9 => P(k)`` becomes ``k \in Nat, k > 9 |- P(k)``.
 """
 
-from __future__ import annotations
-
 from itertools import count
 
 from msgspec import Struct

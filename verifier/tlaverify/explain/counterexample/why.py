@@ -1,7 +1,5 @@
 """Explain why the goal is false: the definition, its conjunct, the values, and the false formula."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Final
 

@@ -3,8 +3,6 @@
 Source of the format: Apalache, ADR 015, "Informal Trace Format in JSON".
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any, Final
 

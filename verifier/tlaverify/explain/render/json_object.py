@@ -1,7 +1,5 @@
 """A counterexample as plain values for JSON; values are TLA+ text, and ITF under ``itf``."""
 
-from __future__ import annotations
-
 from tlaverify.explain.counterexample.blame import Blame
 from tlaverify.explain.counterexample.reading import Reading, Values
 from tlaverify.explain.render.itf import reading_itf

@@ -1,7 +1,5 @@
 """The shapes of counterexamples and traces in JSON.  They are dictionaries, because caches store them."""
 
-from __future__ import annotations
-
 from typing import Annotated, Any, Literal, NotRequired, TypeAlias, TypedDict
 
 ItfTrace = TypedDict(

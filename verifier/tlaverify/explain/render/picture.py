@@ -4,8 +4,6 @@ Nothing in a specification says what a process is.  Here it is an element of the
 among the variables are defined, if the actions of the behaviour have such elements as arguments.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final

@@ -1,7 +1,5 @@
 """A trace as text for a terminal, as plain values for JSON, and in the Informal Trace Format."""
 
-from __future__ import annotations
-
 import textwrap
 from collections.abc import Mapping
 from typing import Any

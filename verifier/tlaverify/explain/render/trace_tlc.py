@@ -4,8 +4,6 @@ Each step must satisfy the specification's next-state relation.  The goal is an 
 as violated after exactly these steps, or a property.  A lasso must also satisfy the specification's fairness.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Read the assumptions of a module for the check of vacuity (``session.vacuity``)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import islice, product
 from typing import Final

@@ -14,8 +14,6 @@ The prover tries to derive FALSE from these facts, with a small budget.  If it f
 contradictory.  ``session.vacuity`` then examines the assumptions of modules alone.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -4,8 +4,6 @@ A specification without steps preserves every invariant, so its proof says littl
 because an action may need a larger instance.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from itertools import islice
 from typing import Final
@@ -50,7 +48,7 @@ def idle_actions(system: TransitionSystem) -> Iterator[Diagnostic]:
             instance = small_instances(system, 1)[0]
             alone, complete = _idle(instance, _MAX_STATES) if idle else ({}, True)
             idle = {n: idle[n] or alone[n] for n in idle.keys() & alone.keys()}
-    except (NotExplored, RecursionError):
+    except NotExplored, RecursionError:
         return
     if not complete or instance.reach.cut or first.reach.cut:
         return

@@ -1,7 +1,5 @@
 """The list of all commands.  Only the module of the command that runs is imported."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from importlib import import_module
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """The settings.  The command line overrides the environment, which overrides the configuration file."""
 
-from __future__ import annotations
-
 import os
 import re
 import tomllib

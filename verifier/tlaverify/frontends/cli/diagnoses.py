@@ -1,7 +1,5 @@
 """Say why the proofs of a run fail, if the ledgers list them as proved."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path

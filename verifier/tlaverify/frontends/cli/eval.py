@@ -1,7 +1,5 @@
 """``verify eval EXPRESSION [MODULE.tla]``: print the value of a constant expression."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path

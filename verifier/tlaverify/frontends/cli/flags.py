@@ -1,7 +1,5 @@
 """The flags that several commands share.  Each command gets a single ``Flags`` value."""
 
-from __future__ import annotations
-
 import inspect
 import os
 import re

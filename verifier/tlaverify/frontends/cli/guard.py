@@ -1,7 +1,5 @@
 """Run a command such that errors become diagnostics and exit codes, never stack traces."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING

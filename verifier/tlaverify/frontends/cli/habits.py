@@ -6,8 +6,6 @@ Before and after::
     verify Paxos.tla --threads 4 --line 120   verify check Paxos.tla:120 --jobs 4
 """
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Sequence
 from typing import Final

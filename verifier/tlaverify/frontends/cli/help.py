@@ -1,7 +1,5 @@
 """The layout of ``--help``: commands and options stand in groups, the everyday ones first."""
 
-from __future__ import annotations
-
 from copy import copy
 from typing import Any, Final
 

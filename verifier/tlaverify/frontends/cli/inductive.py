@@ -1,7 +1,5 @@
 """``verify inductive MODULE``: check a candidate invariant for each of its conjuncts and each action."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path

@@ -3,8 +3,6 @@
 ``verify init --new NAME`` writes a module to begin with.
 """
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterator
 from importlib import resources

@@ -1,7 +1,5 @@
 """``verify lsp``: the language server that editors start."""
 
-from __future__ import annotations
-
 import logging
 from pathlib import Path
 from typing import Annotated

@@ -1,7 +1,5 @@
 """Parse a command line with typer, which also prints the help and the usage errors."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable, Sequence
 from typing import Any

@@ -1,7 +1,5 @@
 """``verify mcp [FOLDER...]``: serve the tools of the Model Context Protocol on the standard streams."""
 
-from __future__ import annotations
-
 from importlib.util import find_spec
 from pathlib import Path
 from typing import Annotated

@@ -3,8 +3,6 @@
 Each was once a command.  It is still parsed under that name, so old scripts keep working.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 

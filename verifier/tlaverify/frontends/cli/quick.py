@@ -4,8 +4,6 @@ On a small module, these commands take less time than typer needs to parse their
 Typer still handles everything else: other commands, help and errors.
 """
 
-from __future__ import annotations
-
 import typing
 from collections.abc import Callable, Sequence
 from dataclasses import fields

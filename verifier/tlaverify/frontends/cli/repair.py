@@ -1,7 +1,5 @@
 """``verify repair [PATH...]``: mend the proofs that fail after a change of a specification."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """``verify --schema COMMAND``: print the JSON Schema of a command's document."""
 
-from __future__ import annotations
-
 from typing import Annotated
 
 import typer

@@ -1,7 +1,5 @@
 """What most commands begin with: the settings, the console, and the selected modules."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from tlaverify.api.settings import Settings

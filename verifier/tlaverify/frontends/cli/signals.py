@@ -5,8 +5,6 @@ Python ignores it in a finaliser, and an optional part of a search may catch it 
 to stop is also remembered.  ``check_stop`` raises it again, and ``final_exit`` puts it into the exit code.
 """
 
-from __future__ import annotations
-
 import _thread
 import os
 import signal

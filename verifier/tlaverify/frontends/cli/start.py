@@ -1,7 +1,5 @@
 """The entry point of the installed ``verify``."""
 
-from __future__ import annotations
-
 import os
 import sys
 from collections.abc import Sequence

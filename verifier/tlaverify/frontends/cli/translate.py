@@ -1,7 +1,5 @@
 """``verify translate``: write the translations of PlusCal algorithms into their modules."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Annotated
 

@@ -1,7 +1,5 @@
 """``verify --version``: print the versions of this program, Python and the solvers."""
 
-from __future__ import annotations
-
 import platform
 from importlib import metadata
 from typing import Annotated

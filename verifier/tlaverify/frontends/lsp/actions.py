@@ -1,7 +1,5 @@
 """The code actions at a place: checks, citations, proofs, and ways to decompose a step."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import islice
 from typing import Final

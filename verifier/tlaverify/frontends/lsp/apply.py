@@ -1,7 +1,5 @@
 """Send edits to the editor, always for its current text."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 
 from lsprotocol import types

@@ -3,8 +3,6 @@
 There are two threads besides the one for the protocol: one reads modules, the other proves.
 """
 
-from __future__ import annotations
-
 import gc
 import logging
 import threading

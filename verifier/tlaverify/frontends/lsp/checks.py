@@ -1,7 +1,5 @@
 """The checks that an editor asks for, and hints for the obligations that fail."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import chain
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Register code actions, and the edits that need a search."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from operator import attrgetter

@@ -1,7 +1,5 @@
 """The edits for quick fixes: add citations, rename steps, replace changed lines."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 

@@ -1,7 +1,5 @@
 """The first state of a module that is opened, before it has been read completely."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Final

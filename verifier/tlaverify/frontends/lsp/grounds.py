@@ -1,7 +1,5 @@
 """Check whether the presuppositions of an open module's theorems are consistent (``vacuity.consistency``)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from tlaverify.check.session.caching import Caches

@@ -1,7 +1,5 @@
 """The command that checks whether a definition is an inductive invariant, and shows its table."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The quick fix that finds an inductive invariant."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import Path

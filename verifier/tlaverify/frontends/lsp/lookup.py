@@ -1,7 +1,5 @@
 """Find definitions and uses of names, for editors without these features."""
 
-from __future__ import annotations
-
 import re
 from functools import cache
 from pathlib import Path

@@ -3,8 +3,6 @@
 It also keeps the editor's progress display, with which the user can stop a task.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import uuid

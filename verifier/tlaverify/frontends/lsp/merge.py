@@ -1,7 +1,5 @@
 """Compare texts line by line, and apply a change to a text that has changed in the meantime."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 

@@ -3,8 +3,6 @@
 Marks and ``details`` are those of the TLA+ extension of VS Code (``tlaplus/tlaps/...``).
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The names in a text: find their occurrences, and renumber steps."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Compute new texts for a theorem or step with solvers."""
 
-from __future__ import annotations
-
 from typing import Final, Literal
 
 from msgspec import Struct

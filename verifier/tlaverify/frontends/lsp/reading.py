@@ -6,8 +6,6 @@ above would invalidate their verdicts, because a verdict belongs to an id.  Ther
 its first id.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import closing, contextmanager

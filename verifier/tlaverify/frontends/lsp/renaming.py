@@ -1,7 +1,5 @@
 """Rename steps, and symbols and facts of a module, at all their occurrences."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from collections.abc import Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """The gate's outcomes in the editor, and the quick fix that repairs a module."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Final

@@ -1,7 +1,5 @@
 """The results of obligations, by digest.  So a result stays known after an edit, and after its reversal."""
 
-from __future__ import annotations
-
 from collections import OrderedDict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from typing import Final

@@ -1,7 +1,5 @@
 """The folders and archives in which an editor looks for modules."""
 
-from __future__ import annotations
-
 import shutil
 import zipfile
 from collections.abc import Sequence
@@ -91,5 +89,5 @@ class SearchPaths:
                     if folder == inner and module != file and module.isidentifier() and module not in known:
                         (out / file).write_bytes(opened.read(name))
                 return out
-        except (OSError, zipfile.BadZipFile, RuntimeError):
+        except OSError, zipfile.BadZipFile, RuntimeError:
             return None

@@ -3,8 +3,6 @@
 Those for open and changed modules, hovers, folding ranges, code lenses and checks are here.
 """
 
-from __future__ import annotations
-
 import shutil
 import tempfile
 from pathlib import Path

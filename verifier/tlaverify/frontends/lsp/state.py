@@ -1,7 +1,5 @@
 """The state of a module's proofs, with a status for each theorem and step."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from enum import StrEnum
 from pathlib import Path

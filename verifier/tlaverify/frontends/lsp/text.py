@@ -3,8 +3,6 @@
 The protocol counts lines from 0, and columns from 0 in UTF-16 units.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from pathlib import Path
 

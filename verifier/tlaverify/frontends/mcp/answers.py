@@ -3,8 +3,6 @@
 A result is cut down to a size that an assistant can afford, and says what is missing.
 """
 
-from __future__ import annotations
-
 import json
 import math
 import re

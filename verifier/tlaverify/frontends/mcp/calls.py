@@ -1,7 +1,5 @@
 """Answer one call of a tool.  This runs in the call's own process, and does not import the SDK."""
 
-from __future__ import annotations
-
 import _thread
 import json
 import os

@@ -5,8 +5,6 @@ Modules name other files in many ways: EXTENDS, INSTANCE, configurations, ledger
 It confines this program's handling of untrusted modules; it is no sandbox for untrusted Python code.
 """
 
-from __future__ import annotations
-
 import errno
 import os
 import re

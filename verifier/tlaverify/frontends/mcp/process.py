@@ -1,7 +1,5 @@
 """Run one call in a process of its own, so that a cancellation ends all of its work."""
 
-from __future__ import annotations
-
 import json
 import os
 import pickle

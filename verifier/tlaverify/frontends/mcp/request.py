@@ -3,8 +3,6 @@
 These results are kept between the calls of one server, without a file.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any, Final

@@ -1,7 +1,5 @@
 """The tools of the MCP server.  The docstrings and fields of their classes are what an assistant reads."""
 
-from __future__ import annotations
-
 import inspect
 import json
 import math

@@ -1,7 +1,5 @@
 """Turn Apalache's type annotations into sets.  They are guesses, which a check must confirm."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import zip_longest
 from typing import Final

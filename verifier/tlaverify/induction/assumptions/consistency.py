@@ -1,7 +1,5 @@
 """Refuse assumptions that make every proof vacuous (``session.vacuity``), or that allow no instance."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from tlaverify.check.session.prove import Prover

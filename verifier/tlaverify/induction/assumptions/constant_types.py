@@ -5,8 +5,6 @@ r"""Read the type of a constant from its value in a TLC model, however nested th
 The type becomes an assumption, so it must keep no accident of the model: no length, and no list of names.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from tlaverify.induction.assumptions.types_from_states import ConstantSets, infer_type

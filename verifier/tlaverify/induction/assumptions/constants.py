@@ -3,8 +3,6 @@
 Every search gets its assumptions from here.  Each is true in the TLC model.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from enum import Enum, auto
 from itertools import pairwise, permutations

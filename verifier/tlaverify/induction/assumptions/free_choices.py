@@ -6,8 +6,6 @@ r"""Turn Apalache's ``Gen(n)`` and ``Guess(S)`` into existential quantifiers.
 An occurrence that cannot be moved stays as it is, and the caller must refuse it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import partial, reduce
 from itertools import chain

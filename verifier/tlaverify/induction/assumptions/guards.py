@@ -5,8 +5,6 @@ r"""Find the guards and branches that an assumption about the constants would de
 With ``Leader \notin Faulty``, a proof says nothing about the first branch, although the author wrote it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Set
 from functools import cache
 from typing import Final

@@ -1,7 +1,5 @@
 r"""Find assumptions that a module probably lacks, such as ``"none" \notin Node``."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import combinations
 from typing import Final

@@ -4,8 +4,6 @@ r"""Generalise the constants of a TLC configuration to assumptions that a proof 
 likely assumes ``Leader # Follower`` and ``Leader \notin Node`` for all models.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import combinations, islice, product
 from pathlib import Path

@@ -5,8 +5,6 @@ guess may stand, unless it is an accident of the model: two sets are equal, the 
 is an admin.  A proof that assumes such an accident would miss the bugs that the model misses.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cached_property
 from itertools import islice

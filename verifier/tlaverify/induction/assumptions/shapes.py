@@ -1,7 +1,5 @@
 r"""Read the types that a formula states in other words than ``v \in S``."""
 
-from __future__ import annotations
-
 from tlaverify.induction.problem.formulas import is_constant, unfold_conjuncts
 from tlaverify.induction.problem.types import extract_typing, read_stated_type
 from tlaverify.kernel.binders import fresh, instantiate, open_bind

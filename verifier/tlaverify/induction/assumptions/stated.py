@@ -7,8 +7,6 @@ Every mention counts, also through a definition or in an instantiated module.  O
 ASSUMEs that state none, as ``N \in Int`` to ``N > 0`` (ADR 089).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

@@ -9,8 +9,6 @@ Numbers are in Nat or Int.  There are two exceptions: the numbers are exactly a 
 or they are the same few in all instances, as ``{0, 1}`` for a bit.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
@@ -99,7 +97,7 @@ def read_typing(system: TransitionSystem, declared: Mapping[Symbol, Term] | None
         within = (t for t in named if _has_all(builtin("\\in", ref(variable), t), instances, states))
         try:
             term = next(within, None) or _type_values(((i, state[place]) for i, state in states), sets)
-        except (_NoType, RecursionError):  # values may be nested ever more deeply
+        except _NoType, RecursionError:  # values may be nested ever more deeply
             continue
         if is_builtin(term, "Nat") and not any(state[place] == 0 for _, state in states):
             term = INDICES  # sequences have no element 0
@@ -172,7 +170,7 @@ class ConstantSets:
         for term in dict.fromkeys(_list_constant_terms(system)):
             try:
                 values = tuple(_evaluate_constant(i, term) for i in instances)
-            except (NotExplored, OutOfSteps):
+            except NotExplored, OutOfSteps:
                 continue
             name = (Model, str) if term in [*map(ref, system.constants)] else Model
             if all(isinstance(v, frozenset) for v in values):

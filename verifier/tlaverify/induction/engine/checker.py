@@ -1,7 +1,5 @@
 """Prove the obligations that searches generate.  None goes to the solvers twice with the same effort."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from math import inf
 from typing import Final, TypeVar

@@ -1,7 +1,5 @@
 """How hard the solvers try to prove an obligation."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from msgspec import Struct

@@ -8,8 +8,6 @@ All work is counted by ``kernel.meter``, and the jobs are coroutines of one thre
 turns, and with it every result, depends neither on the machine nor on the number of workers.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterator
 from contextlib import contextmanager
 from enum import IntEnum

@@ -1,7 +1,5 @@
 """Random walks in instances whose constants differ from each other, and from those of the user's model."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from itertools import count, cycle

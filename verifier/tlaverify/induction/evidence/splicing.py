@@ -4,8 +4,6 @@ Such a state is nearly reachable, so it satisfies most lemmas.  The method is qu
 counterexamples: it can precede the prover, and never replaces it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Sequence
 from random import Random
 from typing import Final

@@ -5,8 +5,6 @@ rests on a guess, such as an undefined value, a second circuit looks only for th
 none.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from enum import Enum
 from functools import partial

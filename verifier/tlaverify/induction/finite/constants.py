@@ -1,7 +1,5 @@
 """Choose the values of the constants for which a question is decided."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property

@@ -1,7 +1,5 @@
 """Share the cells of a table among the workers, and combine their answers for all instances."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import Final

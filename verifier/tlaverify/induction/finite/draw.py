@@ -1,7 +1,5 @@
 """Draw random states of a formula from its circuit.  They are only test inputs, and may be spurious."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import suppress
 from random import Random

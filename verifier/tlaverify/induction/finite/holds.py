@@ -1,7 +1,5 @@
 """The result *holds*, and the only function that creates it."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from msgspec import Struct

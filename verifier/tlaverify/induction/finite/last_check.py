@@ -4,8 +4,6 @@ The table's rows and columns play no part here, and the circuits only supply sta
 test sees a fault in the splitting, in the encoder, or in the choice of bounds.  It proves nothing.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict, deque
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -268,7 +266,7 @@ class LastCheck:
             except OutOfSteps:
                 self._limits[formula] *= 4
                 continue
-            except (NotExplored, RecursionError):
+            except NotExplored, RecursionError:
                 return None
             self._has_value |= bool(instance.reads(formula).now or instance.reads(formula).after)
             return value

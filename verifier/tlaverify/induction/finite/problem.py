@@ -1,7 +1,5 @@
 """A system with fixed constants, as a value that a worker can receive, and what the evaluator confirms."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from textwrap import shorten

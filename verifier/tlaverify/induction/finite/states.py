@@ -4,8 +4,6 @@ A conjunct ``v \in T`` gives v an unknown element of T.  Others, such as ``\E A 
 like an initial predicate.  A variable that no conjunct assigns stays undefined.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import partial

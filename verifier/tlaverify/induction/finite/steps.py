@@ -5,8 +5,6 @@ literals, such as the premises in the first state and a violation in the second.
 once.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Other plans for a cell whose suggested plan has failed.  Tables and searches for lemmas share them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from enum import IntEnum, auto
 from functools import cached_property

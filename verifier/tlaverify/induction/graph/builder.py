@@ -1,7 +1,5 @@
 """Turn the plans of a graph into steps.  Trials and finished modules get their cells from here."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from functools import cached_property
 from typing import Final

@@ -3,8 +3,6 @@
 Until the text is numbered, the label of a cell's step is the name of its conjunct: ``<1>TypeOK``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Mapping, Set
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple, TypeAlias

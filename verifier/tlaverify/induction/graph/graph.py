@@ -4,8 +4,6 @@ Source: Schultz, Ashton, Howard and Tripakis, "Scalable, interpretable distribut
 inductive proof slicing" (2024).
 """
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from enum import IntEnum, auto

@@ -3,8 +3,6 @@
 Source: Junker, "QuickXplain: preferred explanations and relaxations for over-constrained problems" (2004).
 """
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from math import inf

@@ -1,7 +1,5 @@
 """The parts of a proof module around the cells: assumptions, auxiliary lemmas and final theorems."""
 
-from __future__ import annotations
-
 from collections.abc import Container
 from typing import Final
 

@@ -5,8 +5,6 @@ from the TLC model and its premises about the next state, and then tries those o
 A row that is too hard as a whole is split into a cell for each action.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress

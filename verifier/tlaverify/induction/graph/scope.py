@@ -1,7 +1,5 @@
 """What the steps of a proof can name: definitions, assumptions and auxiliary theorems."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Container, Iterable, Iterator, Sequence
 from functools import cached_property, lru_cache

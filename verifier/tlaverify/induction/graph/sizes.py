@@ -1,7 +1,5 @@
 """Choose the theorems about finite sets and operators that a cell cites."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from functools import lru_cache
 from typing import Final

@@ -1,7 +1,5 @@
 """Turn the text of cells into obligations, and check them.  A trial only guides the work on the graph."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import Path
 

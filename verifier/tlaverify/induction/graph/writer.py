@@ -1,7 +1,5 @@
 """Write the module for a proof graph.  It has only the units on which a final theorem rests."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Set
 from textwrap import wrap

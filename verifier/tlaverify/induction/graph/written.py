@@ -1,7 +1,5 @@
 """A graph whose cells are steps of a proof.  ``infer --write`` edits them to shorten the module."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from tlaverify.induction.graph.cells import CellProof, deduplicate

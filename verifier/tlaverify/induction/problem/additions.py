@@ -1,7 +1,5 @@
 """Add assumptions and hints from the command line or a TLC configuration to a module."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Final

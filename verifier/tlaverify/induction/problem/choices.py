@@ -1,7 +1,5 @@
 """Read and write a CHOOSE of a least or a greatest element."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 

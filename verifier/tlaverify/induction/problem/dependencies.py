@@ -1,7 +1,5 @@
 """The variables that the steps of a system change, and those from which they compute each one."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
 from functools import lru_cache

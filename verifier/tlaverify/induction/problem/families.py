@@ -3,8 +3,6 @@ r"""Formulas about the members of a family of sets: ``\A s \in Q : term[s] < t``
 The families are those that quantifiers of the specification range over, such as ``Quorums(Server)``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import partial

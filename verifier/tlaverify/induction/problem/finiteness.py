@@ -1,7 +1,5 @@
 """Counted sets: which are known to be finite, and how to do without a count."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from itertools import chain

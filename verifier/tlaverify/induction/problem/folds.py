@@ -3,8 +3,6 @@
 Nothing here is trusted: ``graph/facts`` states what follows as theorems with proofs.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from functools import lru_cache, partial
 from typing import Final

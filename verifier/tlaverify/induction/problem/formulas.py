@@ -1,7 +1,5 @@
 """Recognise and build the forms of terms that the searches meet everywhere."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable, Iterator
 from functools import partial, reduce
 from typing import Final

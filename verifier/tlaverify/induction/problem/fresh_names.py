@@ -1,7 +1,5 @@
 """Names for what ``infer`` writes, from the words of the module: ``QuorumSets`` for ``quorum_sets(S)``."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterable
 from typing import Final

@@ -1,7 +1,5 @@
 """The problem that the search solves: a system and a property."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 

@@ -1,7 +1,5 @@
 """Visit the subterms of a specification, with the variables that are bound there."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from msgspec import Struct

@@ -1,7 +1,5 @@
 r"""Find the parts of a state from its types: ``owner[x]`` for ``owner \in [Lock -> Client]``."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from itertools import count, product
 from typing import Final

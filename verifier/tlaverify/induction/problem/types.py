@@ -1,7 +1,5 @@
 """The type invariant, which gives a set for the values of each variable."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Mapping
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The calls of ``Assert`` in a specification.  No proof and no cell covers them, so they need states."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 

@@ -1,7 +1,5 @@
 """What all proofs for one question share: the system, its assumptions, and the certificate."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Container, Sequence
 from dataclasses import dataclass, field

@@ -3,8 +3,6 @@
 The cost of a state varies a thousandfold between models.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from math import inf
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Record what a question asks, so that a later run can tell whether it asks the same."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from hashlib import sha256
 

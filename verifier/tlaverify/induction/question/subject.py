@@ -3,8 +3,6 @@
 This is decided once, as terms of the user's own modules.  Added assumptions cannot change it.
 """
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Iterator, Mapping, Sequence

@@ -5,8 +5,6 @@ A fact that fails gives way to the next candidate of its variable.  A variable t
 no type, and the others keep theirs.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import suppress
 from functools import cached_property

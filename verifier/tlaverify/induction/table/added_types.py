@@ -1,7 +1,5 @@
 """Find types for the variables to which the candidate gives none.  They become a row of the table."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 
 from tlaverify.induction.assumptions.shapes import list_typed

@@ -3,8 +3,6 @@
 Every step of the relation is a step of some column.  A result for fixed constants relies on that.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from functools import lru_cache

@@ -7,8 +7,6 @@ r"""Split a candidate invariant into the conjuncts that are the rows of its tabl
 A proof shows that the conjuncts are equivalent to the candidate.  A result for fixed constants relies on it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterator, Sequence
 

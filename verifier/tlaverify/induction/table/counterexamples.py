@@ -7,8 +7,6 @@ prove much more from them than from the whole candidate.
 Source: E. Clarke et al., "Counterexample-guided abstraction refinement", CAV 2000.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from enum import Enum

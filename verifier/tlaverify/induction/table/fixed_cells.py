@@ -1,7 +1,5 @@
 """The answers of a table's cells for fixed constants, and all its counterexamples."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cached_property, partial
 from typing import Final

@@ -1,7 +1,5 @@
 """Check a candidate in states.  The cells are about the module as written, and know no errors."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Final

@@ -1,7 +1,5 @@
 """Decide the cells of a table: cheap proofs first, and counterexamples before costly proofs (ADR 116)."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import chain
 from typing import Final, TypeAlias

@@ -1,7 +1,5 @@
 """What is known about the cells of a table.  Tactics read it, and ``loop.py`` changes it."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from contextlib import suppress
 from functools import cached_property, partial

@@ -1,7 +1,5 @@
 """The options of ``check_candidate``."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from pathlib import Path
 

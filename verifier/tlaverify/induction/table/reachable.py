@@ -1,7 +1,5 @@
 """Find out which conjuncts are false in reachable states."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Read the candidate invariant of a question, and refuse what cannot be one."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterator, Sequence

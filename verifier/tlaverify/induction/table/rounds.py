@@ -1,7 +1,5 @@
 """Keep what a round has found for the next one.  It only suggests what to try, so nothing here is trusted."""
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """Check a candidate invariant: read the question, fill the table, and certify the proof."""
 
-from __future__ import annotations
-
 import os
 import time
 from collections.abc import Callable, Iterator, Sequence, Set

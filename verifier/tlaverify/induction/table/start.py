@@ -4,8 +4,6 @@ Apalache's users check an inductive step with an INIT that restates the invarian
 about the real initial states, and no test of the text recognises every such INIT.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import takewhile
 

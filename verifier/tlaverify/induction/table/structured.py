@@ -1,7 +1,5 @@
 """Try structured proofs for open cells.  ``table/loop.py`` gives the order."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import Final

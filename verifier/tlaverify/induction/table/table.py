@@ -1,7 +1,5 @@
 """The answer of ``verify inductive``: a table of conjuncts and actions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from enum import Enum
 from typing import Final, TypeAlias

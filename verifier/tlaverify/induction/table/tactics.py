@@ -4,8 +4,6 @@ A tactic yields plans for one cell, and is resumed only after its last plan has 
 same step as an earlier one costs nothing.  ``bench known --ablate`` finds an input that needs each.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Read the cells of a table from the work on them, and select those that the user asks for."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from typing import Final

@@ -1,7 +1,5 @@
 """What a structured proof shows, with constants for the goal's variables and for the action's parameters."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Container, Iterable, Iterator
 from enum import IntEnum, auto
 from functools import cached_property

@@ -3,8 +3,6 @@ r"""Restate a conjunct as ``\A x \in S : At(x)``, and an action as ``\E p \in P 
 The new predicates have named sets.  They stay folded while a proof instantiates or picks their variables.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from functools import partial

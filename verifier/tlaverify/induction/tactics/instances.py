@@ -3,8 +3,6 @@
 A solver would instantiate a premise for every process that it invents, and one about all numbers for none.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable, Iterator, Sequence
 from functools import lru_cache
 from itertools import chain, product

@@ -8,8 +8,6 @@ decidable logics", CAV 2019; von Gleissenthall, Bjørner and Rybalchenko, "Cardi
 quantifiers for verifying parameterized systems", PLDI 2016.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from enum import IntEnum, auto
 from functools import partial

@@ -1,7 +1,5 @@
 """The definitions and lemmas that structured proofs add to the module of a graph."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterable, Sequence
 from typing import Final, TypeVar

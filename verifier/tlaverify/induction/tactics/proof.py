@@ -10,8 +10,6 @@ LEMMA SendKeepsBound == TypeOK /\ Bound /\ (\E p \in Proc : Send(p)) => Bound'
 <1> QED
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Sequence
 from typing import Final
 

@@ -3,8 +3,6 @@ r"""Prove by induction that an action keeps a recursive predicate true, such as 
 The predicate has the form ``LET F[k \in Nat] == ... F[j] ... IN F[b]``.  The cell leaves it folded.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator
 from itertools import chain
 

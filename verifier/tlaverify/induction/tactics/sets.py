@@ -6,8 +6,6 @@ After:  ``Cardinality(Counted(sent, r - 1, 0))``
 While the name stays folded, equal arguments give equal sizes, and no solver has to compare elements.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable, Sequence
 from typing import Final, TypeGuard
 

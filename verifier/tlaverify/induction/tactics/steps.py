@@ -1,7 +1,5 @@
 """A lemma whose steps are added one by one, and taken back if they lead nowhere."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Container, Hashable, Iterable, Iterator, Mapping, Sequence
 from itertools import islice
 from typing import Final, TypeAlias

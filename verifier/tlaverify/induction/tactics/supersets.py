@@ -3,8 +3,6 @@ r"""Guess a finite superset of a counted set from the types, and prove that it i
 ``{m \in sent : m.round = r}`` is a subset of ``[from : Proc, round : {r}]``, even if rounds never end.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from itertools import chain, permutations

@@ -1,7 +1,5 @@
 """The theorems that the structured proofs of one system share.  Each is added when a proof first needs it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from functools import cached_property
 from typing import Final

@@ -1,7 +1,5 @@
 """Messages as the users of Apalache write them: variants, in sets that are generated from records."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import permutations
 from typing import TypeGuard

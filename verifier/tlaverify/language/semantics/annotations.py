@@ -3,8 +3,6 @@
 Source: the Apalache manual, ADR-002 "Types and type annotations".
 """
 
-from __future__ import annotations
-
 import re
 from collections import deque
 from collections.abc import Mapping
@@ -75,7 +73,7 @@ class Annotations:
                 annotated = next(names, "")
                 try:
                     self._all.append((annotated, _TypeParser(found[1], aliases).read_whole()))
-                except (IndexError, RecursionError):
+                except IndexError, RecursionError:
                     unreadable.add(annotated)
                 if text in own_texts:
                     self._untyped.discard(annotated)

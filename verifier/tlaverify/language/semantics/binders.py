@@ -15,8 +15,6 @@ unspecified, but lets it depend on d: functions that differ in d must not be equ
 Source: "Specifying Systems", section 16.1.2 and table 3 (what a tuple pattern abbreviates).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from msgspec import Struct

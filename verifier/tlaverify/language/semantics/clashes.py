@@ -4,8 +4,6 @@ Of two definitions, TLC takes the first and tlapm the last.  So unless they mean
 ``Ambiguous``, and each use of it is refused.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from contextlib import suppress
 from typing import Final

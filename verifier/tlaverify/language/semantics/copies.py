@@ -4,8 +4,6 @@ TLC and tlapm have one module for each name, so their library modules use the pr
 each other, because their theorems are proved for those definitions.  This matters only where a copy differs.
 """
 
-from __future__ import annotations
-
 import json
 from collections import ChainMap
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """Elaborate definitions of operators and functions, and RECURSIVE sections, in modules, proofs and LETs."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, TypeVar
 

@@ -8,8 +8,6 @@ with the place in the text and, for unknown names, a hint.  New symbols get ``sc
 with the same name.
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterable, Sequence
 

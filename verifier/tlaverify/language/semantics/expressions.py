@@ -1,7 +1,5 @@
 """Translate expressions of the syntax tree to terms."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Any, Final
 

@@ -4,8 +4,6 @@ TLA+ does not declare records.  If every record has the field ``maxVBal``, the e
 still legal, but its value is unspecified.  A proof step that needs it fails, often far away from the typo.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """Access to module files.  Changes of files are detected without a parser."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 from collections.abc import Iterable, Iterator, Mapping
@@ -69,7 +67,7 @@ class Files:
             if not path.is_file():
                 return ""
             return file_state(hashlib.sha256(path.read_bytes()).hexdigest(), path.resolve())
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return ""
 
     def read(self, path: Path) -> Source:

@@ -6,8 +6,6 @@ Cardinality.  ``instantiation`` has the substitution on terms.
 Source: "Specifying Systems", sections 17.5 and 17.6.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from functools import partial
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """The values that INSTANCE ... WITH gives to a module's parameters, and the levels that they may have."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 

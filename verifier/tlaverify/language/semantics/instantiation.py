@@ -11,8 +11,6 @@ unless the substitution only renames variables.
 Source: "Specifying Systems", sections 17.5, 17.6 and 17.8.
 """
 
-from __future__ import annotations
-
 from collections import ChainMap
 from contextlib import suppress
 from functools import cache

@@ -1,7 +1,5 @@
 """Check that the level of a term is allowed at its place."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 

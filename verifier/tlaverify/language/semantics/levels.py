@@ -4,8 +4,6 @@ Source: L. Lamport, "Specifying Systems", section 17.2.  The rules are those of 
 checker, but applied to terms instead of parse trees.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from types import MappingProxyType
 from typing import Final, NamedTuple

@@ -4,8 +4,6 @@ A program has one module for each name.  Whichever file names it, it is searched
 main module's folder, in the roots, in the library, and after the end of the main module (ADR 060).
 """
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterable, Mapping, Sequence

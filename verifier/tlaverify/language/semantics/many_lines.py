@@ -3,8 +3,6 @@
 Conjunctions and disjunctions become bulleted lists.  The body of a quantifier, IF or LET gets its own lines.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Final
 

@@ -6,8 +6,6 @@ of defined operators, bound variables, and the NEW symbols of an ASSUME, or on t
 of an Assert.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import re

@@ -1,7 +1,5 @@
 """Elaborate the units of a module, in order."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterable, Iterator
 from functools import partial
 from typing import Final

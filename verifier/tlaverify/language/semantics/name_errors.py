@@ -1,7 +1,5 @@
 """The wording of errors about names."""
 
-from __future__ import annotations
-
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.problems import did_you_mean

@@ -1,7 +1,5 @@
 """Resolve names and their applications: identifiers, operators, and ``I!Op``."""
 
-from __future__ import annotations
-
 from abc import abstractmethod
 from collections.abc import Sequence
 from typing import Final

@@ -1,7 +1,5 @@
 """The names of symbols at a place in a module or proof, for writing formulas there."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from functools import cached_property
 from typing import Final

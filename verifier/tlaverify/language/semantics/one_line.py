@@ -5,8 +5,6 @@ Each text has a precedence: 0 for a text that extends as far as possible, 18 for
 parentheses.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping, Sequence
 from itertools import groupby

@@ -1,7 +1,5 @@
 """The parts of an expression in the syntax tree: operands, bound groups, subexpressions."""
 
-from __future__ import annotations
-
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import children
 

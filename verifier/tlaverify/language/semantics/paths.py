@@ -7,8 +7,6 @@ its own scope.  Bound variables on the way become parameters of the result; ``!(
 Source: L. Lamport, "TLA+2: A Preliminary Guide", section 6 (naming subexpressions).
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Recover the tuple patterns of a function, to print it.  ``binders.function`` has expanded them."""
 
-from __future__ import annotations
-
 from tlaverify.kernel.binders import fresh, open_bind
 from tlaverify.kernel.rewrite import replace_terms
 from tlaverify.kernel.term import Bind, Binder, Num, Term, builtin, is_builtin, ref

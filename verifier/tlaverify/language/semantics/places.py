@@ -1,7 +1,5 @@
 """Find the place of a part of a definition.  Terms have no places, so the text is elaborated again."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 
 from tlaverify.kernel.binders import lambda_, release

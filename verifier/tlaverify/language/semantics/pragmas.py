@@ -1,7 +1,5 @@
 """The ``(*{ ... }*)`` comments after definitions: provers, and the library's interpreted operators."""
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

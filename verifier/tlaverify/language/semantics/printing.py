@@ -5,8 +5,6 @@ that it has there (``I!Sig`` for an operator of an instance), bound variables ge
 defines symbols that have no name there.  Without a place, each symbol gets the name of its declaration.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 
 from tlaverify.kernel.binders import fresh, let, open_lambda

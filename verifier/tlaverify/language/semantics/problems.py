@@ -1,7 +1,5 @@
 """Create the diagnostics of the elaboration."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from tlaverify.kernel.diagnostic import DiagnosticError

@@ -1,7 +1,5 @@
 """Elaborated modules: the result of loading a module."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from pathlib import Path

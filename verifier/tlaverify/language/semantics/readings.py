@@ -1,7 +1,5 @@
 """Warn about text that TLA+ tools understand in two different ways."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from tlaverify.kernel.diagnostic import Diagnostic, warn_of

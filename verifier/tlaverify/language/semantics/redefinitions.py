@@ -1,7 +1,5 @@
 """Find the bound names that hide another meaning.  TLA+ forbids them, but tlapm accepts them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from functools import lru_cache
 

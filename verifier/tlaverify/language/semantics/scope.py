@@ -4,8 +4,6 @@ A Scope is persistent: ``scope.bind(...)`` returns an extended one and does not 
 proof step can keep the scope before it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import lru_cache
 from typing import TYPE_CHECKING, Final, NamedTuple

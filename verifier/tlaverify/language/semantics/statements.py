@@ -1,7 +1,5 @@
 """Elaborate the statements of theorems and steps: formulas and ASSUME/PROVE."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from tlaverify.kernel.declarations import close_sequent, local_symbol

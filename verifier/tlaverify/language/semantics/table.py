@@ -1,7 +1,5 @@
 """A persistent mapping: extending it creates a new one, which shares most of its data with the old one."""
 
-from __future__ import annotations
-
 from collections.abc import ItemsView, Iterator, Mapping
 from typing import Generic, TypeVar
 

@@ -1,7 +1,5 @@
 """Warn of text that we accept, although SANY rejects it, warns of it or ignores it."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from pathlib import Path

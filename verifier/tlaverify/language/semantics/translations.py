@@ -3,8 +3,6 @@
 The translator is imported only when it is needed, because most modules have no algorithm.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from functools import lru_cache

@@ -11,8 +11,6 @@ In the result, the unprimed variables can be replaced.  INSTANCE and ExpandENABL
 Source: "Specifying Systems", sections 16.2.3 and 17.6.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence, Set
 from contextlib import suppress
 

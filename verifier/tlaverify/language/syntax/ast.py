@@ -8,8 +8,6 @@ Source: L. Lamport, "Specifying Systems", part IV, and "TLA+2: A Preliminary Gui
 subexpression names.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from msgspec import Struct

@@ -9,8 +9,6 @@ Otherwise, the grammar would parse PlusCal inside comments, and a comment that o
 would make a module unreadable.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Convert operator chains, binders, and the constructs that extend to the right as far as possible."""
 
-from __future__ import annotations
-
 from abc import abstractmethod
 from collections.abc import Callable
 from contextlib import suppress

@@ -5,8 +5,6 @@ To find that token, the text is parsed again with logging.  It is the token at w
 fails, before the first recovery.
 """
 
-from __future__ import annotations
-
 import re
 from collections import deque
 from functools import cache

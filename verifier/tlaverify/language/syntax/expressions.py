@@ -1,7 +1,5 @@
 """Convert expressions with a fixed start and end: references, literals, brackets, bulleted lists."""
 
-from __future__ import annotations
-
 import re
 from abc import abstractmethod
 from collections.abc import Callable, Iterable

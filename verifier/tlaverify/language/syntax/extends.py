@@ -1,7 +1,5 @@
 """Add names to the EXTENDS of a module's text."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from tlaverify.language.syntax import ast

@@ -6,8 +6,6 @@ Source: L. Lamport, "TLA+2: A Preliminary Guide", section 6.1: a label names a s
 named, and labels must differ unless they are inside different labels.
 """
 
-from __future__ import annotations
-
 from tlaverify.kernel.diagnostic import error_at
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.source import Source

@@ -16,8 +16,6 @@ keeps its column.  ``Insertions`` maps offsets in the new text back to the old o
 Source: the TLA+ tools' parser SANY, whose grammar ignores line breaks except for bullets.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from itertools import pairwise, zip_longest

@@ -5,8 +5,6 @@ and columns as 16-bit numbers.  Beyond these limits, its behaviour is undefined.
 near them.
 """
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

@@ -8,8 +8,6 @@ Source: "Specifying Systems", section 15.2.1: if the precedence ranges of two op
 overlap, the expression is illegal, unless both are the same left-associative operator.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from msgspec import Struct

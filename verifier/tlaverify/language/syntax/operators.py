@@ -6,8 +6,6 @@ DOMAIN is 9-9).  If SANY's ranges give another tree than the book and TLAPS, we 
 (``BY_THE_BOOK``).
 """
 
-from __future__ import annotations
-
 import re
 from enum import Enum
 from typing import Final

@@ -1,7 +1,5 @@
 """Parse a module's text to its abstract syntax."""
 
-from __future__ import annotations
-
 import re
 
 from tree_sitter import Node

@@ -5,8 +5,6 @@ is greater than that of the enclosing proof.  ``<+>`` is the level after the enc
 current level.  The last step is QED.
 """
 
-from __future__ import annotations
-
 import re
 
 from tree_sitter import Node

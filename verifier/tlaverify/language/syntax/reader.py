@@ -1,7 +1,5 @@
 """Run tree-sitter, and read its tree: the texts and spans of nodes, identifiers, errors."""
 
-from __future__ import annotations
-
 import re
 import warnings
 from collections.abc import Callable

@@ -5,8 +5,6 @@ normally.  In the syntax tree, ``ast.Unreadable`` marks such a proof and ``ast.R
 theorem.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Sequence
 from typing import Final

@@ -1,7 +1,5 @@
 """Find the start and end of theorems by tokens only, for texts that the grammar refused."""
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

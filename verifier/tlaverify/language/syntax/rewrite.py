@@ -11,8 +11,6 @@ the result::
     [CASE |-> 1]          [zzzz |-> 1]
 """
 
-from __future__ import annotations
-
 import re
 
 from tlaverify.language.syntax.operators import CANONICAL, KEYWORD_OPERATORS, RESERVED

@@ -1,7 +1,5 @@
 """The text of a module file, with its places."""
 
-from __future__ import annotations
-
 import hashlib
 from dataclasses import dataclass, field
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Find proof steps by tokens only, for texts that the grammar refused: to mend them, or to word an error."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """Convert the units of a module: declarations, definitions, instances, ASSUMEs, theorems."""
 
-from __future__ import annotations
-
 from abc import abstractmethod
 from collections.abc import Iterable, Iterator
 

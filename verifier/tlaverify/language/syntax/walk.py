@@ -1,7 +1,5 @@
 """Iterate over the nodes of a syntax tree."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from inspect import get_annotations
 from typing import Any, Final

@@ -1,7 +1,5 @@
 """The action of one step of a trace or a counterexample."""
 
-from __future__ import annotations
-
 from msgspec import Struct
 
 from tlaverify.models.evaluate.values import Value

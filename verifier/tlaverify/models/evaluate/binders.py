@@ -1,7 +1,5 @@
 """Evaluate quantifiers, CHOOSE, and set and function constructors."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING
 

@@ -9,8 +9,6 @@ of the sets that the evaluation uses.  So ``CHOOSE v : v \notin Nat`` is ``choic
 If the set cannot be enumerated, the evaluator only makes a choice among integers.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Final
 

@@ -1,7 +1,5 @@
 """Equality, membership, inclusion and enumeration of values, in three-valued logic."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from itertools import islice
 from typing import Final

@@ -8,8 +8,6 @@ If a primed variable has no value at the end, a few values are tried.  If none o
 is Undefined.  So the result is FALSE only if every branch is contradictory.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 

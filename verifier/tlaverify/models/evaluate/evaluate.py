@@ -6,8 +6,6 @@ returns Undefined if it cannot find the value, because of an infinite set or the
 FALSE are always correct.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from typing import Final
 

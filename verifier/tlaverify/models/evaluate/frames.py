@@ -5,8 +5,6 @@ parameter: under a prime, this is the next state.  Therefore arguments are passe
 a cache for each state.  A variable bound by a quantifier is rigid, so it is bound to a value.
 """
 
-from __future__ import annotations
-
 from msgspec import Struct, field
 
 from tlaverify.kernel.term import Symbol, Term

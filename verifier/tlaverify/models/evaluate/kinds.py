@@ -14,8 +14,6 @@ Each kind is a single object.  None means that a value has no kind, because it c
 kinds.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterable, Mapping
 from typing import Any, Final, TypeAlias
 

@@ -4,8 +4,6 @@ They are Kleene's strong connectives.  ``FALSE /\ e`` is FALSE for every value e
 liberal interpretation of the Boolean operators ("Specifying Systems", section 16.1.3).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from tlaverify.models.evaluate.values import Truth, Undefined

@@ -4,8 +4,6 @@ The frames of a lasso are linked by ``following``, and the last one leads back i
 stands for the suffix of the behaviour that begins there.  Source: "Specifying Systems", section 16.2.4.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import Final

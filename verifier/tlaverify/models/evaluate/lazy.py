@@ -3,8 +3,6 @@
 Each is given by its membership test.  Finite ones can be enumerated, too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from itertools import chain, combinations, islice, product

@@ -1,7 +1,5 @@
 """The evaluator's recursion over terms."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final

@@ -1,7 +1,5 @@
 r"""Lazy unions, parts and images of other sets: S \cup T, S \ T, {x \in S : P}, {e : x \in S} ..."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from itertools import chain

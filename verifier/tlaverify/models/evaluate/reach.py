@@ -1,7 +1,5 @@
 """Finite parts of infinite sets, for searches that cannot try all elements."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
 from random import Random

@@ -1,7 +1,5 @@
 r"""Recognise the meaning of a recursive function definition ``f[x \in S] == e``."""
 
-from __future__ import annotations
-
 from tlaverify.kernel.shapes import is_choose, is_function
 from tlaverify.kernel.term import Bind, Term, is_builtin, ref
 

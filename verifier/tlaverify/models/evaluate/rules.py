@@ -5,8 +5,6 @@ arguments (connectives, IF, CASE, EXCEPT, prime) are in ``machine.py``.  Sources
 chapter 16, and the standard modules Integers and Sequences (chapter 18).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final
 

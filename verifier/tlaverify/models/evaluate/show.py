@@ -1,7 +1,5 @@
 """Values as TLA+ text."""
 
-from __future__ import annotations
-
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.values import (
     ORDER,

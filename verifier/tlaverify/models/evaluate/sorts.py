@@ -4,8 +4,6 @@ TLA+ is untyped, so the result is a heuristic.  It is only used to choose values
 used with two different sorts, the first one counts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from typing import Final
 

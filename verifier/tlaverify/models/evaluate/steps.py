@@ -7,8 +7,6 @@ the value at the nearest smaller one of these.  So a function that is monotonic 
 everywhere.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from itertools import pairwise
 from typing import Final

@@ -11,8 +11,6 @@ P holds for all values except perhaps those in the comparisons.  These are finit
 one.
 """
 
-from __future__ import annotations
-
 from itertools import zip_longest
 from typing import Final
 

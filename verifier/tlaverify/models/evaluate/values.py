@@ -18,8 +18,6 @@ one kind only (``kinds.py``): TLA+ does not determine whether an integer equals 
 ``compare.equal`` returns ``Undefined`` for these.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from decimal import Decimal

@@ -1,7 +1,5 @@
 """The budget of an evaluation, and the witnesses that it tries."""
 
-from __future__ import annotations
-
 from msgspec import Struct, field
 
 from tlaverify.models.evaluate.values import ORDER, Order, Value

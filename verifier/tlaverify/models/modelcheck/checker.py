@@ -3,8 +3,6 @@
 Unlike in TLC, the exploration goes on after a violation, until every check is settled.
 """
 
-from __future__ import annotations
-
 import sqlite3
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress

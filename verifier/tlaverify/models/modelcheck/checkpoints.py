@@ -6,8 +6,6 @@ Records are only appended.  Each has its length with a checksum, and a digest th
 before it.  So an unfinished last record is ignored, and any other change is noticed.
 """
 
-from __future__ import annotations
-
 import marshal
 import os
 import time
@@ -203,7 +201,7 @@ class CheckpointFile:
             if next(records, self._identity) != self._identity:
                 raise UnusableCheckpoint("the model, the flags or this program have changed")
             yield from records
-        except (FileNotFoundError, NotADirectoryError):
+        except FileNotFoundError, NotADirectoryError:
             return
         except OSError as error:
             raise UnusableCheckpoint(f"it cannot be read: {error.strerror}") from None

@@ -1,7 +1,5 @@
 """The checks of an exploration: what each asks of states and steps, and the findings of those that fail."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from itertools import starmap

@@ -4,8 +4,6 @@ Each task carries all that it needs, so any machine can take it, or repeat it.  
 process computes whatever they do not deliver, and only it reports findings.
 """
 
-from __future__ import annotations
-
 import os
 import pickle
 import time

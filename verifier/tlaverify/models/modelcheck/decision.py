@@ -1,7 +1,5 @@
 """Decide the status of a check from its exploration and its proof.  All commands use this (ADR 052)."""
 
-from __future__ import annotations
-
 from dataclasses import KW_ONLY, dataclass
 
 from msgspec import Struct

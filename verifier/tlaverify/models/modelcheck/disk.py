@@ -4,8 +4,6 @@ All keep their newest entries in memory, and the others in a temporary SQLite da
 full, so no two states can collide.  All methods raise sqlite3.Error.
 """
 
-from __future__ import annotations
-
 import marshal
 import sqlite3
 from array import array

@@ -8,8 +8,6 @@
     decide(exploration.finding(check), proofs.get(check))  for each check, and for each of ``problems()``
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property, partial

@@ -6,8 +6,6 @@ machine closed.  Otherwise it may have no behaviour at all, and then it implies 
 Source: L. Lamport, "Specifying Systems", section 8.9.2.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from itertools import islice
@@ -155,7 +153,7 @@ def _compare_with_next(
             return FairnessDoubt(_OUTSIDE, is_fatal=True)
     except OutOfSteps:
         return FairnessDoubt(_TOO_LONG, is_fatal=True)
-    except (NotExplored, RecursionError):
+    except NotExplored, RecursionError:
         return FairnessDoubt("the actions under WF or SF cannot be compared with Next", is_fatal=False)
     if is_only_fairness(instance):
         return None

@@ -5,8 +5,6 @@ gets a second cache, by cells, and keeps it as long as most lookups hit.  Only t
 errors: if the tracked code fails, the second cache is dropped.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from itertools import repeat, starmap
 from typing import Any, Final
@@ -232,7 +230,7 @@ class CachedTerm:
         try:
             parts = ground_conjuncts(instance, *whole) if self._split else [whole]
             codes = compile_ground(self._space, parts, action=False)
-        except (NotExplored, RecursionError):
+        except NotExplored, RecursionError:
             return
         self._by_cells = [(self._space.forest.tree(), code) for code in codes]
 

@@ -3,8 +3,6 @@
 ``label_graph`` adds the steps between the explored states, for drawing.
 """
 
-from __future__ import annotations
-
 import sys
 from collections import Counter, defaultdict, deque
 from collections.abc import Callable, Collection, Iterable, Reversible, Sequence

@@ -6,8 +6,6 @@ r"""Split actions and invariants into ground instances, each of which reads few 
 The instances are in the order in which generated code evaluates the whole formula.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import cache, partial
 from itertools import product

@@ -1,7 +1,5 @@
 """Evaluate the assumptions of an instance, and check small instances where there is no TLC model."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import chain
 from typing import Final
@@ -58,7 +56,7 @@ def evaluate_assumptions(instance: Instance, assumptions: Iterable[Hypothesis]) 
                 holds = instance.holds(statement)
             except NotExplored as error:
                 first_error = first_error or error
-            except (OutOfSteps, RecursionError):
+            except OutOfSteps, RecursionError:
                 pass
             if holds:
                 continue

@@ -4,8 +4,6 @@ Source: S. Blom, J. van de Pol and M. Weber, "LTSmin: distributed and symbolic r
 caching on projections.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from typing import Final, TypeAlias
 

@@ -8,8 +8,6 @@ Sources: R. Tarjan, "Depth-first search and linear graph algorithms" (1972); E. 
 E. Renault et al., "Parallel explicit model checking for generalized Büchi automata" (2015), for dead nodes.
 """
 
-from __future__ import annotations
-
 import mmap
 from collections import defaultdict, deque
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence

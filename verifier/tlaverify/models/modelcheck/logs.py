@@ -4,8 +4,6 @@ Source: H. Cirstea, M. Kuppe, B. Loillier and S. Merz, "Validating traces of dis
 specifications" (2024).
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from contextlib import suppress
 from pathlib import Path

@@ -3,8 +3,6 @@
 Source: L. Lamport, "Specifying Systems", section 8.9.2.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final, TypeAlias
 

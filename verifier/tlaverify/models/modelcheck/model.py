@@ -1,7 +1,5 @@
 """A TLC configuration with its module: what it checks, and the model that it describes."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterable, Iterator, Mapping
 from contextlib import suppress

@@ -4,8 +4,6 @@ A *parcel* has the sender's keys, and the values of all codes in them.  Both lay
 same state.  They then have the same cells, and the code 0 means the same in both.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from typing import Any, Final, NamedTuple, TypeAlias
 

@@ -3,8 +3,6 @@
 It may read how often each ``_POSSIBLE`` predicate was witnessed: ``TLCGet("all:named")["s:_possible"][1]``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 
 from tlaverify.kernel.mentions import symbols_under

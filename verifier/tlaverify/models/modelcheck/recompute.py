@@ -4,8 +4,6 @@ A violation comes with a trace that people can check, but a pass rests on genera
 evaluator shares neither.  Where it finds no value, it says nothing.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import nullcontext
 from functools import cache, partial
@@ -101,7 +99,7 @@ class _Comparison:
         work = Work(steps=self._share, size=self._share, order=self._instance.order)
         try:
             compare(work)
-        except (OutOfFuel, RecursionError):
+        except OutOfFuel, RecursionError:
             self._too_costly.add(subject)
         self.budget -= self._share - work.steps
 

@@ -14,8 +14,6 @@ exactly, so equal signatures of different values only cost time.  A sequence is 
 Source: C. N. Ip and D. L. Dill, "Better verification through symmetry" (1996), section 5.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from functools import cache, partial

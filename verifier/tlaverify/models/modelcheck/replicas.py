@@ -1,7 +1,5 @@
 """A cluster's side of an exploration: read the model once, and compute chunks of its waves."""
 
-from __future__ import annotations
-
 import pickle
 import tempfile
 import threading

@@ -1,7 +1,5 @@
 """The processes, memory and random behaviours that an exploration may use."""
 
-from __future__ import annotations
-
 import os
 import time
 from collections.abc import Callable, Sequence

@@ -1,7 +1,5 @@
 """What is checked in a model, and what is found."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from enum import Enum
 

@@ -1,7 +1,5 @@
 """What a trace shows besides its variables: an ALIAS, and a refinement's abstract state."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 

@@ -1,7 +1,5 @@
 """The random choices of a simulation.  Each walk has its own seed, so any process can take any walk."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from random import Random
 

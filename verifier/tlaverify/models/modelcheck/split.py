@@ -1,7 +1,5 @@
 """Split a property into the parts that single states and steps decide, and the rest."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Evaluate the propositional parts of a temporal formula on the steps of a state graph."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Sequence
 from functools import cache, partial

@@ -12,8 +12,6 @@ A(p, q) \/ A(q, p)      becomes   A(p, q)         if p and q have the same value
 [](<>P \/ <>Q)          becomes   []<>(P \/ Q)    which needs no automaton; a negated premise WF gives it
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator
 from contextlib import suppress

@@ -6,8 +6,6 @@ by their definitions.  A position of a behaviour is a step; a state predicate lo
 Source: L. Lamport, "Specifying Systems", sections 8.1, 8.4 and 8.6.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from functools import cache
 from itertools import product

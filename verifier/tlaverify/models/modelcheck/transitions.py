@@ -6,8 +6,6 @@ too little, or if the tracked code fails; so only the ordinary code reports erro
 are the same either way.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cached_property
 from itertools import repeat
@@ -327,7 +325,7 @@ class CachedTransitions:
         try:
             parts = ground_actions(instance, instance.system.actions[action.number].closed)
             codes = compile_ground(self._space, parts, action=True)
-        except (NotExplored, RecursionError):
+        except NotExplored, RecursionError:
             return
         self._replace_cases(action, [[code] for code in codes])
 

@@ -3,8 +3,6 @@
 As in TLC, a state that a constraint rejects is still checked, but is not explored.
 """
 
-from __future__ import annotations
-
 import time
 from collections import deque
 from collections.abc import Iterable, Iterator

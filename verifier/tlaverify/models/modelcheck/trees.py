@@ -11,8 +11,6 @@ nothing else; the shape of a tree only affects how often a result is found.
 Source: U. Acar, G. Blelloch and R. Harper, "Selective memoization" (2003).
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any, Final
 

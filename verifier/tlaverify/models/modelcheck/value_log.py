@@ -5,8 +5,6 @@ shared log, and all processes add values in the order of that log.  A record cou
 includes it, and the system releases the lock of a dead process.  So a death cannot damage the log.
 """
 
-from __future__ import annotations
-
 import marshal
 import mmap
 import os

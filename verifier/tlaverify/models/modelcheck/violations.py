@@ -1,7 +1,5 @@
 """Turn a path of the state graph into a violation that a person can read."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 from itertools import pairwise, product

@@ -1,7 +1,5 @@
 """Warn where the answers about a model mean less than they seem to, or where TLC reads it otherwise."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable, Iterator
 from pathlib import Path
 from typing import Final

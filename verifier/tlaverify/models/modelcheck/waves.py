@@ -7,8 +7,6 @@ same states one by one, so only it reports findings, and they do not depend on h
 The next waves are submitted before one is merged, so that the workers need not wait for the main process.
 """
 
-from __future__ import annotations
-
 from collections import Counter, deque
 from collections.abc import Callable, Iterable, Sequence
 from itertools import chain, filterfalse, islice
@@ -133,7 +131,7 @@ class Waves:
                 self._add_roots(keys, results)
             else:
                 self._merge(keys, results, limit)
-        except (_Remarkable, NotExplored, NotShared, RecursionError):
+        except _Remarkable, NotExplored, NotShared, RecursionError:
             return False
         for _ in keys:
             waiting.popleft()
@@ -155,7 +153,7 @@ class Waves:
             chance, _ = start_walk(simulation.seed, number, roots)
             try:
                 walks.append(self._walk_from(start, simulation.depth, chance))
-            except (_Remarkable, NotExplored, RecursionError):
+            except _Remarkable, NotExplored, RecursionError:
                 walks.append(None)
         return walks
 

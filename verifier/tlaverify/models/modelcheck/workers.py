@@ -5,8 +5,6 @@ because they die or meet an error, the calling process computes itself.  So the 
 are those of one process.
 """
 
-from __future__ import annotations
-
 import mmap
 import os
 import pickle

@@ -3,8 +3,6 @@
 It does if its ASSUMEs hold and the configuration replaces no definition.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from tlaverify.kernel.term import Apply, Kind, Term

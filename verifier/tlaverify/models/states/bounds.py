@@ -1,7 +1,5 @@
 """Bounds on numbers and sequences, so that a system has finitely many states."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Final
 

@@ -10,8 +10,6 @@ keys are short and stay valid, but **masks grow**: never keep one while a value 
 Source: G. Holzmann, "State compression in SPIN" (1997).
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import repeat

@@ -4,8 +4,6 @@ Python's own operators are correct, and fast, for values of one kind.  For value
 evaluator's rules decide, because TLA+ does not say whether ``1 = "a"``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import lru_cache, partial
 from operator import and_, le, sub

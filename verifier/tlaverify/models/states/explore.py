@@ -1,7 +1,5 @@
 """Explore the reachable states of an instance by breadth-first search, which finds shortest paths."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from typing import TYPE_CHECKING, Any, Final, TypeAlias
 

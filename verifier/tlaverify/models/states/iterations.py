@@ -4,8 +4,6 @@ A call of generated code is charged by the size of its term.  That says nothing 
 recursions, so the code also calls a function ``step`` in each iteration.
 """
 
-from __future__ import annotations
-
 import operator
 from collections.abc import Callable, Iterator
 from itertools import chain, cycle, islice, repeat

@@ -1,7 +1,5 @@
 """A cache whose hits need no call of a Python function."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TypeVar
 

@@ -1,7 +1,5 @@
 """The errors for states that cannot be explored."""
 
-from __future__ import annotations
-
 from enum import Enum
 from typing import Final
 

@@ -5,8 +5,6 @@ If the nodes are interchangeable, ``\E a, b \in Node : Send(a, b)`` preserves a 
 Source: C. N. Ip and D. L. Dill, "Better verification through symmetry", 1996.
 """
 
-from __future__ import annotations
-
 from typing import TypeAlias
 
 from tlaverify.kernel.mentions import reached_subterms, variables_in

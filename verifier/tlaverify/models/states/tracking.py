@@ -4,8 +4,6 @@ The code sees a state only through these classes, and they record each cell befo
 code has the same result in every state that agrees on the recorded cells.  A written cell counts as read.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from typing import Any, Final, TypeAlias
 

@@ -1,7 +1,5 @@
 """Random walks through the states of an instance. A fixed seed makes them the same in each run."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Callable, Sequence
 from functools import cache

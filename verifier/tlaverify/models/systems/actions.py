@@ -1,7 +1,5 @@
 """Split a next-state relation into its actions."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence, Set
 
 from tlaverify.kernel.binders import open_bind, placeholder

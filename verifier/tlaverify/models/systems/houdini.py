@@ -3,8 +3,6 @@
 Source: Flanagan and Leino, "Houdini, an annotation assistant for ESC/Java" (FME 2001).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable
 from typing import TypeVar
 

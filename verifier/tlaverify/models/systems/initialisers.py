@@ -1,7 +1,5 @@
 """The predicates, such as ``ConstInit``, with which Apalache's users give values to constants."""
 
-from __future__ import annotations
-
 from tlaverify.kernel.diagnostic import error_at
 from tlaverify.kernel.mentions import mentions_next, symbols_in, variables_in
 from tlaverify.kernel.rewrite import map_children

@@ -1,7 +1,5 @@
 """The numerals that a specification mentions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from tlaverify.kernel.mentions import reached_subterms

@@ -3,8 +3,6 @@
 Source of the form ``Init /\\ [][Next]_v /\\ Fairness``: L. Lamport, "Specifying Systems", sections 8.1, 8.4.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 

@@ -1,7 +1,5 @@
 """A transition system as a value: the content of a specification ``Init /\\ [][Next]_v /\\ Fairness``."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import groupby

@@ -1,7 +1,5 @@
 """Expand definitions only at the top of a term, so that the names below are kept."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import TypeGuard
 

@@ -10,8 +10,6 @@ Source: Abadi and Lamport, "The existence of refinement mappings" (1991), sectio
 "Computer-aided verification of coordinating processes" (1994), on localisation.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence, Set
 from typing import Final, TypeVar

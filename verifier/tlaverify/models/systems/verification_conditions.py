@@ -4,8 +4,6 @@ Source: L. Lamport, "The Temporal Logic of Actions", rule INV1: ``Init => I`` an
 imply ``Init /\\ [][Next]_v => []I``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from tlaverify.kernel.hypotheses import assume

@@ -1,7 +1,5 @@
 r"""Recognise theorems that state that steps preserve an invariant: ``P /\ [Next]_v => P'``."""
 
-from __future__ import annotations
-
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts

@@ -7,8 +7,6 @@ Among those, it prefers a state with a feature that no other has had.  It finds 
 Source: N. Lipovetzky and H. Geffner, "Best-first width search", AAAI 2017.
 """
 
-from __future__ import annotations
-
 import heapq
 from collections import Counter
 from collections.abc import Hashable, Iterator, Mapping

@@ -4,8 +4,6 @@ It is found by exploring the states of small instances (``states/``).  So it is 
 ``Spec => []P`` itself. A counterexample to an inductive step, in contrast, may start in an unreachable state.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Test formulas in the states that random walks reach."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import cache

@@ -1,7 +1,5 @@
 """How often each action of a model was taken."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 
 from tlaverify.check.session.outcome.transcript import ActionRow

@@ -1,7 +1,5 @@
 """The table of a TLC model that was explored without a search for proofs."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final, Literal
 

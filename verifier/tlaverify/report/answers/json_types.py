@@ -1,7 +1,5 @@
 """The answers of ``verify infer`` in the shape of the schema ``infer``.  Formulas are TLA+ text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Annotated, Literal, TypeAlias

@@ -1,7 +1,5 @@
 """One reason and one next step for each check that has no proof."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping
 from textwrap import shorten
 from typing import Final

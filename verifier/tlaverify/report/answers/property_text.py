@@ -1,7 +1,5 @@
 """The proof of an invariant or a temporal property, or the reason for its failure, as text for a terminal."""
 
-from __future__ import annotations
-
 import textwrap
 from collections.abc import Iterator, MutableSet
 

@@ -3,8 +3,6 @@
 The text and the JSON show the same suggestions.
 """
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final

@@ -1,7 +1,5 @@
 """The rows of a model's table: what the states have shown about each check."""
 
-from __future__ import annotations
-
 import re
 import textwrap
 from collections.abc import Iterator, Sequence

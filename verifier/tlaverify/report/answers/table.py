@@ -1,7 +1,5 @@
 """The table with the answers to all checks of a question."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import Final

@@ -1,7 +1,5 @@
 """The result of a search as text for a terminal."""
 
-from __future__ import annotations
-
 import textwrap
 from collections.abc import Iterable, Iterator, MutableSet
 from typing import Final

@@ -1,7 +1,5 @@
 """A violation of a check, with its behaviour, as text for a terminal."""
 
-from __future__ import annotations
-
 import textwrap
 from collections.abc import Iterator
 

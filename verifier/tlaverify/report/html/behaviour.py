@@ -3,8 +3,6 @@
 The picture is one SVG element, alone in a file or in a page that can be sent to others.
 """
 
-from __future__ import annotations
-
 import textwrap
 from collections.abc import Iterator, Sequence
 from itertools import accumulate

@@ -3,8 +3,6 @@
 A verdict has a sign and a word in addition to its colour.
 """
 
-from __future__ import annotations
-
 import base64
 import hashlib
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """A module's text; each line shows the verdict of the innermost step that contains it."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from typing import Final

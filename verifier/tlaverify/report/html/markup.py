@@ -1,7 +1,5 @@
 """HTML as a type of its own: every string that is not ``Html`` is escaped."""
 
-from __future__ import annotations
-
 import html
 import re
 from collections.abc import Iterable

@@ -1,7 +1,5 @@
 """The HTML report: a single file without dependencies.  It is readable without scripts."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from tlaverify.check.session.files import shown_path, shown_place

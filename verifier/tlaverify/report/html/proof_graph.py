@@ -3,8 +3,6 @@
 One column is readable on a phone and on a wide screen, however many lemmas there are.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The proof tree as nested ``details`` elements, with obligations and counterexamples in the leaves."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 

@@ -1,7 +1,5 @@
 """A table in the shape of the schema ``inductive``.  Formulas are TLA+ text, and values are ITF."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Annotated, Any, Literal

@@ -1,7 +1,5 @@
 """A table as a self-contained HTML page. Each open cell links to its explanation."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Final
 

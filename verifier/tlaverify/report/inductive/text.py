@@ -1,7 +1,5 @@
 """A table as text for a terminal or an editor."""
 
-from __future__ import annotations
-
 import textwrap
 from collections.abc import Collection, Iterator, Sequence
 from itertools import cycle, islice

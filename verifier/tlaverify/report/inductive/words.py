@@ -1,7 +1,5 @@
 """The sentences about a table. The terminal, the page, the editor and JSON share them."""
 
-from __future__ import annotations
-
 import shlex
 import textwrap
 from collections import Counter

@@ -3,8 +3,6 @@
 Do not edit them: ``python tools/json_schemas.py`` generates them from the types of the documents.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The results of ``verify infer``: an answer for each check, and a report with all of them."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import Enum
 from typing import TYPE_CHECKING, ClassVar, Literal, TypeAlias

@@ -1,7 +1,5 @@
 """Search for the proof of one invariant of a subject, and check the result against the question."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import cached_property

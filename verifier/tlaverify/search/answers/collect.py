@@ -8,8 +8,6 @@ A statement that is generated from a plan is written again with the new names.  
 an auxiliary lemma, or of a step that a search has found.  The names in it must stay.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Set
 from itertools import takewhile
 from typing import Final

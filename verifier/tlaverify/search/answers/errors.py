@@ -1,7 +1,5 @@
 """Decide from proved invariants that no further state of a model has an evaluation error (ADR 113)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 

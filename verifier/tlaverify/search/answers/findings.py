@@ -3,8 +3,6 @@
 An exploration settles a check only if it has seen every behaviour of the specification.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import cached_property
 

@@ -1,7 +1,5 @@
 """The exploration and the search for each check, as jobs of one scheduler (``engine.turns``)."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import cached_property, partial

@@ -1,7 +1,5 @@
 """Prove a property for fewer constants: with the model's switches, their order, or their values."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from itertools import permutations
 from typing import Final

@@ -1,7 +1,5 @@
 """What the caller of ``answer_question`` may choose, and what it is told meanwhile."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Search for the proof of a temporal property of a subject, and check the result against the question."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import Final

@@ -1,7 +1,5 @@
 """Answer a question: explore the TLC model for all checks at once, and search for a proof of each."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator, Sequence
 from typing import Final

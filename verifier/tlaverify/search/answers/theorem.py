@@ -1,7 +1,5 @@
 """Prove a theorem ``Spec => Property`` with the search of ``verify infer``. No TLC configuration is used."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path

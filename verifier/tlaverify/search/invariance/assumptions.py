@@ -1,7 +1,5 @@
 """Find the assumptions that a module lacks for a property."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from typing import Final

@@ -3,8 +3,6 @@
 Source: Flanagan and Leino, "Houdini, an annotation assistant for ESC/Java" (2001).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from msgspec import Struct, field

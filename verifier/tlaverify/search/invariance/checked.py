@@ -1,7 +1,5 @@
 """Check a whole proof module.  The results of its cells are known, so this adds the steps that join them."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from msgspec import Struct

@@ -1,7 +1,5 @@
 """The one loop that enters proposals in the graph, proves their cells, and decides."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from contextlib import closing
 from functools import partial

@@ -1,7 +1,5 @@
 """The possible results of the search for an invariant."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import TypeAlias
 

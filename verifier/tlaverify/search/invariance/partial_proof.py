@@ -1,7 +1,5 @@
 """The proof that remains when a search ends without a complete one."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import cache
 

@@ -1,7 +1,5 @@
 """The one proof graph of a model, which all its searches extend by entering proposed invariants."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence, Set
 from typing import TYPE_CHECKING, Final, TypeAlias
 

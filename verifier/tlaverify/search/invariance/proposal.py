@@ -5,8 +5,6 @@ A source is a generator.  It yields a ``Proposal``, and receives the ``Feedback`
     feedback = yield Proposal(problem, lemmas, Depth.BRIEF)
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Generator, Sequence
 from enum import Enum, auto
 from typing import TypeAlias, TypeVar

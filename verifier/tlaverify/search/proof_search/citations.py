@@ -4,8 +4,6 @@ Several selections of premises are tried, the cheapest and likeliest first. Each
 then with a larger one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import Final
 

@@ -4,8 +4,6 @@ Before: ``<1>2. Inv'`` where ``Inv == TypeOK /\\ Safe``.
 After:  its proof has the open steps ``<2>1. TypeOK'`` and ``<2>2. Safe'``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from itertools import islice

@@ -5,8 +5,6 @@ fact then count as symbols of the goal.  Source: J. Meng and L. Paulson, "Lightw
 machine-generated resolution problems", 2009.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence, Set

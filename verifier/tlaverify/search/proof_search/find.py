@@ -1,7 +1,5 @@
 """Search for a proof: prove each open leaf by citations, or reduce it to other leaves, until none is open."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence, Set
 from contextlib import AbstractContextManager, nullcontext, suppress
 from functools import cached_property

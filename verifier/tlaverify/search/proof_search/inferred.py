@@ -4,8 +4,6 @@ They come from the choice of types and the loop for lemmas that ``verify infer``
 the system, so a variable that the goal does not read needs neither a type nor a value.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from functools import cached_property

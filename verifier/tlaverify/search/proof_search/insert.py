@@ -1,7 +1,5 @@
 """Insert a proof into the current version of the module's file."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 
 from tlaverify.check.proofs.draft import Draft

@@ -1,7 +1,5 @@
 """Tell the minimiser which citations of a found proof are likely to be needless."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
 from typing import Final

@@ -1,7 +1,5 @@
 """Prove a step that ``verify infer``, ``verify inductive`` or ``verify repair`` has left open."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Set
 
 from tlaverify.check.proofs.draft import Draft

@@ -1,7 +1,5 @@
 """Search for proofs of the steps that stay open in a generated proof."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

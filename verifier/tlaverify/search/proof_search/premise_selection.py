@@ -1,7 +1,5 @@
 """Premise selection: which facts and definitions to try for an open leaf, the likeliest first."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 from typing import Final, TypeAlias
 

@@ -1,7 +1,5 @@
 """An open leaf of a proof, with the operations that strategies use to prove it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cached_property
 from itertools import count

@@ -1,7 +1,5 @@
 """Ask the solver portfolio many small queries within one budget."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from itertools import compress

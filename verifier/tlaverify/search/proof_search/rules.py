@@ -4,8 +4,6 @@ Before: ``EXTENDS Integers, TLAPS`` and a theorem about all numbers.
 After:  ``EXTENDS Integers, TLAPS, NaturalsInduction``, so that the proof may cite NatInduction.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterable, Sequence

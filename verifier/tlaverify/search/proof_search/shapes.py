@@ -5,8 +5,6 @@ The parts of a long goal are often proved in milliseconds, while the whole goal 
 divisible goal therefore gets only a few short queries; the thorough search for citations runs on its parts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
 

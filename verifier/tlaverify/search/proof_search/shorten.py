@@ -1,7 +1,5 @@
 """Drop the citations that written proofs do not need, for ``verify minimise`` and the editor."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Final
 

@@ -3,8 +3,6 @@
 Before: ``<1>1. A``, ``<1>2. B``, ``<1> QED BY <1>2``.  After: ``<1>1. B``, ``<1> QED BY <1>1``.
 """
 
-from __future__ import annotations
-
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof, Draft, DraftStep, OpenLeaf, StepsProof, leaves
 from tlaverify.check.proofs.rename import numbered
 from tlaverify.kernel.structs import replace

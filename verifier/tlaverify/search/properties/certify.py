@@ -1,7 +1,5 @@
 """Check the proof of a property whose premises are proved, and drop what the proof does not need."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Set
 from contextlib import suppress
 from typing import Final

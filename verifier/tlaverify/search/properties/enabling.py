@@ -1,7 +1,5 @@
 """State predicates without ENABLED that say when an action can be taken."""
 
-from __future__ import annotations
-
 from tlaverify.induction.problem.formulas import state_nonempty
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.mentions import mentions_next, reached_subterms

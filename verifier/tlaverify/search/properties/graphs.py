@@ -1,7 +1,5 @@
 """The steps of small instances, and the truth of formulas on them as bit vectors."""
 
-from __future__ import annotations
-
 import operator
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """What the search for the proof of a temporal property has found."""
 
-from __future__ import annotations
-
 from string import digits
 
 from msgspec import Struct

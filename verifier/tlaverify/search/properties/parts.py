@@ -5,8 +5,6 @@ r"""Split a temporal property into parts, and read fairness conditions.
 The proof checks every rewriting here, so a wrong one can only make the proof fail.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import product
 from typing import Final, TypeAlias

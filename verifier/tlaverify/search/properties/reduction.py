@@ -1,7 +1,5 @@
 """Reduce a temporal property to premises about single states and single steps."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property

@@ -3,8 +3,6 @@
 Source: L. Lamport, "Specifying Systems", section 5.8, "Proving Implementation".
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from itertools import islice, product

@@ -1,7 +1,5 @@
 """The predicates, numbers, labels and queues from which rankings are built."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import cache, cached_property

@@ -1,7 +1,5 @@
 """Add the assumptions that the user has asked for, if a repair needs them."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from tlaverify.check.proofs.comments import Comment

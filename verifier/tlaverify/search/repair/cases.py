@@ -1,7 +1,5 @@
 """Add a step for each new action to the proofs that have a case for each action."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Add the definitions and facts that failing steps lack."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from typing import Final

@@ -1,7 +1,5 @@
 """Generate the proof module of a TLC model: a theorem for each proved check, and the regenerating command."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence, Set
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Repair invariants that are no longer inductive: keep the lemmas that hold, and search for missing ones."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence, Set
 from typing import Final, TypeAlias
 

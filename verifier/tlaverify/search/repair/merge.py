@@ -1,7 +1,5 @@
 """Take lemmas, steps and theorems from a proof that ``verify infer`` has found, and add them to a module."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterable, Iterator, Mapping, Set
 from itertools import chain

@@ -1,7 +1,5 @@
 """Make a module readable again after names of its specification were changed, removed or added."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Set
 from difflib import SequenceMatcher

@@ -1,7 +1,5 @@
 """What no repair may change: the specification, the assumptions, the properties, and a person's words."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Set

@@ -1,7 +1,5 @@
 """The last repair of a generated module: replace generated theorems that still fail by newly found ones."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence, Set
 
 from tlaverify.language.syntax import ast

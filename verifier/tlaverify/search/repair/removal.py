@@ -1,7 +1,5 @@
 """Remove the parts of proofs and invariants that mention a name.  Their comments stay."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator, Sequence, Set
 
 from tlaverify.check.proofs.edit import Edit, ModuleEditor

@@ -1,7 +1,5 @@
 """Repair modules: the cheapest repairs first, and none while a property is false."""
 
-from __future__ import annotations
-
 import os
 import shlex
 from collections.abc import Callable, Mapping, Sequence, Set

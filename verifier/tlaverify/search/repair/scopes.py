@@ -3,8 +3,6 @@
 This needs no elaboration, so it also works on a module that mentions names which no longer exist.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from typing import TypeAlias

@@ -3,8 +3,6 @@
 The functions need no elaboration, so they also work on a module that mentions names which no longer exist.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import count

@@ -1,7 +1,5 @@
 """Last-resort repairs: delete failing steps that are not needed, and search for proofs of the rest."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import Final
 

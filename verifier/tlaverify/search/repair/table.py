@@ -3,8 +3,6 @@
 The cache has the cells that an edit has not changed.  The result is the file that the command would write.
 """
 
-from __future__ import annotations
-
 from tlaverify.check.proofs.digests import is_proof_file
 from tlaverify.check.proofs.recipe import Recipe, is_from_table, read_digests, recipe_of
 from tlaverify.check.session.caching import Caches
@@ -49,7 +47,7 @@ def fill_table_again(
             fail_fast=True,
         )
         table = check_candidate(question, bench.prover, options, bench.workspace)
-    except (DiagnosticError, UsageProblem):  # the command may have a name that is gone
+    except DiagnosticError, UsageProblem:  # the command may have a name that is gone
         return None
     if table.interrupted:
         raise KeyboardInterrupt

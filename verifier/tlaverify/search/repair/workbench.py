@@ -1,7 +1,5 @@
 """The versions of a module under repair, and the results of their obligations."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from functools import cached_property

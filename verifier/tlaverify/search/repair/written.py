@@ -3,8 +3,6 @@
 The module has simpler and fewer lemmas.  Its theorems share an invariant, so each may assume more or less.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence, Set
 
 from tlaverify.induction.graph.graph import Role

@@ -1,7 +1,5 @@
 """Make the invariant smaller: keep out what its other conjuncts imply, and restate what needs many others."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from copy import copy

@@ -7,8 +7,6 @@ Our encodings compare the sets that a step counts. tlapm does not, and it applie
 ``S \cup {x}`` only if that term occurs. The lemmas in ``laws/Counting.tla`` speak of elements instead.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from tlaverify.check.proofs.comments import Comment

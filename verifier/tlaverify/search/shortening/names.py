@@ -1,7 +1,5 @@
 """Name a simplified lemma by reading it aloud: ``DoneImpliesNoOwner``, ``LogTokenAtMostHighest``."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterator
 from itertools import combinations

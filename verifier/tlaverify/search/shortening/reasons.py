@@ -4,8 +4,6 @@ The search knows most reasons from its counterexamples.  For the others, the pro
 the lemma without it, one action at a time.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import partial
 from typing import Final

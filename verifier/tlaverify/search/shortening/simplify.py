@@ -6,8 +6,6 @@ After:  ``\A p \in P : pc[p] = "cs" => ticket[p] < next``
 The result is equivalent only if the compared values are numbers of the right sets, so the caller checks it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

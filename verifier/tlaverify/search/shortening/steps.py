@@ -7,8 +7,6 @@ The reader then sees what a step depends on, and tlapm's solver is not led astra
 types and the actions always stay, so that a step survives most changes of the specification.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from typing import Final
 

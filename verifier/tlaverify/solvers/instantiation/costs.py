@@ -4,8 +4,6 @@ An instance costs the sum of its *sources*, the terms that the search has create
 counts once.  So a long chain of witnesses, as in most proofs, is cheaper than a mix of unrelated terms.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from typing import Final, NamedTuple
 

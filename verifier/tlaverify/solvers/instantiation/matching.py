@@ -4,8 +4,6 @@ The structure is partial, so a formula may be neither surely true nor surely fal
 join: each negated atom supplies the rows of its table, and other variables range over their classes.
 """
 
-from __future__ import annotations
-
 import operator
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import partial

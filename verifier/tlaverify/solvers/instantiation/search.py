@@ -12,8 +12,6 @@ for step 2; P. Baumgartner and R. Schmidt, "Blocking and other enhancements for 
 methods", IJCAR 2006, for step 3.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from itertools import islice

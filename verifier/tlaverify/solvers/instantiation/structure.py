@@ -1,7 +1,5 @@
 """The literals that make the formulas true in a model.  They form a small finite structure."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Hashable
 from typing import Any, Final, TypeAlias

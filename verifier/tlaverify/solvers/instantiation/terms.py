@@ -1,7 +1,5 @@
 """Which terms may stand for a variable."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable
 from typing import Final, NamedTuple
 

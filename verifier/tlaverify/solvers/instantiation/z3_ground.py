@@ -1,7 +1,5 @@
 """An incremental solver for ground expressions.  All calls must come from the thread of the Z3 library."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from ctypes import byref, c_void_p

@@ -1,7 +1,5 @@
 """Which solver outcomes ``sqlite_cache`` may store, and when a stored one may be used."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from tlaverify.kernel.verdict import Answer, Cause, Outcome

@@ -1,7 +1,5 @@
 """Run other work than obligations in the workers, which limit its memory and may be on a cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from typing import Any, Final, cast
 

@@ -1,7 +1,5 @@
 """Cancelling work whose result is no longer needed."""
 
-from __future__ import annotations
-
 
 class Cancellation:
     """A cancellation token for one or more obligations.  Any thread may call ``cancel``; it cannot be undone.

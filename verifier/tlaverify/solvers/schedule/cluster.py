@@ -8,8 +8,6 @@ Every worker of the cluster is trusted.  It must have the same versions of this 
 each task names them, and a worker with other versions refuses the task.
 """
 
-from __future__ import annotations
-
 import logging
 import pickle
 import queue

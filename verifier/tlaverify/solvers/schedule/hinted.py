@@ -5,8 +5,6 @@ An unanswered query is asked again in a fresh context, which costs far less than
 If that fails, too, no verdict, budget or report mentions it, and the ordinary passes follow.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Sequence
 from typing import Final

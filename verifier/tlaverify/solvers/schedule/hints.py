@@ -18,8 +18,6 @@ the proof alone.  It pays only if the obligation is proved again later, under ot
 done when its definitions have changed for the second time since the hint, or since the first proof.
 """
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import re

@@ -4,8 +4,6 @@ All of it is computed without loading a solver or a parser.  An identity that ca
 the caller must then not use it as a cache key.
 """
 
-from __future__ import annotations
-
 import hashlib
 import importlib.machinery
 import importlib.util
@@ -129,7 +127,7 @@ def package_identity(module: str, distribution: str) -> str:
             if name.endswith(_LIBRARIES):
                 status = (home / name).stat()
                 mark.update(f"{name} {status.st_size} {status.st_mtime_ns}".encode())
-    except (OSError, ImportError, ValueError):
+    except OSError, ImportError, ValueError:
         return ""
     return mark.hexdigest()
 

@@ -3,8 +3,6 @@
 The instances of a proof are recorded as one line of a hint, so that the gate repeats no search.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from functools import partial
@@ -103,5 +101,5 @@ def read_instances(line: str) -> list[list[GroundInstance]]:
         for op, name, sort, *args in written:
             terms.append(Expr(_OPERATORS[op], tuple(terms[n] for n in args), _SORTS[sort], str(name)))
         return [[GroundInstance(terms[atom], tuple(terms[n] for n in own)) for atom, *own in p] for p in rows]
-    except (ValueError, TypeError, LookupError, RecursionError):
+    except ValueError, TypeError, LookupError, RecursionError:
         return []

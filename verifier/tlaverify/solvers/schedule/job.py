@@ -1,7 +1,5 @@
 """The job that proves one obligation. It survives the death of its worker."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final, cast
 

@@ -7,8 +7,6 @@ them, under the text of the module alone.  An outdated list does no harm: it lea
 because the key of a record is always computed from the files that were really read.
 """
 
-from __future__ import annotations
-
 import functools
 import json
 import os
@@ -116,7 +114,7 @@ class ModuleCache:
         key = self._module_key("module", path, roots, states)
         try:
             text = pack(record, key)
-        except (ValueError, TypeError):
+        except ValueError, TypeError:
             return
         self._keys[path] = key
         self._cache.put_document(key, text)
@@ -239,7 +237,7 @@ class ModuleCache:
     def _read_record(self, key: str) -> ModuleRecord | None:
         try:
             return unpack(self._cache.get_document(key) or "", key)
-        except (ValueError, TypeError):
+        except ValueError, TypeError:
             return None
 
     def _table_key(self, what: str, path: Path) -> str:
@@ -323,7 +321,7 @@ def _load(cache: SqliteCache, key: str, kind: type[T]) -> T | None:
     """The JSON document with this key; None if the key is empty, or if there is none of this type."""
     try:
         return convert(json.loads(cache.get_document(key) or ""), kind) if key else None
-    except (ValueError, ValidationError):
+    except ValueError, ValidationError:
         return None
 
 
@@ -331,7 +329,7 @@ def _identity_of(options: Options) -> str:
     """The identity of program, solvers and options; "" if it cannot be determined."""
     try:
         program, settings = program_identity(), options_identity(options)
-    except (OSError, ValueError):  # invalid options: the run will report them
+    except OSError, ValueError:  # invalid options: the run will report them
         return ""
     return f"{program} {settings}" if program and settings else ""
 

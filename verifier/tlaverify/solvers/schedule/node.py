@@ -1,7 +1,5 @@
 """The function that runs on a cluster's workers: it proves one obligation in a separate process."""
 
-from __future__ import annotations
-
 import multiprocessing
 import pickle
 import threading

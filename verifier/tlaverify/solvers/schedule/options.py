@@ -1,7 +1,5 @@
 """The options of a run: workers, budgets, seeds, solvers."""
 
-from __future__ import annotations
-
 from msgspec import Struct
 
 REFUTER = "tlaverify.explain.refute:refute"

@@ -4,8 +4,6 @@ Inv /\\ Next => Inv'   with Next == Pick \\/ Drop
 gives   Inv /\\ Pick => Inv'   and   Inv /\\ Drop => Inv'
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from typing import Final
 

@@ -18,8 +18,6 @@ A portfolio is a TOML file:
     restarts = 2                  # repeat a query that runs out, with the next seed; each adds a total
 """
 
-from __future__ import annotations
-
 import tomllib
 from functools import lru_cache
 from pathlib import Path

@@ -6,8 +6,6 @@ written by
 ValueError; the module is then read and proved again.
 """
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """The results of a run.  They are small values with all the information that reports need."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

@@ -8,8 +8,6 @@ own digest, so that a damaged row is a miss.
 A failure (a full disk, a locked database, a read-only folder) costs time but never changes a verdict.
 """
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import json
@@ -95,7 +93,7 @@ class SqliteCache:
     def get(self, key: str) -> Outcome | None:
         try:
             return structure(json.loads(self._read("outcome", key) or ""), Outcome)
-        except (ValueError, TypeError):
+        except ValueError, TypeError:
             return None
 
     def put(self, key: str, outcome: Outcome) -> None:
@@ -213,7 +211,7 @@ def _connect(path: Path, thorough: bool) -> sqlite3.Connection:
                 f"CREATE TABLE IF NOT EXISTS document {_COLUMNS}; COMMIT;"
             )
         connection.execute(f"CREATE TABLE IF NOT EXISTS hint {_COLUMNS}")
-    except (sqlite3.OperationalError, _Unusable):
+    except sqlite3.OperationalError, _Unusable:
         connection.close()
         raise
     except (sqlite3.DatabaseError, UnicodeError) as problem:  # SQLite's message may quote damaged text

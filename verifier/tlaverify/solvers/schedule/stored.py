@@ -5,8 +5,6 @@
 Parts(holds=('A',), open=(), uncited=())
 """
 
-from __future__ import annotations
-
 import json
 from typing import Any, TypeVar
 

@@ -3,8 +3,6 @@
 ``make_runner`` is the factory that ``solvers.worker`` calls in the child process.
 """
 
-from __future__ import annotations
-
 import time
 import traceback
 from collections import defaultdict

@@ -1,7 +1,5 @@
 """The settings and the tools of a worker process."""
 
-from __future__ import annotations
-
 import random
 from typing import Final, cast
 

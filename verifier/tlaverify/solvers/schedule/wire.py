@@ -9,8 +9,6 @@ Of the ``unused`` facts, which serve for hints only, just the assumptions of mod
 are sent: a counterexample must satisfy them, or name those that it violates.
 """
 
-from __future__ import annotations
-
 import io
 import pickle
 from typing import Final

@@ -1,7 +1,5 @@
 """Messages that explain unknown verdicts."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Final
 

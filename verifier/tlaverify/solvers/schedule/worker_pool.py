@@ -1,7 +1,5 @@
 """The worker processes of a command.  Its runs share them, because starting one is slow."""
 
-from __future__ import annotations
-
 import os
 from functools import cached_property
 from importlib import import_module

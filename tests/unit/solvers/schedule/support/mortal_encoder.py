@@ -1,7 +1,5 @@
 """The real encoder, in a worker that dies once, midway in the portfolio, of each obligation that fails."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

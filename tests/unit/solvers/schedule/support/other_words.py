@@ -1,7 +1,5 @@
 """The stub encoder, and a worker in which every reason and every note has the same, meaningless words."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

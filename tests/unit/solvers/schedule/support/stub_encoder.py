@@ -13,8 +13,6 @@
 ``definitions``      unsat if the obligation's definitions have arrived whole.
 """
 
-from __future__ import annotations
-
 import os
 import threading
 from pathlib import Path

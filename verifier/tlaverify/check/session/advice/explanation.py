@@ -1,7 +1,5 @@
 """Explain why steps fail: counterexamples, missing citations, false theorems."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import cached_property
 from typing import Final

@@ -1,7 +1,5 @@
 """Check whether a fact may be suggested: it must be proved and consistent with the step's facts."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING
 

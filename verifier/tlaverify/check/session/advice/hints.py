@@ -1,7 +1,5 @@
 """Suggestions of ``verify all`` for unknown steps.  Only cheap ones are computed."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import cached_property
 from typing import TYPE_CHECKING, Final

@@ -1,7 +1,5 @@
 """Explain why the equation of a recursive definition could not be used."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from tlaverify.kernel.diagnostic import DiagnosticError
@@ -23,7 +21,7 @@ def unused_equations(
     for obligation in obligations:
         try:
             recursive = prepare(obligation).recursive
-        except (DiagnosticError, OutOfWork):
+        except DiagnosticError, OutOfWork:
             continue
         for definition in recursive:
             if definition.why_no_axioms:

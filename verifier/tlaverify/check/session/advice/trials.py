@@ -1,7 +1,5 @@
 """Try variants of failed steps for advice, within one budget for all tries."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Final

@@ -1,7 +1,5 @@
 """Find and load the TLC model of a specification."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Sequence
 from pathlib import Path

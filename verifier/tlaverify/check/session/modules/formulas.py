@@ -1,7 +1,5 @@
 """Read formulas from the command line in the scope of a module."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 

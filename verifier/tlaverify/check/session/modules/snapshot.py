@@ -1,7 +1,5 @@
 """A snapshot of a module: its text, its theorems, and their obligations."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from functools import cached_property
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A stale PlusCal translation fails a check, unless the settings say that it was edited on purpose."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 

@@ -1,7 +1,5 @@
 """Find the theorems that a change of their module does not affect."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

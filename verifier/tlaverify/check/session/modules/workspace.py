@@ -1,7 +1,5 @@
 """The modules of a session as they change.  This is the only part of a session with mutable state."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterable, Sequence
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The results of a run, by module, theorem, step and obligation, as every report shows them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
 

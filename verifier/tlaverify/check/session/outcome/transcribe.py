@@ -1,7 +1,5 @@
 """Convert a run to its transcript."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from pathlib import Path

@@ -3,8 +3,6 @@
 A transcript only repeats results.  It proves nothing, and no proving code reads it.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Callable, Iterator, Mapping
 from typing import Literal, TypeAlias

@@ -4,8 +4,6 @@ A wrong proof then needs two defects that agree.  Only proved obligations are tr
 changes: a failure of the second proof does not contradict the first.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Final
 

@@ -3,8 +3,6 @@
 A second solver cannot notice a wrong obligation.  This test can, because it starts from the statement.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final
 

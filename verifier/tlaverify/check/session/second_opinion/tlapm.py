@@ -4,8 +4,6 @@ tlapm splits a step into other obligations than we do, so the two are compared b
 if it has finished its run, has an obligation in the step's text, and has proved all of those.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

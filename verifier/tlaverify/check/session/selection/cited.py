@@ -13,8 +13,6 @@ same digest, and X makes each assumption that the proof uses before T.  This fil
 ``audit.citations`` checks them, and ``audit.dependencies`` rules out circles.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cache

@@ -1,7 +1,5 @@
 """Find the module files that the selectors name."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """The folders in which modules are searched for."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Report a theorem that is cited with another meaning than it was checked with (``audit.citations``)."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Sequence
 from pathlib import Path

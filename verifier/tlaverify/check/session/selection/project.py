@@ -1,7 +1,5 @@
 """Read the selected modules and generate their obligations; an unreadable module does not stop others."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from functools import cache
 from pathlib import Path

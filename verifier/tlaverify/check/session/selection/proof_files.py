@@ -1,7 +1,5 @@
 """Guess which files prove the theorems that a module only states.  ``selection.cited`` checks each guess."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress

@@ -7,8 +7,6 @@ it.
 An expression of ``-k`` combines substrings of ids with ``and``, ``or``, ``not`` and parentheses.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Sequence
 from fnmatch import fnmatchcase

@@ -7,8 +7,6 @@ looks for evidence that there is none: a proof, or an exact evaluation.  With ne
 Source: Beer et al., "Efficient detection of vacuity in temporal model checking" (FMSD 2001).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import nullcontext, suppress
 from functools import partial

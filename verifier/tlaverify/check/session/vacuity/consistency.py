@@ -4,8 +4,6 @@ Contradictory facts prove everything, so a theorem proved from them does not cou
 include the theorem's own ASSUMEs and its lemmas.  ``session.vacuity`` examines what the module assumes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final
 

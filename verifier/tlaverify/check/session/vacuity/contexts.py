@@ -1,7 +1,5 @@
 """Check theorems, proofs and steps for vacuity, with ``vacuity.consistency`` and ``session.vacuity``."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator, Sequence
 from functools import cache, partial
 from typing import TYPE_CHECKING, Final

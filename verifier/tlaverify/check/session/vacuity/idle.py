@@ -1,7 +1,5 @@
 """Report the actions of a specification that never happen."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING

@@ -5,8 +5,6 @@ interpretation of the assumptions that it rests on.  So if one of these satisfie
 assumptions, too, then there is no contradiction to find.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import partial
 from itertools import combinations

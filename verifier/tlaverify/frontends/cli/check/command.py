@@ -1,7 +1,5 @@
 """``verify all`` and ``verify check``: turn the flags into a request, and print its result."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """``verify check --list``: list theorems, steps and obligations without proving them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from tlaverify.api.documents.listing import count_obligations, list_document

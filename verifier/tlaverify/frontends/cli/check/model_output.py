@@ -1,7 +1,5 @@
 """The files of a model that ``verify check`` has explored."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from tlaverify.api.exploring import ExploredModel

@@ -1,7 +1,5 @@
 """Print the results of proofs and models as they arrive."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from typing import TYPE_CHECKING

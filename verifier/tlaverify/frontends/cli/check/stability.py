@@ -1,7 +1,5 @@
 """``verify check --stability``: find proofs that depend on the solvers' random seed."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Sequence
 from dataclasses import dataclass

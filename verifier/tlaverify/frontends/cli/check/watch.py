@@ -1,7 +1,5 @@
 """``verify check --watch [PATH...]``: check the module that was saved last, and again after each save."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Sequence
 from pathlib import Path

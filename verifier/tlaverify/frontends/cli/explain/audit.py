@@ -1,8 +1,6 @@
 """``verify explain --audit``: show what each theorem depends on, with the chain of theorems that leads
 there."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

@@ -1,8 +1,6 @@
 """``verify explain STEP``: explain why a step fails, with a checked counterexample or a missing citation
 if possible."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Print each finding of ``verify explain`` at once, so that the quick ones come first."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """``verify explain --show STEP``: print the obligations as TLA+ or as SMT-LIB."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """``verify infer MODULE``: check all of a TLC configuration, and prove the invariants for every size."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

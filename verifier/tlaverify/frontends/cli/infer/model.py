@@ -1,7 +1,5 @@
 """Run ``verify infer`` on one model: print what happens, write the requested files, give the exit code."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack
 from pathlib import Path

@@ -4,8 +4,6 @@ Each model gets a process of its own, on this machine or on a worker of a Dask c
 when it has ended, in the order of the files.
 """
 
-from __future__ import annotations
-
 import _thread
 import io
 import os
@@ -231,7 +229,7 @@ def run_apart(task: _Task, inputs: list[IO[bytes]] | None = None) -> tuple[Model
             inputs.append(child.stdin)
         try:
             reply: tuple[ModelResult, str] = pickle.load(child.stdout)
-        except (EOFError, pickle.UnpicklingError):
+        except EOFError, pickle.UnpicklingError:
             message = f"its process exited with status {child.wait()}"
             return _failure(task, Exit.INTERNAL, message), message
     return reply

@@ -1,7 +1,5 @@
 """What ``verify infer`` prints about one model: each verdict as it is found, and the table at the end."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from functools import cached_property, partial
 from typing import Final

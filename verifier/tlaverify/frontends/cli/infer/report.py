@@ -1,7 +1,5 @@
 """Write reports of what ``verify infer`` found: a proof with its graph, or a behaviour with its picture."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

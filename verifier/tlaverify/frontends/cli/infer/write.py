@@ -1,7 +1,5 @@
 """``verify infer --write``: write the proof module of a model, and keep what the user has added to it."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """``verify ledger check`` and ``diff``: compare the proofs with the ledgers."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Final
 

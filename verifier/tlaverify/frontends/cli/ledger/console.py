@@ -1,7 +1,5 @@
 """What the ledger commands share: the progress of the gate on the console."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import AbstractContextManager, nullcontext

@@ -1,7 +1,5 @@
 """The flags of the ledger commands."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from pathlib import Path

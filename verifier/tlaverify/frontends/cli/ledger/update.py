@@ -1,7 +1,5 @@
 """``verify ledger update``: write new ledgers."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The output streams: standard output for results, standard error for everything else."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import sys

@@ -4,8 +4,6 @@ A command hands its document to ``reply``.  ``guard`` prints it last, so that st
 document, with the exit code of the process and with any error that followed the results.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 

@@ -3,8 +3,6 @@
 They are made from the transcript of a command's run, with its command line and the texts of its modules.
 """
 
-from __future__ import annotations
-
 import shlex
 import sys
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """Write a behaviour that violates a property to files for Apalache and TLC."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

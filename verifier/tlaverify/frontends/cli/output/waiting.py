@@ -1,7 +1,5 @@
 """A line on a terminal while a search runs: what it does now, and for how long."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """``verify prove THEOREM``: find a proof and write it as TLA+ text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Final

@@ -1,7 +1,5 @@
 """``verify prove --minimise STEP|MODULE``: find the facts and definitions that the proofs need."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Sequence
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Guess that a CHOOSE of a least or a greatest element has a witness, and why."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from typing import Final, NamedTuple

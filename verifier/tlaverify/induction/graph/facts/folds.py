@@ -7,8 +7,6 @@ The laws are about all collections.  The theorem states only the instances for t
 state, because solvers seldom find these themselves.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from itertools import islice

@@ -8,8 +8,6 @@ query a hundred times larger.  Instead of ``DEF Rank``, a step can cite the defi
 This is an ordinary theorem, so the trusted part is not involved.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Mapping
 from functools import lru_cache
 from typing import Final

@@ -3,8 +3,6 @@
 Each is proved once, when the first cell asks for it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from functools import lru_cache
 from typing import Final

@@ -1,7 +1,5 @@
 """A theorem for each use of ``SelectSeq``. Steps cite these and leave its recursive definition folded."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Iterable, Iterator
 from contextlib import suppress
 from typing import Final

@@ -1,7 +1,5 @@
 """Write the theorems about one use of an operator: ``Facts`` states them, and ``Value`` proves it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from typing import Final, TypeAlias
 

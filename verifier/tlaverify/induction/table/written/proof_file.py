@@ -4,8 +4,6 @@ A file is cut into *pieces* of whole lines: units, comments and empty lines.  It
 each generated piece.  Every other piece is the user's, and appears again in the next version.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterable, Sequence
 from itertools import pairwise, takewhile

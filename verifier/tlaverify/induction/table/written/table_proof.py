@@ -10,8 +10,6 @@ LEMMA Inductive == IndInv /\ [Next]_vars => IndInv'
   <2> QED BY <2>1, <2>Fresh, BoundAfterReceive                     a cell that is a lemma
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final

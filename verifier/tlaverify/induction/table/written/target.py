@@ -4,8 +4,6 @@ The claim of a generated proof module is read, so that a new proof does not eras
 The earlier module is not elaborated, because the specification may have changed since it was written.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

@@ -4,8 +4,6 @@ A theorem ``Inv /\ P => Q`` about one state has *rows*, the conjuncts of the tab
 *rest* ``P => Q``.  A cell assumes the rows by their names, and expands only the rest.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import cached_property

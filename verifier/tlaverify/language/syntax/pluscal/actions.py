@@ -3,8 +3,6 @@
 Example: x := x + 1; y := x     gives     /\\ x' = x + 1 /\\ y' = x' /\\ UNCHANGED z
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Sequence
 from typing import Final

@@ -5,8 +5,6 @@ A == /\\ x
      /\\ y
 """
 
-from __future__ import annotations
-
 import textwrap
 from collections.abc import Iterable
 from functools import cached_property

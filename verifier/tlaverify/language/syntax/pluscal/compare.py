@@ -5,8 +5,6 @@ official translator also differ in the order of variables, in how they write UNC
 ``Terminating`` has a name.  No such difference changes the behaviours.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, Final

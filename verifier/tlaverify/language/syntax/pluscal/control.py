@@ -4,8 +4,6 @@ Example: a: while x > 0 do x := x - 1 end while; b: ...
 gives    a: if x > 0 then x := x - 1; pc := "a" else pc := "b" end if
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from itertools import pairwise
 

@@ -1,7 +1,5 @@
 """Expressions of an algorithm: lines of tokens that stay aligned when names in them are replaced."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from itertools import takewhile
 from typing import Final

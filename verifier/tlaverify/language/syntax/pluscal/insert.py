@@ -1,7 +1,5 @@
 """Put a translation into the text of a file, and keep every other character."""
 
-from __future__ import annotations
-
 import re
 import zlib
 from typing import Final

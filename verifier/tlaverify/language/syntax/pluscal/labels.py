@@ -4,8 +4,6 @@ A label begins a step.  A new step is needed before a second assignment to a var
 call, a return, a jump, or a statement that contains labels.
 """
 
-from __future__ import annotations
-
 from tlaverify.language.syntax.pluscal.tree import Algorithm, Block, Statement, statements_in
 
 _RETURNS = frozenset({"return", "callReturn"})

@@ -1,7 +1,5 @@
 """Find the algorithm, its options and its translation in the text of a file."""
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 from itertools import pairwise

@@ -3,8 +3,6 @@
 Example: macro add(x, n) { x := x + n }     add(sum, a * b)     gives     sum := sum + (a * b)
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

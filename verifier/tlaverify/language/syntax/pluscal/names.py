@@ -3,8 +3,6 @@
 Example: label a in the processes p and q       gives       a_ in p, a in q
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Parse a PlusCal algorithm, in the syntax with ``begin`` and ``end`` or in the one with braces."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from typing import Final, TypeVar

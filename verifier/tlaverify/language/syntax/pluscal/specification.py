@@ -1,7 +1,5 @@
 """Write the declarations and definitions of a translation, from ``VARIABLES`` to ``Termination``."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from typing import Final

@@ -4,8 +4,6 @@
 ['x', '[', 'i', ']', ':=', '"a b"', ';']
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from typing import Final

@@ -1,7 +1,5 @@
 """Translate an algorithm to the text of TLA+, and to syntax trees that point into the algorithm."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from functools import cached_property
 from typing import Final

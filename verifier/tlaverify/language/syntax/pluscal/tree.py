@@ -1,7 +1,5 @@
 """A PlusCal algorithm as a tree.  The passes of the translation change it in place."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from itertools import chain, pairwise
 

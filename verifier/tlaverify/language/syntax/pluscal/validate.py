@@ -1,7 +1,5 @@
 """Refuse algorithms that can be parsed, but have no meaning."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from tlaverify.kernel.words import plural

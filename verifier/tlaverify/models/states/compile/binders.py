@@ -1,7 +1,5 @@
 """Translate quantifiers, CHOOSE, and set and function constructors to Python."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sized
 from contextlib import suppress
 from itertools import takewhile

@@ -6,8 +6,6 @@ therefore finds a failing Assert or an undefined value also after a case that is
     \E i \in 1..3 : Assert(stock[i] > 0, "empty")        fails if any of the three stocks is empty
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, cast
 
 from tlaverify.kernel.binders import open_first

@@ -1,7 +1,5 @@
 """Translate CASE."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from tlaverify.kernel.shapes import split_arms

@@ -1,7 +1,5 @@
 """The functions that generated code calls for operators without a counterpart in Python."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable, Iterable, Iterator
 from functools import lru_cache

@@ -4,8 +4,6 @@ Generated code cannot reason about infinite sets as the evaluator does (``symbol
 the evaluator for the whole set.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from itertools import combinations
 from math import comb

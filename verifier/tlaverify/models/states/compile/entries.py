@@ -5,8 +5,6 @@ TLC computes only the entry of ``[x \in S |-> e]`` that an application reads, so
     Share == [n \in 0..3 |-> 12 \div n]        Share[2] is 6, although Share[0] is undefined
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from tlaverify.kernel.binders import open_first

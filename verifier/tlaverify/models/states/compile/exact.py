@@ -6,8 +6,6 @@ value of the term, because it reasons about all sufficiently large numbers at on
 The evaluator calls the overrides, so that it reads a model as generated code does.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import Any, Final
 

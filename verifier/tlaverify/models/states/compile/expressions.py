@@ -7,8 +7,6 @@ The comment at the end of each line identifies the conjunct on it.  With it, ``s
 a failure in the module.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping
 from copy import copy
 from itertools import count

@@ -1,7 +1,5 @@
 """Static properties of terms: which variables they read, and whether their evaluation can fail."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import cache

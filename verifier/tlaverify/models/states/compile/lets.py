@@ -1,7 +1,5 @@
 """Translate LET: its definitions become parameters of a lambda expression that is called at once."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import TYPE_CHECKING, Final
 

@@ -1,7 +1,5 @@
 """Translate the calls of the operators in ``overrides/table.py``."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

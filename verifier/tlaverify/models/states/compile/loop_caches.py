@@ -10,8 +10,6 @@ A cache that misses too often is taken out of the code.
 The functions of some definitions keep their results, too (``remembering``).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import lru_cache
 from operator import itemgetter

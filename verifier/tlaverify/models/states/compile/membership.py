@@ -10,8 +10,6 @@ the two agree, before it tests many elements:
       if (x, x) in s2: ...
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Translate applications of built-in operators to Python."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from functools import lru_cache

@@ -3,8 +3,6 @@ r"""Read the value of a function from a formula about each of its entries.
 Among the functions of ``[S -> Nat]``, only ``[x \in S |-> e]`` satisfies ``\A x \in S : f[x] = e``.
 """
 
-from __future__ import annotations
-
 from tlaverify.kernel.binders import bind, forall, open_bind
 from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.shapes import is_universal

@@ -6,8 +6,6 @@ the order of the integers, a formula with ``d`` nested infinite quantifiers cann
 ``m + 2^d``.  So the quantifiers only try numbers up to this bound.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import lru_cache
 from typing import TYPE_CHECKING, Final

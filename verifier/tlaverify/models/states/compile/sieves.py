@@ -9,8 +9,6 @@ then removes the rejected messages.  The loop evaluates its whole body for the o
 result and meets the same errors.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from functools import partial

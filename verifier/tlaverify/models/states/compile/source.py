@@ -1,7 +1,5 @@
 """Find the place in the module for a failure in generated code."""
 
-from __future__ import annotations
-
 import ast
 import re
 import warnings

@@ -5,8 +5,6 @@ tests. Beyond TLC, the conjuncts can be in any order, and ``e = x'``, ``x' \subs
 tuples also assign values.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from functools import partial

@@ -8,8 +8,6 @@ Each function returns None for a term of another form, or if the compiler is not
 translation then reads the whole variable, which is always correct.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, TypeAlias
 
 from tlaverify.kernel.shapes import is_variable, without_prime

@@ -5,8 +5,6 @@ updates, each one contains the previous ones more than once, so that the term gr
 generated text computes each old value once.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from typing import TYPE_CHECKING
 

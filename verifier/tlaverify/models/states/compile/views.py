@@ -1,7 +1,5 @@
 """The Python names and expressions that stand for a module's symbols in generated code."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Final

@@ -1,7 +1,5 @@
 r"""Extract constraints on single constants from the ASSUMEs: ``Mode \in {"fast", "safe"}``, ``Max > 9``."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Candidate values for the constants of a small instance, the most likely first."""
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cached_property, lru_cache

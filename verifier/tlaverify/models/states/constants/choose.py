@@ -8,8 +8,6 @@ values.
 Constant operators that have no definition get a simple one.
 """
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Hashable, Iterator, Mapping, Sequence
 from contextlib import suppress

@@ -3,8 +3,6 @@
 These values are examples: they suggest which instances to search.  No proof depends on them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from functools import cached_property
 from typing import Any

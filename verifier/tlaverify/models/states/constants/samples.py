@@ -1,7 +1,5 @@
 """A few values of each sort, as candidates for constants."""
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final

@@ -1,7 +1,5 @@
 """Find the sizes that a specification fixes or bounds.  A proof then does not cover every size."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The sorts of a specification's constants."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 
 from tlaverify.kernel.term import Level, ref

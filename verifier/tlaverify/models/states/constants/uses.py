@@ -1,7 +1,5 @@
 """Analyse how a specification uses its constants, to guess their intended values."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Random choices.  Elements are numbered without a list, so that some can be drawn from a huge set."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from itertools import chain
 from math import comb, prod

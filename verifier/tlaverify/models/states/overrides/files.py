@@ -1,7 +1,5 @@
 """The files and environment variables that a specification reads and writes."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Mapping, Sequence
 from pathlib import Path

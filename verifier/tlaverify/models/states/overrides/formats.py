@@ -1,7 +1,5 @@
 """The operators of the modules Json and CSV.  They raise DataError with the line of malformed data."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Iterator, Mapping

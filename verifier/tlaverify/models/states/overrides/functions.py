@@ -1,7 +1,5 @@
 """Overrides that only compute.  Their arguments have the types that ``table.py`` lists."""
 
-from __future__ import annotations
-
 import itertools
 import math
 import re

@@ -3,8 +3,6 @@
 A graph is a record with the fields ``node`` and ``edge``.  An edge is a pair, or a set if it is undirected.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from tlaverify.kernel.reachable import reachable

@@ -1,7 +1,5 @@
 """What a specification can see and change of a run: TLC's registers and statistics, and its output."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
@@ -241,7 +239,7 @@ def _value_if_known(find: Callable[[], Value]) -> Value | None:
     """Raise the error of an undefined value, but return None for one such as JavaTime."""
     try:
         return find()
-    except (NoValue, Undecided):
+    except NoValue, Undecided:
         raise
     except Unlisted:
         return None

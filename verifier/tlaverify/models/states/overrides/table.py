@@ -4,8 +4,6 @@ TLC finds an override by the names of the module and the operator, and by the ar
 copy that an INSTANCE has made, and to a project's own file of that name.
 """
 
-from __future__ import annotations
-
 import itertools
 import operator
 from collections.abc import Callable

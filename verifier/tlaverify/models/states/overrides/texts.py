@@ -4,8 +4,6 @@ TLC prints one set as ``1..2`` or as ``{1, 2}``, and the fields of a record in t
 them at that moment.  No verdict may rest on such a text.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Final
 

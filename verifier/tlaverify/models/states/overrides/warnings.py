@@ -1,7 +1,5 @@
 """Warn where a proof, which follows the definitions, and a model, which follows TLC, may disagree."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import Final
 

@@ -6,8 +6,6 @@ The shell and TOML both take the quotes off ``Mode="fast"``.  That leaves a mode
 every string without an error.  So the new value must have the kind of the old one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import Final
 

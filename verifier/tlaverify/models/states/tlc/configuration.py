@@ -3,8 +3,6 @@
 Source: L. Lamport, "Specifying Systems", section 14.7.1; where it is silent, the behaviour of TLC 2.19.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from pathlib import Path

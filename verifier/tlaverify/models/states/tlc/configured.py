@@ -1,7 +1,5 @@
 """The instance that a TLC configuration describes."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Find the TLC configurations that belong to a specification."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterator, Sequence

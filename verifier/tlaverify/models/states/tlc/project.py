@@ -4,8 +4,6 @@ These settings are found from the file that they are about, and not from the wor
 command, the editor and the MCP server see the same model.  All functions may raise DiagnosticError.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import tomllib

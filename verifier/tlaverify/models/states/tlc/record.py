@@ -1,7 +1,5 @@
 """Everything that says which model is checked, and how."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 from collections.abc import Iterator

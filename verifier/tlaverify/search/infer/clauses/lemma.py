@@ -1,7 +1,5 @@
 """Lemmas: universally quantified clauses over atoms."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from functools import cached_property
 from itertools import groupby, permutations, product

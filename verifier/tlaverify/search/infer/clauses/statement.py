@@ -1,7 +1,5 @@
 """Lemmas as TLA+ formulas, and in plain English: ``a Proc whose pc is "done" is in served``."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from typing import Final

@@ -4,8 +4,6 @@ The learners know only the states within a sample's bounds, so a step must end i
 ``v' = e`` *escapes* if e has no value or is outside the type of v.  A guard without a value may be true.
 """
 
-from __future__ import annotations
-
 import random
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
@@ -263,7 +261,7 @@ class CtiOracle:
                 given = {s: v for s, v in values.items() if s in term.free}
                 later = mentions_next(term, self.sample.instance.system.definitions)
                 (changes if later else guards).append(self._step.ground_action(term, given).holds)
-        except (Unclear, TooLarge, NotExplored):
+        except Unclear, TooLarge, NotExplored:
             return None
         circuit = self._step.circuit
         fails = self._goal_fails if cti.target is None else self._fails[cti.target]
@@ -279,7 +277,7 @@ class CtiOracle:
         own = system.find_variables(*stated)
         try:
             parts = [term for term, _ in self._list_conjuncts(cti) if not changes_only_others(term, own)]
-        except (Unclear, NotExplored):  # an expression has no value
+        except Unclear, NotExplored:  # an expression has no value
             if (action := self._find_action(cti)) is None:
                 return frozenset(system.variables)
             return frozenset(own.union(dependencies.guards[action], *map(dependencies.find_sources, own)))

@@ -1,7 +1,5 @@
 """Make the unknown states of a sample's instance, or say which type or action has too many values."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

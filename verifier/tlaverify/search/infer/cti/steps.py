@@ -1,7 +1,5 @@
 """Identify the disjunct of the next-state relation that a given step satisfies."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from contextlib import suppress
 from typing import Any

@@ -13,8 +13,6 @@ A variant exchanges a part of the state and a parameter.
     gives   voters[n] \in Majority
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from itertools import product

@@ -3,8 +3,6 @@ r"""Atoms from the types of the variables.
 <<a, b>> \in votes,  ticket[a] <= ticket[b],  i \in 1 .. Len(queue) /\ queue[i] = d
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from itertools import combinations_with_replacement, product, starmap
 from typing import Final

@@ -3,8 +3,6 @@
 ``SOURCES`` has the sources of atoms, under the names that ``strategies.toml`` uses for them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import Final

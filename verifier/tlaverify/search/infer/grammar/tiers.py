@@ -4,8 +4,6 @@ r"""Build more atoms from the first ones: quantify parameters, then combine two 
 n \in alive,  <<n, v>> \in votes       give   \E n \in q : n \in alive /\ <<n, v>> \notin votes
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import combinations, product
 from typing import Final

@@ -4,8 +4,6 @@ Two numbers have the same unit if the specification compares them, adds them, or
 Source: P. Guo, J. Perkins, S. McCamant and M. Ernst, "Dynamic inference of abstract types", ISSTA 2006.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import Final
 

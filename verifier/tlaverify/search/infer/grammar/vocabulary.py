@@ -1,7 +1,5 @@
 """Admit formulas as atoms if they differ from all earlier atoms and have few ground instances."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from functools import cache

@@ -7,8 +7,6 @@ The search branches on an uncovered state that differs from the given state in f
 few literals to choose from.
 """
 
-from __future__ import annotations
-
 import random
 from collections.abc import Callable, Iterator
 from contextlib import suppress

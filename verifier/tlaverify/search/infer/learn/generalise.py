@@ -7,8 +7,6 @@ A lemma about one label is then widened to all labels at which it holds:
 Without this step, mutual exclusion of n labels needs a lemma for each of their pairs.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from itertools import islice, permutations

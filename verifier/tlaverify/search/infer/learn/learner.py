@@ -1,7 +1,5 @@
 """The interface of a learner, and the state that it shares with the synthesis loop."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 

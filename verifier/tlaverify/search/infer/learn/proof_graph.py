@@ -3,8 +3,6 @@
 A ``Reason`` explains why a lemma is needed: what would become false without it, and by which action.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The learners that find clauses by set cover.  These exclude a CTI and hold in all sampled states."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Final
 

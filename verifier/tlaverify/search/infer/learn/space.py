@@ -1,7 +1,5 @@
 """The part of a search that related goals share: instances, their circuits, and the atoms."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import Final

@@ -1,7 +1,5 @@
 """Strategies: the data that configures the synthesis loop. ``strategies.toml`` has their values."""
 
-from __future__ import annotations
-
 import math
 import tomllib
 from collections.abc import Callable, Iterable, Mapping, Sequence

@@ -1,7 +1,5 @@
 """The synthesis loop: add a lemma for each counterexample to induction, until none is left."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress

@@ -6,8 +6,6 @@ an irrelevant property needs further lemmas, so the search diverges. An unsat co
 Source: Een, Mishchenko and Brayton, "Efficient implementation of property directed reachability" (2011).
 """
 
-from __future__ import annotations
-
 from itertools import combinations
 from typing import Any, Final
 

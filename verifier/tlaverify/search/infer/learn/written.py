@@ -3,8 +3,6 @@
 Many modules define an inductive invariant for TLC.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import suppress
 from itertools import permutations

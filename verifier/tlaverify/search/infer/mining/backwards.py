@@ -8,8 +8,6 @@ let us drop.  The result is only a candidate, so what cannot be read is simply l
 Source: Bradley, "SAT-based model checking without unrolling" (VMCAI 2011), on generalising predecessors.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cache

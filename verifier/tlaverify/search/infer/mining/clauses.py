@@ -5,8 +5,6 @@ reachable row.  Many true clauses exclude one counterexample to induction by cha
 reason for it excludes all counterexamples of the same action, so the search maximises their number.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Iterator, Sequence
 from functools import cache, partial, reduce
 from itertools import accumulate, chain, islice

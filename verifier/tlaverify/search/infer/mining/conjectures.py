@@ -8,8 +8,6 @@ r"""Conjecture lemmas of a few common forms from reachable states.  This needs n
 Source: Ernst et al., "The Daikon system for dynamic detection of likely invariants" (2007).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import cached_property, partial, reduce
 from itertools import combinations, permutations, product

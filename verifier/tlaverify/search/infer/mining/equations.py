@@ -9,8 +9,6 @@ solve a system of linear equations.  It is solved by Gaussian elimination.
 Source: M. Karr, "Affine relationships among variables of a program", 1976.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from fractions import Fraction
 from functools import reduce

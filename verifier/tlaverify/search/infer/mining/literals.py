@@ -1,7 +1,5 @@
 """The comparisons from which clauses are built, and the scopes in which they are sought."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import cache
 from itertools import combinations, islice, permutations, product

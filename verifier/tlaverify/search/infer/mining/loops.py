@@ -9,8 +9,6 @@ size needs the loop invariant instead: each filled entry has its value.
 Source: Furia and Meyer, "Inferring loop invariants using postconditions" (2010).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Final, NamedTuple
 

@@ -3,8 +3,6 @@
 Among the candidates are stronger forms of a goal that are easier to prove by induction.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import cache, cached_property, partial
 from itertools import chain, islice, permutations, product

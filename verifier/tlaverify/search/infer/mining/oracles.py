@@ -5,8 +5,6 @@ variable, and it may be too large.  Splicing only evaluates, so it works for eve
 counterexamples.  Both only guide the search: numbers, sequences and large sets are cut.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from itertools import chain, cycle, islice
 from typing import Final, NamedTuple, TypeAlias

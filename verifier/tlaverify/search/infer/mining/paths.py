@@ -4,8 +4,6 @@ A proof seldom needs a whole type.  ``DOMAIN node = Node`` may suffice where the
 to prove.  So each path has a list of ever weaker facts, which ends with the facts about its parts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 

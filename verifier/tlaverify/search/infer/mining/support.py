@@ -7,8 +7,6 @@ counterexample satisfies all candidates is banned, and its users choose again.
 Source: Dinesh, Zhu and Fletcher, "H-Houdini: scalable invariant learning" (ASPLOS 2025).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from enum import Enum, auto
 from functools import lru_cache

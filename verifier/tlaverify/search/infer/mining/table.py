@@ -4,8 +4,6 @@ A *scope* is a list of bound variables, and a *row* is a state with values for t
 formula in all rows are the bits of one integer.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 from random import Random

@@ -3,8 +3,6 @@
 If a variable has no whole type that is inductive, it gets its shape and the types of its parts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Container, Iterator, Sequence
 
 from tlaverify.induction.evidence.splicing import TRIES

@@ -1,7 +1,5 @@
 """Random walks with unusual constants, which reveal the bugs that a small model misses."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cache

@@ -3,8 +3,6 @@
 The pre-image of a goal under an action consists of such terms, so its lemmas often need them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import starmap
 from typing import Final

@@ -1,7 +1,5 @@
 """Atoms: the state predicates that lemmas consist of."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 
 from msgspec import Struct

@@ -5,8 +5,6 @@ state, once for all formulas that contain them.  A part need not have a value in
 ``i \in 1 .. Len(log) /\ log[i] = t``, the second conjunct counts only where the first one is true.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from functools import cache, reduce

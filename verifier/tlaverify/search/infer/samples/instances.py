@@ -1,7 +1,5 @@
 """The small instances in which the search looks for an invariant."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from copy import copy

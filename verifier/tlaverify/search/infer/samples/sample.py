@@ -1,7 +1,5 @@
 """Reachable states of a small instance, with bit vectors for the atoms that hold in them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cache, partial
 from itertools import product

@@ -1,7 +1,5 @@
 """The sizes of the instances that a learner samples.  Nothing here explores a state."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Iterator, Mapping
 from typing import Final, NamedTuple
 

@@ -8,8 +8,6 @@ The searches of a model share a ``SharedState``.  Each strategy first runs on th
 variables, but proofs and traces are always about the whole system.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import suppress
 from typing import Final

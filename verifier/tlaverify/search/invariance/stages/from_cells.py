@@ -1,7 +1,5 @@
 """Find an invariant that is inductive for fixed constants before the prover sees any of it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 from itertools import chain

@@ -1,7 +1,5 @@
 """A source that needs no circuit: the counterexamples come from splicing the states of random walks."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from itertools import chain, islice

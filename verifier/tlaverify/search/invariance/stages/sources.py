@@ -4,8 +4,6 @@ It also tells which sources run in the first round.  Where the learners are fast
 lemmas.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from typing import Final

@@ -1,7 +1,5 @@
 """The state that the stages of one inference share."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterable
 from contextlib import suppress
 from functools import cached_property

@@ -3,8 +3,6 @@
 The values that distinguish its first state from all reachable states are a hint at the missing predicate.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Mapping, Sequence
 from contextlib import suppress
 from itertools import chain, combinations

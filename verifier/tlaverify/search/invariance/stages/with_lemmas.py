@@ -1,7 +1,5 @@
 """One strategy's turn: synthesise an invariant, propose it, and learn from refuted steps."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from math import inf
 from typing import Final, TypeAlias

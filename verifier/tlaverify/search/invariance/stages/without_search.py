@@ -1,7 +1,5 @@
 """The sources that learn no clauses: the property alone, and the module's own predicates."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 from typing import Final

@@ -1,7 +1,5 @@
 """Propose a goal without the types of other variables, which may be false or too hard to prove."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from typing import Final
 

@@ -9,8 +9,6 @@ Before: ``WF_v(A) <=> (<>[]P => []<><<A>>_v)``.
 After:  ``P => ENABLED <<A>>_v`` and its converse; the rest is propositional temporal logic.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import islice, product
 from typing import Final

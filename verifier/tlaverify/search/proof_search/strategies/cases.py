@@ -1,7 +1,5 @@
 """Case analysis on an action: ``Inv /\\ [Next]_vars => Inv'`` gets a case for each action of Next."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import islice
 

@@ -8,8 +8,6 @@ They are built from terms in the goal and the facts. Examples: the set of elemen
 image, the composition of two functions, and a function that chooses a witness for each ``\E``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from itertools import chain, count, islice, permutations
 from typing import Final

@@ -7,8 +7,6 @@ Before: ``IsFiniteSet({<<x, y>> : x \\in S, y \\in T} \\cup U)``.
 After:  both sides of the union are finite. For the first, ``S \\X T`` is finite, and the set is its image.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import partial
 from itertools import combinations, islice

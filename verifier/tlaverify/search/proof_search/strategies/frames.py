@@ -6,8 +6,6 @@ After: a new step says ``\A v, j : Count(v, j)' = Count(v, j)``.
 Expanding the operator would also show this, but its theorems only apply while it is unexpanded.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from tlaverify.check.proofs.draft import StepsProof

@@ -4,8 +4,6 @@ Before: ``\\A n \\in Nat : G(n)``, or the goal ``G(n)`` under the assumptions ``
 After:  ``P(n) == A(n) => G(n)``; ``P(0)``; ``P(n) => P(n + 1)``; hence P holds for all numbers.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import islice
 from typing import Final

@@ -6,8 +6,6 @@ After:  ``DEFINE F[T \in SUBSET S] == ...``, and the goal about ``F[T]`` by well
 An induction on ``Max(T)`` fails, because each T has a function of its own.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

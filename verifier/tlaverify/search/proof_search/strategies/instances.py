@@ -4,8 +4,6 @@ Before: the action says ``inbox' = [inbox EXCEPT ![p] = Tail(@)]``, and a lemma 
 After:  a new step says ``Range(Tail(inbox[p])) = Range(inbox[p]) \\ {Head(inbox[p])}``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from itertools import product
 from typing import Final

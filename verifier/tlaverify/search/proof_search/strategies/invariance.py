@@ -8,8 +8,6 @@ Sources: L. Lamport, "The Temporal Logic of Actions", rules INV1 and TLA2;
 D. Gries, "The Science of Programming", 1981, chapter 16: "replacing a constant by a variable".
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from itertools import islice

@@ -5,8 +5,6 @@ IsFiniteSet(S) PROVE IsFiniteSet(T)``.
 After:  ``DEFINE h == [x \\in S |-> F(x)]``, and a step saying that h is a surjection from S to that set.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import islice, product
 from typing import Final

@@ -7,8 +7,6 @@ and ``H(n) => H(n + 1)`` by rule WF1.
 Source: L. Lamport, "The Temporal Logic of Actions", rules WF1, SF1 and LATTICE.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import Final, NamedTuple

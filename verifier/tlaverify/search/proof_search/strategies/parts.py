@@ -1,7 +1,5 @@
 """Split a goal by its outermost operator: move assumptions into SUFFICES, then prove each conjunct."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from tlaverify.check.proofs.draft import StepsProof

@@ -4,8 +4,6 @@ Before: ``S \subseteq Nat``, ``S # {}`` |- ``\E m \in S : \A n \in S : m <= n``.
 After:  ``P(k) == k \in S``; ``\E n \in Nat : P(n)``; some n has P, and no smaller number has it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

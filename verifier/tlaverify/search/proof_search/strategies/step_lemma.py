@@ -4,8 +4,6 @@ Before: the goal ``Spec => []Safe``, and the lemma ``Inv /\ [Next]_vars => Inv'`
 After:  ``Init => Inv`` and ``Inv => Safe``; the lemma is cited for the rest.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from tlaverify.check.proofs.draft import StepsProof

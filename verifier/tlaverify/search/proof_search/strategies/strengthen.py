@@ -5,8 +5,6 @@ the rest is inductive.  Source: C. Flanagan and K. R. M. Leino, "Houdini, an ann
 ESC/Java", 2001.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 

@@ -4,8 +4,6 @@ Before: the goal ``\E f \in Perms : P(f)``, and a theorem that concludes ``Swap(
 After:  the steps ``Swap(i, j) \in Perms`` and ``P(Swap(i, j))``, for constants i and j of the proof.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import islice, permutations
 from typing import Final

@@ -6,8 +6,6 @@ facts always hold, this fact eventually always holds", and the facts contradict 
 tlapm uses a step in PTL only if the text of each assumption around it begins with ``[]`` (ADR 056).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 

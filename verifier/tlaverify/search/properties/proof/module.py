@@ -1,7 +1,5 @@
 """Extend the proof of a property's premises by the theorems that derive the property."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 

@@ -4,8 +4,6 @@ tlapm's first-order provers reject WF and SF, and its PTL prover knows no quanti
 ``Fair(p) == WF_v(A(p))``, the former instantiate ``\A p \in S : Fair(p)``, and the latter expands Fair.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Final
 

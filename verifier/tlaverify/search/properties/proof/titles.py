@@ -1,7 +1,5 @@
 """Names and comments that say what the parts of a temporal proof are for."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from tlaverify.check.proofs.comments import Comment

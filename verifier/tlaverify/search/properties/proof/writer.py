@@ -8,8 +8,6 @@ After:  ``IsPending(p) /\ IsPending(p)' => RankOf(p)' <= RankOf(p)``
 Each step expands the names that it meets, so its obligation stays equivalent.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import cache
 from typing import Final

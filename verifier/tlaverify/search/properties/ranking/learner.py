@@ -4,8 +4,6 @@ The learner adds the simplest component whose premise holds on the remaining ste
 them, until no state is left. It then drops the components that the others do not need.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import cache, cached_property

@@ -9,8 +9,6 @@ Feautrier and Gonnord, "Multi-dimensional rankings" (SAS 2010), for the greedy c
 "Toward liveness proofs at scale" (CAV 2024), for components that are relations.
 """
 
-from __future__ import annotations
-
 from typing import TypeAlias
 
 from msgspec import Struct

@@ -4,8 +4,6 @@ They are not in the library, because SANY and tlapm must be able to read a writt
 So the proof gets a copy, in which the names avoid the user's.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable, Mapping
 from functools import cache
 from importlib.resources import files
