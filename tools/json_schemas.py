@@ -18,7 +18,8 @@ from typing import (
     Final,
     NotRequired,
     Required,
-    Union,
+    TypeAliasType,
+    TypedDict,
     get_args,
     get_origin,
     get_type_hints,
@@ -27,7 +28,6 @@ from typing import (
 
 from pydantic import Field, TypeAdapter, WithJsonSchema
 from pydantic.json_schema import GenerateJsonSchema
-from typing_extensions import TypedDict  # pydantic refuses that of Python 3.11
 
 from tlaverify.api.documents.audit import AuditJson
 from tlaverify.api.documents.explain import ExplainJson
@@ -80,13 +80,15 @@ _restated: dict[type, Any] = {}
 
 def restate(kind: Any) -> Any:
     """The type of the JSON value that ``serialise`` makes from a value of this type."""
+    if isinstance(kind, TypeAliasType):
+        return restate(kind.__value__)
     origin, arguments = get_origin(kind), get_args(kind)
     if origin is Annotated:
         narrower = arguments[1]
         if isinstance(narrower, dict):  # a whole document, for which ``generate`` inserts a reference
             return Annotated[Any, WithJsonSchema(narrower)]
         return restate(narrower)
-    if origin in (Union, UnionType):
+    if origin is UnionType:
         return reduce(or_, map(restate, arguments))
     if origin in (Sequence, list, tuple):
         return list[restate(arguments[0])]  # type: ignore[misc]

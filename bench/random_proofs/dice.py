@@ -6,9 +6,8 @@ Source: A. Groce et al., "Swarm testing", ISSTA 2012.
 
 from collections.abc import Hashable, Mapping, Sequence
 from random import Random
-from typing import Final, TypeVar
+from typing import Final
 
-T = TypeVar("T")
 _FACTORS: Final = (0.1, 0.1, 1, 1, 1, 10)
 
 
@@ -33,10 +32,10 @@ class Dice(Random):
         weight = probability * self._factor(feature)
         return self.chance(weight / (weight + 1 - probability))
 
-    def pick_weighted(self, weights: Mapping[T, float]) -> T:
+    def pick_weighted[T](self, weights: Mapping[T, float]) -> T:
         """One of the keys.  Each weight is multiplied by the module's factor for its key."""
         return self.choices(list(weights), [w * self._factor(key) for key, w in weights.items()])[0]
 
-    def pick_recent(self, items: Sequence[T]) -> T:
+    def pick_recent[T](self, items: Sequence[T]) -> T:
         """One of the items; later ones are more likely."""
         return items[-1 - int(self.expovariate(0.4)) % len(items)]

@@ -15,7 +15,7 @@ from functools import lru_cache, reduce
 from itertools import product
 from operator import and_, or_
 from random import Random
-from typing import Final, NamedTuple, TypeAlias
+from typing import Final, NamedTuple
 
 from random_proofs.trees import BINDERS, Declaration, Node, make_node
 
@@ -124,8 +124,8 @@ class Substituted:
     instance: str
 
 
-Meaning: TypeAlias = Declaration | Closure | Substituted | Value | str
-Env: TypeAlias = Mapping[str, Meaning]
+type Meaning = Declaration | Closure | Substituted | Value | str
+type Env = Mapping[str, Meaning]
 INSTANCE: Final = "INSTANCE"
 """The key under which an environment has the name of the instance that it belongs to."""
 

@@ -1,12 +1,10 @@
 """Minimise a module while it still shows a fault."""
 
 from collections.abc import Callable, Iterator
-from typing import TypeVar
 
 from random_proofs.trees import BINDERS, By, Definition, Module, Node, Sequent, Step
 from tlaverify.kernel.structs import replace
 
-T = TypeVar("T")
 _KEEP_SORT = ("~", "/\\", "\\/", "=>", "<=>", "'", "ENABLED", "[]", "<>", "~>", "label", *BINDERS[:4])
 """The operators whose arguments have the sort of their result."""
 
@@ -27,12 +25,14 @@ def shrink_module(module: Module, fails: Callable[[Module], bool]) -> Module:
             return module
 
 
-def _without_one(items: tuple[T, ...]) -> Iterator[tuple[T, ...]]:
+def _without_one[T](items: tuple[T, ...]) -> Iterator[tuple[T, ...]]:
     for index in reversed(range(len(items))):
         yield items[:index] + items[index + 1 :]
 
 
-def _with_one_smaller(items: tuple[T, ...], smaller: Callable[[T], Iterator[T]]) -> Iterator[tuple[T, ...]]:
+def _with_one_smaller[T](
+    items: tuple[T, ...], smaller: Callable[[T], Iterator[T]]
+) -> Iterator[tuple[T, ...]]:
     for index, item in enumerate(items):
         for variant in smaller(item):
             yield (*items[:index], variant, *items[index + 1 :])

@@ -5,7 +5,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cached_property, reduce
 from itertools import count
-from typing import Final, TypeVar
+from typing import Final
 
 from random_proofs.contexts import Context, as_formula
 from random_proofs.dice import Dice
@@ -13,8 +13,6 @@ from random_proofs.formulas import FORMULA, VALUE, Formulas, Signature
 from random_proofs.semantics import ACTION, ALL, CONSTANT, STATE, TEMPORAL, IllFormed, always, evaluate, shift
 from random_proofs.trees import Declaration, Node, Sequent, make_node, substitute_names
 from tlaverify.kernel.structs import replace
-
-T = TypeVar("T")
 
 _DECLARATIONS: Final = {
     ("CONSTANT", VALUE): 6,
@@ -87,7 +85,7 @@ def is_small(formula: Node) -> bool:
     return sum(1 for _ in formula.walk()) <= _MAX_SIZE
 
 
-def retry(make: Callable[[], T], tries: int = 30) -> T:
+def retry[T](make: Callable[[], T], tries: int = 30) -> T:
     """The first well-formed result.  Raises IllFormed if there is none."""
     for _ in range(tries - 1):
         with suppress(IllFormed):

@@ -14,7 +14,7 @@ Levels are upper bounds: a symbol stands for a constant or for a state function,
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from itertools import count
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from tlaverify.kernel.structs import replace
 
@@ -24,7 +24,6 @@ __all__ = [
     "fresh", "instantiated", "itself", "small",
 ]  # fmt: skip
 
-T = TypeVar("T")
 
 CONSTANT, STATE, ACTION = range(3)
 LARGE: Final = 2500

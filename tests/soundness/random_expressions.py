@@ -4,7 +4,7 @@
 import re
 from collections.abc import Iterable, Mapping
 from itertools import count
-from typing import Final, TypeAlias, TypeVar
+from typing import Final
 
 from plain_meanings import (
     ACTION,
@@ -32,7 +32,6 @@ from tlaverify.kernel.structs import replace
 
 __all__ = ["INSTANCES", "OPERATORS", "Expressions", "formal", "text_of"]
 
-T = TypeVar("T")
 
 NAMES: Final = ("a", "x", "e_1", "p", "x_1")
 OPERATORS: Final = ("Op", "P", "e_2", "Q", "x_2")
@@ -70,7 +69,7 @@ CHAINS: Final = (
 )
 QUANTIFIERS: Final = ("\\E ?b \\in ^set : bool", "\\A ?b \\in ^set : bool")
 _HOLES: Final = re.compile(r"\^?\b(?:int|bool|set)[12]?\b|\?[bc]")
-Piece: TypeAlias = str | Symbol | tuple[Node, bool]
+type Piece = str | Symbol | tuple[Node, bool]
 
 
 class Expressions:
@@ -82,7 +81,7 @@ class Expressions:
     def __init__(self, choices: bytes) -> None:
         self._choices = iter(choices)
 
-    def pick(self, among: Iterable[T]) -> T:
+    def pick[T](self, among: Iterable[T]) -> T:
         options = list(among)
         return options[self.number(0, len(options) - 1)]
 

@@ -7,12 +7,12 @@ and F gives numbers as well as Booleans.  A value that is no Boolean counts as n
 import random
 from collections.abc import Mapping, Sequence
 from itertools import product
-from typing import Final, TypeAlias
+from typing import Final
 
 from tlaverify.kernel.compute import fold_constants
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Num, Symbol, Term, builtin, ref
 
-Value: TypeAlias = object
+type Value = object
 """A number, "TRUE", "FALSE", a frozenset, or a function as a tuple of pairs."""
 
 A, B, S = (Symbol(n, Kind.CONSTANT, 0, scope="M") for n in "abS")

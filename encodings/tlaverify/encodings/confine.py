@@ -11,7 +11,7 @@ these hypotheses, and nothing has used a symbol before it gets its form.
 
 from collections.abc import Collection, Iterable, Mapping
 from math import prod
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct
 
@@ -24,7 +24,7 @@ from tlaverify.kernel.rules import RuleError
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Symbol, Term, builtin, ref
 
-Key: TypeAlias = tuple[Symbol, bool]
+type Key = tuple[Symbol, bool]
 """A symbol, and whether it is primed."""
 
 _MAX_TYPE_COMBINATIONS: Final = 24

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from itertools import chain, count, islice
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct
 
@@ -37,7 +37,7 @@ VERSION: Final = "46"
 """The version of the encodings. It must change whenever the text of some query may change."""
 
 
-InstanceSearch: TypeAlias = Callable[[GroundProblem], Sequence[GroundInstance]]
+type InstanceSearch = Callable[[GroundProblem], Sequence[GroundInstance]]
 
 
 def _write_numeric(_: Encoder, assertions: Sequence[SmtAssertion], names: Sequence[str]) -> list[str]:

@@ -12,7 +12,7 @@ See docs/encoding.md.
 
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.smt import BOOL, FALSE, INT, TRUE, Expr, U
@@ -37,10 +37,10 @@ from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.term import Apply, Bind, Decimal, Kind, Num, Str, Symbol, Term
 from tlaverify.obligations.opaque import BOOLEAN
 
-Env: TypeAlias = Mapping[Symbol, Value]
-Rule: TypeAlias = Callable[["Encoder", Apply, Env], Value]
-BindRule: TypeAlias = Callable[["Encoder", Bind, Env], Value]
-Mark: TypeAlias = tuple[int, int, tuple[int, ...]]
+type Env = Mapping[Symbol, Value]
+type Rule = Callable[[Encoder, Apply, Env], Value]
+type BindRule = Callable[[Encoder, Bind, Env], Value]
+type Mark = tuple[int, int, tuple[int, ...]]
 """A backtracking point: the number of assumptions, the number of steps made, and the size of each table."""
 
 MAX_CASES: Final = 256

@@ -8,7 +8,7 @@ definition agrees with it.
 """
 
 from collections.abc import Mapping, Sequence
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 from msgspec import Struct
 
@@ -17,7 +17,7 @@ from tlaverify.kernel.rewrite import canonical, conjuncts, replace_terms, substi
 from tlaverify.kernel.shapes import is_existential, is_filter
 from tlaverify.kernel.term import Num, Symbol, Term, builtin, conjunction, is_builtin, is_builtin_of, ref
 
-Collection: TypeAlias = Literal["set", "number", "sequence"]
+type Collection = Literal["set", "number", "sequence"]
 
 ELEMENT: Final = placeholder("element$")
 VALUE: Final = placeholder("value$")

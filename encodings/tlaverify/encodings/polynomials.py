@@ -19,7 +19,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable
 from math import gcd, prod
 from operator import add
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct
 
@@ -88,7 +88,7 @@ class Polynomial(Struct, frozen=True):
         return smt.eq(up, right) if op is smt.EQ else smt.le(up, right)
 
 
-Expand: TypeAlias = Callable[[Expr, tuple[Expr, ...]], Polynomial]
+type Expand = Callable[[Expr, tuple[Expr, ...]], Polynomial]
 
 
 def expanded(e: Expr, indeterminates: tuple[Expr, ...]) -> Polynomial:

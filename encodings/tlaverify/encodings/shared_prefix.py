@@ -8,7 +8,7 @@ function of its sequent, whatever was encoded before.
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache, partial
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct
 
@@ -31,13 +31,13 @@ from tlaverify.kernel.rules import RuleError, separate
 from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.term import Kind, Symbol, Term, is_builtin
 
-Writer: TypeAlias = Callable[[Encoder, Sequence[SmtAssertion], Sequence[str]], Iterable[str]]
+type Writer = Callable[[Encoder, Sequence[SmtAssertion], Sequence[str]], Iterable[str]]
 """From assertions and their names to scripts, one of which is satisfiable if the assertions are.
 
 It must read the encoder before it returns.
 """
 
-_Stamp: TypeAlias = tuple[bool, Term, tuple[tuple[FormSource, int], ...], tuple[bool, ...]]
+type _Stamp = tuple[bool, Term, tuple[tuple[FormSource, int], ...], tuple[bool, ...]]
 """Whether later formulas may be simplified by the hypothesis; the hypothesis; the steps for its symbols, with
 the chosen types; whether its operators are predicates."""
 

@@ -12,7 +12,7 @@ import base64
 import hashlib
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct
 
@@ -21,7 +21,7 @@ from tlaverify.kernel.branch import SKOLEM
 from tlaverify.kernel.rules import separate
 from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term
 
-Digests: TypeAlias = frozenset[str]
+type Digests = frozenset[str]
 """The ``digest`` of each of some hypotheses."""
 
 DIGITS: Final = 4

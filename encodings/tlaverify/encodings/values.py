@@ -5,7 +5,6 @@ Each class is one form.  ``UVal`` is a value of unknown form.  Every other value
 """
 
 from collections.abc import Callable
-from typing import TypeAlias
 
 from msgspec import Struct
 
@@ -113,6 +112,4 @@ class SeqVal(Struct, frozen=True, eq=False):
     name: Callable[[], Expr] | None = None
 
 
-Value: TypeAlias = (
-    UVal | IntVal | BoolVal | StrVal | RecVal | TupVal | IteVal | SetVal | RelVal | FunVal | SeqVal
-)
+type Value = UVal | IntVal | BoolVal | StrVal | RecVal | TupVal | IteVal | SetVal | RelVal | FunVal | SeqVal

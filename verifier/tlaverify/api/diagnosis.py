@@ -8,7 +8,7 @@ from collections.abc import Container, Iterable, Sequence, Set
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
-from typing import Final, TypeAlias, assert_never
+from typing import Final, assert_never
 
 from msgspec import Struct
 
@@ -98,7 +98,7 @@ class Unexplained(Struct, frozen=True):
     cell: Cell | None = None
 
 
-Diagnosis: TypeAlias = PropertyFalse | DoubtfulTrace | NotPreserved | Stale | Unexplained
+type Diagnosis = PropertyFalse | DoubtfulTrace | NotPreserved | Stale | Unexplained
 
 
 class _Step(Struct, frozen=True):

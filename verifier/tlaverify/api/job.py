@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from os import PathLike
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING
 
 from msgspec import Struct, field
 
@@ -30,7 +30,7 @@ class ModuleText(Struct, frozen=True):
     text: str
 
 
-Module: TypeAlias = "str | PathLike[str] | ModuleText"
+type Module = str | PathLike[str] | ModuleText
 """The path of a module's file, or its text."""
 
 

@@ -8,9 +8,7 @@ import sys
 import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from typing import Final, TypeVar
-
-T = TypeVar("T")
+from typing import Final
 
 _STACK_BYTES: Final = 256 << 20
 """Bytes of address space.  Physical memory is only used as the stack grows."""
@@ -29,7 +27,7 @@ def more_recursion() -> None:
     sys.setrecursionlimit(max(sys.getrecursionlimit(), _RECURSION_HERE))
 
 
-def with_room_for_frames(work: Callable[[], T]) -> T:
+def with_room_for_frames[T](work: Callable[[], T]) -> T:
     """Call ``work``, so that its recursion needs no system calls.
 
     CPython keeps frames in chunks of 16 KiB, and unmaps a chunk as soon as it is empty.  A recursion that
@@ -73,7 +71,7 @@ _LIMIT: Final = _Limit()
 _STARTING: Final = threading.Lock()
 
 
-def deeply(work: Callable[[], T]) -> T:
+def deeply[T](work: Callable[[], T]) -> T:
     """Run ``work`` with room for deep recursion; return its result or raise its exception.
 
     Ctrl-C raises KeyboardInterrupt here at once.  The thread then continues until the process ends.

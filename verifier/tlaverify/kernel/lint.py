@@ -9,7 +9,7 @@ Source: S. Peyton Jones and S. Marlow, "The Glasgow Haskell Compiler", 2012, sec
 import os
 from collections.abc import Callable, Iterable
 from functools import wraps
-from typing import Final, ParamSpec
+from typing import Final
 
 from tlaverify.kernel.operators import OPERATOR_LEVEL, OPERATORS, is_operator
 from tlaverify.kernel.rewrite import children
@@ -23,7 +23,6 @@ _BUILTIN: Final = Kind.BUILTIN
 _CONSTANT: Final = Level.CONSTANT
 
 _MAX_CACHED_TERMS: Final = 50_000
-_P = ParamSpec("_P")
 _checked: Final[dict[int, tuple[Term, Level, bool]]] = {}
 """Maps id(term) to (term, level, is first-order).  Holding the term prevents reuse of its id."""
 
@@ -32,15 +31,15 @@ class IllFormed(Exception):
     """A pass made a term with a wrong scope, arity or level."""
 
 
-def checked_pass(*, keeps_level: bool = True) -> Callable[[Callable[_P, Term]], Callable[_P, Term]]:
+def checked_pass[**P](*, keeps_level: bool = True) -> Callable[[Callable[P, Term]], Callable[P, Term]]:
     """Decorate a term-to-term pass.  The result must be well-formed; no variable may escape its binder.
 
     keeps_level  whether the result's level may not exceed that of the pass's first term argument.
     """
 
-    def decorate(function: Callable[_P, Term]) -> Callable[_P, Term]:
+    def decorate(function: Callable[P, Term]) -> Callable[P, Term]:
         @wraps(function)
-        def run(*args: _P.args, **kwargs: _P.kwargs) -> Term:
+        def run(*args: P.args, **kwargs: P.kwargs) -> Term:
             before = next((a for a in args if isinstance(a, Term)), None)
             after = function(*args, **kwargs)
             if after is not before:

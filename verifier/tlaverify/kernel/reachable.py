@@ -1,12 +1,9 @@
 """Breadth-first search in any graph."""
 
 from collections.abc import Callable, Iterable, Iterator
-from typing import TypeVar
-
-T = TypeVar("T")
 
 
-def reachable(start: T, successors: Callable[[T], Iterable[T]]) -> Iterator[T]:
+def reachable[T](start: T, successors: Callable[[T], Iterable[T]]) -> Iterator[T]:
     """Yield the start and all that it leads to, each as soon as it is found.  The graph may be infinite."""
     seen, todo = {start}, [start]
     yield start

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import lru_cache
-from typing import Protocol, TypeAlias
+from typing import Protocol
 
 from tlaverify.kernel.term import Lambda, Level, Symbol, Term
 
@@ -53,7 +53,7 @@ class Definition:
         return _lambda(self.params, self.body, id(self.body))
 
 
-Definitions: TypeAlias = Mapping[Symbol, Definition]
+type Definitions = Mapping[Symbol, Definition]
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,7 +6,7 @@ As JSON Lines, it has one object for each obligation as soon as its verdict is k
 import json
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Annotated, Literal, TypeAlias, TypedDict
+from typing import Annotated, Literal, TypedDict
 
 from msgspec import Struct
 
@@ -33,9 +33,9 @@ from tlaverify.solvers.schedule.result import Parts
 _UNANSWERED = {INTERRUPTED: INTERRUPTED, "cancelled": INTERRUPTED, STOPPED: STOPPED}
 """The reasons of unknown obligations that no solver has finished."""
 
-Verdicts: TypeAlias = Literal["proved", "refuted", "unknown", "omitted", "error"]
-VerdictWord: TypeAlias = Annotated[str, Verdicts]
-TheoremVerdictWord: TypeAlias = Annotated[str, Literal[Verdicts, "conditional", "partial"]]
+type Verdicts = Literal["proved", "refuted", "unknown", "omitted", "error"]
+type VerdictWord = Annotated[str, Verdicts]
+type TheoremVerdictWord = Annotated[str, Literal[Verdicts, "conditional", "partial"]]
 
 
 class VerdictCounts(TypedDict):

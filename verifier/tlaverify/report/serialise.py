@@ -14,13 +14,13 @@ field ``for_`` gives the key ``for``, which is a keyword of Python.
 from collections.abc import Mapping
 from dataclasses import fields, is_dataclass
 from enum import Enum
-from typing import Any, Final, TypeAlias, TypedDict
+from typing import Any, Final, TypedDict
 
 from tlaverify.check.session.files import shown_path
 from tlaverify.kernel.diagnostic import Diagnostic, Severity
 from tlaverify.kernel.structs import is_record, list_fields
 
-JsonObject: TypeAlias = dict[str, Any]
+type JsonObject = dict[str, Any]
 """An object that is plain already, such as a trace in ITF."""
 
 OPTIONAL: Final = {"json": "optional"}

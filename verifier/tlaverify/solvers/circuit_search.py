@@ -6,7 +6,7 @@ the circuit was exact.  The steps of a system and the obligations of a proof are
 
 from collections.abc import Callable, Iterable, Sequence
 from enum import Enum, auto
-from typing import Final, TypeVar
+from typing import Final
 
 from msgspec import Struct
 
@@ -17,8 +17,6 @@ from tlaverify.encodings.finite.quantifiers import list_refinements
 from tlaverify.encodings.finite.symbolic import SymbolicInt, decode
 from tlaverify.models.evaluate.values import Value
 from tlaverify.solvers.circuits import CircuitSolver
-
-T = TypeVar("T")
 
 _MAX_REFINEMENTS: Final = 30
 _MAX_SHRINKS: Final = 24
@@ -74,7 +72,7 @@ class CircuitSearch:
     def _make_core(self, literals: Iterable[Lit]) -> Core:
         return Core(frozenset(literals), self.grounder.is_exact, tuple(self.grounder.cuts))
 
-    def find(
+    def find[T](
         self, assumed: Sequence[Lit], confirm: Callable[[Assignment], T | None], counted: Sequence[Lit] = ()
     ) -> T | Core | NoAnswer:
         """Like ``ask``, with what ``confirm`` makes of a model.  Few of the ``counted`` inputs are true."""

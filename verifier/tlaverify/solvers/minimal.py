@@ -5,12 +5,9 @@ clause-set refinement.
 """
 
 from collections.abc import Callable, Container, Iterable, Iterator
-from typing import TypeVar
-
-T = TypeVar("T")
 
 
-def minimal(items: Iterable[T], core: Callable[[list[T], list[T]], Container[T] | None]) -> list[T]:
+def minimal[T](items: Iterable[T], core: Callable[[list[T], list[T]], Container[T] | None]) -> list[T]:
     """Return a minimal sufficient subset of ``items``. Earlier items are dropped first.
 
     ``core(needed, untested)`` tests the union of the two lists. It returns None if the union is not
@@ -30,12 +27,12 @@ def minimal(items: Iterable[T], core: Callable[[list[T], list[T]], Container[T] 
     return needed
 
 
-def shrink(items: Iterable[T], suffices: Callable[[list[T]], bool]) -> list[T]:
+def shrink[T](items: Iterable[T], suffices: Callable[[list[T]], bool]) -> list[T]:
     """Like ``minimal``, for a test that gives no core."""
     return minimal(items, lambda needed, untested: untested if suffices(needed + untested) else None)
 
 
-def bisect(names: list[T], remaining: Callable[[], list[T]]) -> Iterator[list[T]]:
+def bisect[T](names: list[T], remaining: Callable[[], list[T]]) -> Iterator[list[T]]:
     """Propose all names, and then each half of those that stay.  Most citations are needless.
 
     The caller tests each proposal, so it can test those of several sets together.

@@ -14,9 +14,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from functools import cache
 from pathlib import Path
-from typing import Any, Final, TypeVar
-
-T = TypeVar("T")
+from typing import Any, Final
 
 _SUFFIX: Final = {"win32": "dll", "cygwin": "dll", "darwin": "dylib"}.get(sys.platform, "so")
 _ARENA_BYTES: Final = 24 << 20
@@ -115,7 +113,7 @@ class Z3Library:
         # without an error handler, Z3 ends the process at its first error
         self._ignore: Final = _Handler(lambda _context, _code: None)
 
-    def run(self, work: Callable[[], T]) -> T:
+    def run[T](self, work: Callable[[], T]) -> T:
         """Call ``work`` in the library's thread and return its result, or raise its exception."""
         return self._thread.submit(work).result()
 

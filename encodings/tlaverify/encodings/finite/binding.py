@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from itertools import product
 from math import prod
-from typing import TYPE_CHECKING, Final, TypeVar
+from typing import TYPE_CHECKING, Final
 
 from tlaverify.encodings.finite.circuit import FALSE, Lit
 from tlaverify.encodings.finite.combine import make_function
@@ -26,7 +26,6 @@ from tlaverify.models.evaluate.values import Value
 if TYPE_CHECKING:
     from tlaverify.encodings.finite.ground import Grounder
 
-T = TypeVar("T")
 _WELL_DEFINED: Final = "each recursive function is well defined"
 
 
@@ -101,7 +100,7 @@ def _is_used_whole(function: Symbol, term: Term) -> bool:
     return term == ref(function) or any(_is_used_whole(function, child) for child in children(term))
 
 
-def list_rows(
+def list_rows[T](
     grounder: Grounder, columns: Sequence[Sequence[tuple[T, Lit]]]
 ) -> list[tuple[tuple[T, ...], Lit]]:
     if prod(map(len, columns)) > MAX_COMBINATIONS:

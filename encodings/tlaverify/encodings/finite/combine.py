@@ -3,7 +3,7 @@
 from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from itertools import product
 from math import inf, prod
-from typing import Final, TypeVar
+from typing import Final
 
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Circuit, Lit
 from tlaverify.encodings.finite.symbolic import (
@@ -25,8 +25,6 @@ from tlaverify.encodings.finite.symbolic import (
 from tlaverify.models.evaluate import values
 from tlaverify.models.evaluate.show import tabulate
 from tlaverify.models.evaluate.values import ORDER, FiniteFunction, LazyFunction, Value, function, pairs
-
-T = TypeVar("T")
 
 MAX_ELEMENTS: Final = 6_000
 """No more values are listed.  Each costs at least a gate."""
@@ -97,7 +95,7 @@ class Combine:
                 guards.setdefault(value, []).append(guard)
         return {value: self.circuit.or_(own) for value, own in guards.items()}
 
-    def pair_up(self, columns: Sequence[Sequence[tuple[Lit, T]]]) -> list[tuple[Lit, tuple[T, ...]]]:
+    def pair_up[T](self, columns: Sequence[Sequence[tuple[Lit, T]]]) -> list[tuple[Lit, tuple[T, ...]]]:
         """All combinations of one case from each column."""
         circuit = self.circuit
         rows = [(circuit.and_([g for g, _ in row]), tuple(v for _, v in row)) for row in product(*columns)]
@@ -105,7 +103,7 @@ class Combine:
             circuit.note_cover(g for g, _ in rows)
         return [row for row in rows if row[0] != FALSE]
 
-    def flatten(
+    def flatten[T](
         self, branches: _Branches, expand: Callable[[Symbolic], Sequence[tuple[Lit, T]]]
     ) -> list[tuple[Lit, T]]:
         """Replace each case by its own cases."""

@@ -5,7 +5,7 @@ it does not matter how the order was chosen (``guess``).
 """
 
 from collections.abc import Iterator, Mapping
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct
 
@@ -15,7 +15,7 @@ from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, builtin, is_bu
 IS_SEQUENCE: Final = Symbol("is a sequence", Kind.BUILTIN, 1)
 """The formula ``\\E S : s \\in Seq(S)``, only used in encodings."""
 
-Values: TypeAlias = Mapping[Symbol, Term]
+type Values = Mapping[Symbol, Term]
 
 _INTEGERS: Final = ("Nat", "Int", "..")
 """Operators that build sets of integers."""
@@ -107,7 +107,7 @@ class ByInclusion(Struct, frozen=True):
         return (builtin("\\subseteq", value, own), builtin("~", builtin("=", value, own)))
 
 
-Order: TypeAlias = ByNumber | ByLength | ByInclusion
+type Order = ByNumber | ByLength | ByInclusion
 
 
 def _parts(term: Term) -> Iterator[Term]:

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Annotated, Literal, TypeAlias
+from typing import Annotated, Literal
 
 from msgspec import Struct
 
@@ -20,7 +20,7 @@ from tlaverify.report.document import INTERRUPTED, Document, next_steps
 from tlaverify.report.json_report import RunJson, run_document
 from tlaverify.report.serialise import ANSWERED, INLINE, if_unanswered
 
-_CheckVerdicts: TypeAlias = Literal[
+type _CheckVerdicts = Literal[
     "proved", "tested", "violated as expected", "violated", "unfinished", "holds", "bounded", "failed"
 ]
 

@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Collection
 from contextlib import suppress
 from pathlib import Path
-from typing import Final, TypeVar
+from typing import Final
 
 from msgspec import Struct
 from msgspec.structs import asdict
@@ -23,7 +23,6 @@ from tlaverify.solvers.schedule.stored import list_omissible, structure
 
 REWRITE: Final = "verify ledger update rewrites it; review the diff before you commit it"
 
-_Ledger = TypeVar("_Ledger", Ledger, ModelLedger, InductiveLedger)
 _SUBFOLDERS: Final = {Ledger: "", ModelLedger: "models", InductiveLedger: "inductive"}
 
 
@@ -60,7 +59,7 @@ def model_ledger_file(folder: Path, ledger: ModelLedger | InductiveLedger) -> Pa
     return folder / _SUBFOLDERS[type(ledger)] / _flat_name(ledger.path)
 
 
-def read_ledger(file: Path, kind: type[_Ledger]) -> _Ledger:
+def read_ledger[L: (Ledger, ModelLedger, InductiveLedger)](file: Path, kind: type[L]) -> L:
     """The ledger of a module, of a TLC model or of inductive invariants.  Raises LedgerProblem."""
     try:
         text = file.read_text(encoding="utf-8")
@@ -69,7 +68,9 @@ def read_ledger(file: Path, kind: type[_Ledger]) -> _Ledger:
     return parse_ledger(text, kind)
 
 
-def read_ledgers(folder: Path, kind: type[_Ledger]) -> tuple[dict[Path, _Ledger], dict[Path, LedgerProblem]]:
+def read_ledgers[L: (Ledger, ModelLedger, InductiveLedger)](
+    folder: Path, kind: type[L]
+) -> tuple[dict[Path, L], dict[Path, LedgerProblem]]:
     """The ledgers of one kind that belong to ``folder``, and the unusable ones; by their sorted files."""
     ledgers, damaged = {}, {}
     for file in sorted((folder / _SUBFOLDERS[kind]).glob("*.json")):
@@ -87,7 +88,7 @@ def definition_digests(folder: Path) -> dict[str, str]:
     return {d.definition: d.statement for ledger in ledgers for d in ledger.definitions}
 
 
-def parse_ledger(text: str, kind: type[_Ledger]) -> _Ledger:
+def parse_ledger[L: (Ledger, ModelLedger, InductiveLedger)](text: str, kind: type[L]) -> L:
     """Parse a ledger.  Raises LedgerProblem for anything but a complete ledger of this format."""
     try:
         data = json.loads(text)

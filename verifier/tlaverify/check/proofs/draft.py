@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct
 
@@ -72,7 +72,7 @@ class StepsProof(Struct, frozen=True):
     steps: tuple[DraftStep, ...]
 
 
-Draft: TypeAlias = ByProof | OpenLeaf | StepsProof
+type Draft = ByProof | OpenLeaf | StepsProof
 OBVIOUS: Final = ByProof()
 
 

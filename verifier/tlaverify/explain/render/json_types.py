@@ -1,12 +1,12 @@
 """The shapes of counterexamples and traces in JSON.  They are dictionaries, because caches store them."""
 
-from typing import Annotated, Any, Literal, NotRequired, TypeAlias, TypedDict
+from typing import Annotated, Any, Literal, NotRequired, TypedDict
 
 ItfTrace = TypedDict(
     "ItfTrace",
     {"#meta": dict, "params": list[str], "vars": list[str], "states": list[dict], "loop": NotRequired[int]},  # type: ignore[type-arg]
 )
-Itf: TypeAlias = Annotated[dict[str, Any], ItfTrace]
+type Itf = Annotated[dict[str, Any], ItfTrace]
 """A trace in Apalache's Informal Trace Format."""
 
 

@@ -8,13 +8,11 @@ import typing
 from collections.abc import Callable, Sequence
 from dataclasses import fields
 from types import NoneType
-from typing import Any, TypeVar
+from typing import Any
 
 from tlaverify.frontends.cli.commands import COMMANDS
 from tlaverify.frontends.cli.flags import Flags, list_names, run_command
 from tlaverify.kernel.garbage import uncollected
-
-F = TypeVar("F", bound=Flags)
 
 
 def run_quickly(arguments: Sequence[str]) -> int | None:
@@ -29,7 +27,7 @@ def run_quickly(arguments: Sequence[str]) -> int | None:
     return None if parsed is None else run_command(function, *parsed)
 
 
-def read_flags(words: Sequence[str], kind: type[F]) -> tuple[tuple[str, ...], F] | None:
+def read_flags[F: Flags](words: Sequence[str], kind: type[F]) -> tuple[tuple[str, ...], F] | None:
     """The selectors and flags in ``words``; None if typer must parse them."""
     hints = typing.get_type_hints(kind)
     names = {name: f for f in fields(kind) for name in list_names(f)}

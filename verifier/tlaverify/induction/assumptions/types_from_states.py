@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
 from operator import le
-from typing import Final, TypeAlias
+from typing import Final
 
 from tlaverify.induction.problem.formulas import list_bounds, unite
 from tlaverify.induction.problem.types import INDICES, Typing, extract_typing, make_typing
@@ -56,7 +56,7 @@ _MAX_ANSWERS: Final = 20
 _KINDS: Final = 4
 """The largest enumeration of numbers, and the longest tuple.  More suggest a counter or a sequence."""
 
-Seen: TypeAlias = tuple[int, Value]
+type Seen = tuple[int, Value]
 """A value, after the index of the instance in which it occurs."""
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterator, Sequence
 from math import inf
-from typing import Final, TypeVar
+from typing import Final
 
 from tlaverify.check.session.prove import Prover
 from tlaverify.kernel.meter import METER, Operation, charge, checkpoint
@@ -15,8 +15,6 @@ from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result, result_for
 from tlaverify.solvers.schedule.run import nominal_microseconds
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
-
-T = TypeVar("T")
 
 _QUICK_BATCH: Final = 32
 _LONG_BATCH: Final = 4
@@ -67,7 +65,7 @@ class Checker:
             if result.proved:
                 self._proofs[digest] = result
 
-    def search_unless_failed(self, name: str, obligation: Obligation, search: Callable[[], T]) -> T | None:
+    def search_unless_failed[T](self, name: str, obligation: Obligation, search: Callable[[], T]) -> T | None:
         """Run a deterministic search about the obligation, unless it has found nothing before."""
         key, options = (name, obligation_digest(obligation)), self.prover.options
         if key in self._failed_searches or (

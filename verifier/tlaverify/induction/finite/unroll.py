@@ -6,7 +6,7 @@ Source: A. Biere, A. Cimatti, E. Clarke and Y. Zhu, "Symbolic model checking wit
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
 from itertools import pairwise
-from typing import Final, TypeVar
+from typing import Final
 
 from msgspec import Struct, field
 
@@ -35,8 +35,6 @@ from tlaverify.induction.finite.steps import Core, NoAnswer, StepSolver, decode_
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, builtin
 from tlaverify.models.evaluate.values import Value
-
-T = TypeVar("T")
 
 
 class UnrollTask(Struct, frozen=True):
@@ -238,7 +236,9 @@ class _Unrolling:
             self.steps.solver.require(holds)  # it helps at the next depths
         return found
 
-    def _find(self, assumed: Sequence[Lit], confirm: Callable[[Assignment], T | None], what: str) -> T | None:
+    def _find[T](
+        self, assumed: Sequence[Lit], confirm: Callable[[Assignment], T | None], what: str
+    ) -> T | None:
         """None if the literals are unsatisfiable.  Raises _Stop if that stays open."""
         found = self.steps.find(assumed, confirm)
         if found is NoAnswer.GAVE_UP:

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator
 from enum import IntEnum, auto
 from functools import cached_property
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct
 
@@ -49,7 +49,7 @@ class Depth(IntEnum):
     """The whole budget, and a search for a counterexample."""
 
 
-StructuredWriter: TypeAlias = Callable[[CellBuilder, CellKey, CellPlan], CellPlan | None]
+type StructuredWriter = Callable[[CellBuilder, CellKey, CellPlan], CellPlan | None]
 """Proves a lemma for the cell from the plan's premises, and returns a plan that cites it."""
 
 

@@ -5,7 +5,7 @@ Until the text is numbered, the label of a cell's step is the name of its conjun
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Set
 from dataclasses import dataclass, field
-from typing import Final, NamedTuple, TypeAlias
+from typing import Final, NamedTuple
 
 from msgspec import Struct
 
@@ -23,7 +23,7 @@ NEXT: Final = -1
 WHOLE: Final = ""
 """In the key of a cell, stands for all premises of its plan.  It names them, so a new row keeps it."""
 
-AuxiliaryUnits: TypeAlias = tuple[tuple[ModuleUnit, tuple[str, ...]], ...]
+type AuxiliaryUnits = tuple[tuple[ModuleUnit, tuple[str, ...]], ...]
 """Definitions and lemmas in the order of their module, each with the libraries that it needs."""
 
 

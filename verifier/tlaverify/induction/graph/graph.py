@@ -7,7 +7,7 @@ inductive proof slicing" (2024).
 from abc import ABC, abstractmethod
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from enum import IntEnum, auto
-from typing import Final, Generic, TypeVar
+from typing import Final
 
 from msgspec import Struct
 
@@ -48,10 +48,7 @@ class GraphRow(Struct):
     comment: str = ""
 
 
-Row = TypeVar("Row", bound=GraphRow)
-
-
-class ConjunctGraph(ABC, Generic[Row]):
+class ConjunctGraph[Row: GraphRow](ABC):
     """Conjuncts of one system, and what each depends on.
 
     rows      by the names of the conjuncts.

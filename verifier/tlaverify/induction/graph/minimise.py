@@ -6,7 +6,7 @@ Source: Junker, "QuickXplain: preferred explanations and relaxations for over-co
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from math import inf
-from typing import Final, Generic, TypeVar
+from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.encodings.encode import STRATEGIES
@@ -25,10 +25,9 @@ _MAX_WORK_OF_ASSUMPTIONS: Final = 1.5
 """The nominal seconds for finding the assumptions of a cell.  This is one turn of a search."""
 _QUERY_WORK: Final = 0.02
 """The nominal seconds for encoding a query.  A row of a large system has dozens."""
-T = TypeVar("T")
 
 
-class ShrinkingLeaf(ABC, Generic[T]):
+class ShrinkingLeaf[T](ABC):
     """A proved obligation with the citations ``kept``.  ``work`` has the nominal seconds of its trials."""
 
     def __init__(self, obligation: Obligation, effort: Effort) -> None:
@@ -49,7 +48,7 @@ class ShrinkingLeaf(ABC, Generic[T]):
         self.kept = [citation for citation in self.kept if citation not in citations]
 
 
-def minimise(
+def minimise[T](
     leaves: Sequence[ShrinkingLeaf[T]],
     check: Callable[[Sequence[Obligation], Effort], Sequence[Result]],
     max_work: float,

@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property, partial
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct, field
 
@@ -56,7 +56,7 @@ _WITH_SORTS: Final = Effort("", 0.2, ("sorted",))
 _SLOW_FAILURE: Final = 0.7
 """A row encodes all actions before it fails.  After so many nominal seconds for that, rows begin split."""
 
-StepSearch: TypeAlias = Callable[[Snapshot, Sequence[str], Prover], dict[str, Draft] | None]
+type StepSearch = Callable[[Snapshot, Sequence[str], Prover], dict[str, Draft] | None]
 """Finds proofs for the steps of a module that have these ids; None if one is not found."""
 
 

@@ -14,7 +14,7 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.engine.effort import ALL_PASSES, Effort
 from tlaverify.induction.graph.cells import CellKey, CellProof
-from tlaverify.induction.graph.graph import ConjunctGraph, Row
+from tlaverify.induction.graph.graph import ConjunctGraph, GraphRow
 from tlaverify.induction.graph.outline import Outline
 from tlaverify.induction.graph.writer import find_cell_id, find_repeated_cells, write_proof, write_trial
 from tlaverify.induction.graph.written import WrittenGraph
@@ -81,7 +81,7 @@ class CellTrials(Struct, frozen=True):
     def prove_all(self, obligations: Sequence[Obligation], effort: Effort) -> bool:
         return all(result.proved for result in self.run(obligations, effort))
 
-    def elaborate_cells(
+    def elaborate_cells[Row: GraphRow](
         self, graph: ConjunctGraph[Row], outline: Outline, lemmas: Mapping[str, Mapping[CellKey, CellProof]]
     ) -> dict[CellKey, list[Obligation]]:
         """The obligations of cells, which are grouped as for ``write_trial``.  Raises DiagnosticError."""

@@ -21,7 +21,7 @@ from tlaverify.induction.graph.cells import (
     end_with_qed,
     join_steps,
 )
-from tlaverify.induction.graph.graph import ConjunctGraph, Role, Row
+from tlaverify.induction.graph.graph import ConjunctGraph, GraphRow, Role
 from tlaverify.induction.graph.outline import InductionLemmas, Outline
 from tlaverify.induction.graph.written import WrittenGraph
 from tlaverify.kernel.mentions import symbols_in
@@ -47,7 +47,7 @@ def write_proof(graph: WrittenGraph, outline: Outline, with_numbers: bool = True
     return _keep_used(graph, outline, units, outline.theorems, with_numbers)
 
 
-def write_around(
+def write_around[Row: GraphRow](
     lemmas: Iterable[ModuleUnit], graph: ConjunctGraph[Row], outline: Outline, more: Iterable[str]
 ) -> ProofModule:
     """The whole module with these lemmas about its invariant.
@@ -60,7 +60,7 @@ def write_around(
     return _keep_used(graph, outline, units, (*outline.theorems, *more))
 
 
-def write_trial(
+def write_trial[Row: GraphRow](
     graph: ConjunctGraph[Row], outline: Outline, cells: Mapping[str, Mapping[CellKey, CellProof]]
 ) -> ProofModule:
     """A module that proves only these cells, which are grouped by the names of their lemmas.
@@ -89,7 +89,7 @@ def write_trial(
     return _keep_used(graph, outline, units, cells)
 
 
-def write_fact(graph: ConjunctGraph[Row], outline: Outline, *names: str) -> ProofModule:
+def write_fact[Row: GraphRow](graph: ConjunctGraph[Row], outline: Outline, *names: str) -> ProofModule:
     """A module that proves only these auxiliary theorems."""
     return _keep_used(graph, outline, list(_write_preamble(graph, outline)), names)
 
@@ -109,7 +109,7 @@ def _list_labels(outline: Outline, key: CellKey) -> tuple[str, ...]:
     return key.conjunct, str(key.column)
 
 
-def _keep_used(
+def _keep_used[Row: GraphRow](
     graph: ConjunctGraph[Row],
     outline: Outline,
     units: list[ModuleUnit],
@@ -173,7 +173,9 @@ def find_repeated_cells(graph: WrittenGraph, outline: Outline) -> set[str]:
     return repeated
 
 
-def list_members(graph: ConjunctGraph[Row], outline: Outline, induction: InductionLemmas) -> list[str]:
+def list_members[Row: GraphRow](
+    graph: ConjunctGraph[Row], outline: Outline, induction: InductionLemmas
+) -> list[str]:
     """The conjuncts of an induction's invariant."""
     reached = (name for name in graph.reach(induction.roots) if name not in outline.derived)
     return [name for name in reached if graph.rows[name].role is not Role.STEP_GOAL]
@@ -193,7 +195,7 @@ def _list_texts(draft: Draft | None) -> Iterator[str]:
             yield from _list_texts(step.proof)
 
 
-def _write_preamble(graph: ConjunctGraph[Row], outline: Outline) -> Iterator[ModuleUnit]:
+def _write_preamble[Row: GraphRow](graph: ConjunctGraph[Row], outline: Outline) -> Iterator[ModuleUnit]:
     yield from outline.assumptions.values()
     for name, row in graph.rows.items():
         if row.definition:
@@ -206,7 +208,9 @@ def _write_preamble(graph: ConjunctGraph[Row], outline: Outline) -> Iterator[Mod
     yield from (*outline.own, *outline.on_own.values())
 
 
-def _write_invariant(graph: ConjunctGraph[Row], outline: Outline, induction: InductionLemmas) -> ModuleUnit:
+def _write_invariant[Row: GraphRow](
+    graph: ConjunctGraph[Row], outline: Outline, induction: InductionLemmas
+) -> ModuleUnit:
     body = "\n".join(f"/\\ {name}" for name in list_members(graph, outline, induction))
     return ModuleUnit("", induction.name, body, comment=Comment.INVARIANT)
 

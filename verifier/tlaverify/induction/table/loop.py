@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import chain
-from typing import Final, TypeAlias
+from typing import Final
 
 from tlaverify.induction.engine.turns import get_seconds_spent
 from tlaverify.induction.graph.cells import INIT, WHOLE, CellKey, CellPlan
@@ -11,7 +11,7 @@ from tlaverify.induction.table import tactics
 from tlaverify.induction.table.counterexamples import Scopes
 from tlaverify.induction.table.open_table import OpenTable
 
-CellTactic: TypeAlias = Callable[[OpenTable, CellKey], Iterator[CellPlan]]
+type CellTactic = Callable[[OpenTable, CellKey], Iterator[CellPlan]]
 
 FIRST: Final[list[CellTactic]] = [tactics.reuse_proof, tactics.prove_column]
 CHEAP: Final[list[CellTactic]] = [tactics.assume_no_witnesses, tactics.assume_all_conjuncts]

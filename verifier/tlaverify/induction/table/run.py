@@ -5,7 +5,7 @@ import time
 from collections.abc import Callable, Iterator, Sequence, Set
 from contextlib import suppress
 from functools import cache, partial
-from typing import Final, TypeVar
+from typing import Final
 
 from tlaverify.check.ledger.model import QuestionPart
 from tlaverify.check.proofs.recipe import Recipe
@@ -73,8 +73,6 @@ from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.systems.verification_conditions import implication
 from tlaverify.solvers.schedule.cache import DISAGREES
 from tlaverify.solvers.schedule.result import Result
-
-T = TypeVar("T")
 
 _SEARCHED_STATES: Final = 5_000
 """The number of states in which false conjuncts are sought, unless the user gives another.
@@ -470,7 +468,7 @@ class _Run:
             *cited, self._module.list_cited_assumptions(), *self._graph.premises_of_facts.values()
         )
 
-    def _search_unless_failed(self, name: str, search: Callable[[], T]) -> T | None:
+    def _search_unless_failed[T](self, name: str, search: Callable[[], T]) -> T | None:
         """Run ``search``, unless the cache records that it failed for this specification and these types."""
         system, types = self._system, self._problem.typing.formula
         key = implication(system, builtin("/\\", system.init, system.next), types)

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 from enum import Enum
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct
 
@@ -34,7 +34,7 @@ class CellStatus(Enum):
     UNKNOWN = "unknown"
 
 
-LiveCells: TypeAlias = dict[str, list[CellStatus | None]]
+type LiveCells = dict[str, list[CellStatus | None]]
 """The rows of an unfinished table, by conjunct.  None marks a cell that is not reached yet."""
 
 

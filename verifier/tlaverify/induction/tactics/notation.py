@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Container, Iterable, Sequence
-from typing import Final, TypeVar
+from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, Draft, leaves, replaced
 from tlaverify.check.proofs.module import ModuleUnit
@@ -39,8 +39,6 @@ from tlaverify.language.semantics.clashes import COPY
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.recursion.facts import is_recursive_function
 from tlaverify.solvers.schedule.result import Result
-
-T = TypeVar("T")
 
 _MAX_TRIALS: Final = 30
 """For shortening one step.  Each is a query, so more would make ``--write`` slower than the proof."""
@@ -221,7 +219,7 @@ class Notation:
         idle = {optional[formula] for formula in new if formula not in needed}
         return replace(proof, facts=tuple(fact for fact in proof.facts if fact not in idle))
 
-    def minimise(self, leaf: ShrinkingLeaf[T]) -> None:
+    def minimise[T](self, leaf: ShrinkingLeaf[T]) -> None:
         """The limit counts trials, because their work depends on the cache, and the file must not."""
 
         def check(obligations: Sequence[Obligation], effort: Effort) -> list[Result]:

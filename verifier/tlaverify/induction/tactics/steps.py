@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Container, Hashable, Iterable, Iterator, Mapping, Sequence
 from itertools import islice
-from typing import Final, TypeAlias
+from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, OpenLeaf, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit
@@ -19,7 +19,7 @@ from tlaverify.kernel.term import Bind, Term, builtin, conjunction, is_builtin
 from tlaverify.solvers.minimal import bisect
 from tlaverify.solvers.schedule.result import Result
 
-_Citation: TypeAlias = tuple[str, Term | None]
+type _Citation = tuple[str, Term | None]
 """A step with one of its formulas, or a lemma."""
 
 

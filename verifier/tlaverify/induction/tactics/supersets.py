@@ -6,7 +6,7 @@ r"""Guess a finite superset of a counted set from the types, and prove that it i
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from itertools import chain, permutations
-from typing import Final, TypeAlias
+from typing import Final
 
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof, DraftStep
 from tlaverify.induction.graph.cells import end_with_qed
@@ -43,7 +43,7 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.models.systems.unfold import all_conjuncts
 
-Domains: TypeAlias = Mapping[Symbol, Term | None]
+type Domains = Mapping[Symbol, Term | None]
 
 
 class Supersets:

@@ -1,7 +1,7 @@
 """Elaborate definitions of operators and functions, and RECURSIVE sections, in modules, proofs and LETs."""
 
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from tlaverify.kernel.binders import bind, fresh, lambda_, with_level
 from tlaverify.kernel.sequent import Definition
@@ -27,7 +27,6 @@ if TYPE_CHECKING:
     from tlaverify.language.semantics.expressions import Elaborator
 
 DefinitionUnit = ast.OpDef | ast.FnDef
-T = TypeVar("T")
 
 
 def define_operator(
@@ -113,7 +112,7 @@ def _body(
     return (), function, text
 
 
-def run_units(
+def run_units[T](
     units: Sequence[ast.Unit],
     scope: Scope,
     step: Callable[[ast.Unit, Scope], tuple[Scope, T]],

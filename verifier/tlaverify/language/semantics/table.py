@@ -1,13 +1,9 @@
 """A persistent mapping: extending it creates a new one, which shares most of its data with the old one."""
 
 from collections.abc import ItemsView, Iterator, Mapping
-from typing import Generic, TypeVar
-
-K = TypeVar("K")
-V = TypeVar("V")
 
 
-class Table(Mapping[K, V], Generic[K, V]):
+class Table[K, V](Mapping[K, V]):
     """Layers of dictionaries, the newest last.  From newest to oldest, their sizes at least double.
 
     A look-up needs at most log2(n) dictionary look-ups; an extension copies O(log n) entries on average.  So

@@ -15,11 +15,11 @@ kinds.
 """
 
 from collections.abc import Hashable, Iterable, Mapping
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 from tlaverify.models.evaluate.values import Boolean, Function, Model, Value
 
-Kind: TypeAlias = "str | tuple[Any, ...]"
+type Kind = str | tuple[Any, ...]
 
 ANY: Final = "any"
 """The kind that is compatible with all kinds: that of model values and of the empty set's elements."""

@@ -22,7 +22,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from decimal import Decimal
 from operator import attrgetter
-from typing import TYPE_CHECKING, Any, ClassVar, Final, TypeAlias
+from typing import TYPE_CHECKING, Any, ClassVar, Final
 
 from msgspec import Struct
 
@@ -239,14 +239,14 @@ class Symbolic:
 
 
 if TYPE_CHECKING:
-    FiniteFunction: TypeAlias = "tuple[Value, ...] | Function"
-    Value: TypeAlias = (
-        "int | str | Boolean | Model | frozenset[Value] | FiniteFunction | LazySet | LazyFunction | Symbolic"
+    FiniteFunction = tuple["Value", ...] | Function
+    Value = (
+        int | str | Boolean | Model | frozenset["Value"] | FiniteFunction | LazySet | LazyFunction | Symbolic
     )
 else:  # the same for ``isinstance``
     FiniteFunction = tuple | Function
     Value = int | str | Boolean | Model | frozenset | FiniteFunction | LazySet | LazyFunction | Symbolic
-Result: TypeAlias = Value | Undefined
+type Result = Value | Undefined
 
 
 def function(items: Mapping[Any, Value] | Iterable[tuple[Value, Value]]) -> FiniteFunction:

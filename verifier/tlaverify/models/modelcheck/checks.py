@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from itertools import starmap
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct
 
@@ -36,12 +36,12 @@ from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.states.problems import Fault, NotExplored
 from tlaverify.models.systems.unfold import all_conjuncts
 
-Incident: TypeAlias = tuple[list[int], int | None, int | None]
+type Incident = tuple[list[int], int | None, int | None]
 """Where a check has failed: the walk, if any, and the keys of a step.
 
 An initial state has no first key.  A deadlock, or an error in an action, has no second one.
 """
-Constraints: TypeAlias = list[tuple[str, StepTest]]
+type Constraints = list[tuple[str, StepTest]]
 """The name and the test of each."""
 
 

@@ -9,7 +9,7 @@ import pickle
 import time
 from collections.abc import Callable, Sequence
 from statistics import median
-from typing import Any, Final, NamedTuple, TypeVar
+from typing import Any, Final, NamedTuple
 
 from msgspec import Struct
 
@@ -20,9 +20,6 @@ from tlaverify.models.modelcheck.waves import KEYS_IN, Agenda
 from tlaverify.models.modelcheck.workers import WorkBatch
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Notes
-
-A = TypeVar("A")
-R = TypeVar("R")
 
 _LOCAL_PERIODS: Final = 5
 """A shorter exploration would not repay the start of the cluster."""
@@ -137,7 +134,7 @@ class ClusterWorkers:
                 raise
             self._give_up(str(problem))
 
-    def rehearse(self, function: Callable[[A], R], chunks: Sequence[A], results: Sequence[R]) -> None:
+    def rehearse[A, R](self, function: Callable[[A], R], chunks: Sequence[A], results: Sequence[R]) -> None:
         """Tell the trial how long shipping a local batch would have taken.  One of its chunks is packed."""
         if not chunks or not self.trial.is_rehearsing:
             return
@@ -181,11 +178,11 @@ class ClusterWorkers:
         self._model.warn(reason)
         self.close()
 
-    def map(self, function: Callable[[A], R], chunks: Sequence[A]) -> list[R]:
+    def map[A, R](self, function: Callable[[A], R], chunks: Sequence[A]) -> list[R]:
         """The function's result for each chunk.  These go before the waves that were submitted ahead."""
         return self.results(self.submit(function, chunks, urgent=True))
 
-    def submit(
+    def submit[A, R](
         self, function: Callable[[A], R], chunks: Sequence[A], urgent: bool = False
     ) -> WorkBatch[A, R]:
         self._submitted += 1
@@ -200,7 +197,7 @@ class ClusterWorkers:
                 self._give_up(str(problem))
         return WorkBatch(function, chunks, self._submitted, in_order=True)
 
-    def results(self, batch: WorkBatch[A, R]) -> list[R]:
+    def results[A, R](self, batch: WorkBatch[A, R]) -> list[R]:
         replies: list[ChunkResult | None] = [None] * len(batch.chunks)
         if self._cluster is not None and (futures := self._futures.pop(batch.number, None)):
             try:

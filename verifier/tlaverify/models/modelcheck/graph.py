@@ -7,7 +7,7 @@ import sys
 from collections import Counter, defaultdict, deque
 from collections.abc import Callable, Collection, Iterable, Reversible, Sequence
 from itertools import chain, count, islice
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 from msgspec import Struct, field
 
@@ -17,8 +17,6 @@ from tlaverify.models.modelcheck.results import ActionCoverage
 from tlaverify.models.modelcheck.transitions import StateSpace
 from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.systems.system import Action
-
-T = TypeVar("T")
 
 _SAMPLE_PER_SPILL: Final = 100
 
@@ -191,7 +189,7 @@ def _spread(keys: Collection[int], count: int) -> list[int]:
     return [*islice(keys, 0, None, len(keys) // count + 1)]
 
 
-def last_items(items: Reversible[T], count: int) -> list[T]:
+def last_items[T](items: Reversible[T], count: int) -> list[T]:
     return [*islice(reversed(items), count)][::-1]
 
 

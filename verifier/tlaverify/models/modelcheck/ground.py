@@ -9,7 +9,7 @@ The instances are in the order in which generated code evaluates the whole formu
 from collections.abc import Callable, Sequence
 from functools import cache, partial
 from itertools import product
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 from msgspec import Struct
 
@@ -23,9 +23,9 @@ from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import unfold_head
 
-Bindings: TypeAlias = tuple[tuple[Symbol, Value], ...]
+type Bindings = tuple[tuple[Symbol, Value], ...]
 """Values for the free variables of a term."""
-GroundTerm: TypeAlias = tuple[Term, Bindings]
+type GroundTerm = tuple[Term, Bindings]
 
 _MAX_INSTANCES: Final = 128
 """Each instance costs a lookup in each state."""

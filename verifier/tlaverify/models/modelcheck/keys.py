@@ -5,7 +5,7 @@ caching on projections.
 """
 
 from collections.abc import Callable, Collection
-from typing import Final, TypeAlias
+from typing import Final
 
 from tlaverify.kernel.term import Symbol
 from tlaverify.models.modelcheck.resources import CELLS_FROM
@@ -16,11 +16,11 @@ from tlaverify.models.states.memo import Memo
 from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.states.tracking import Tracker
 
-Steps: TypeAlias = tuple[tuple[int, int], ...]
+type Steps = tuple[tuple[int, int], ...]
 """For each step, the index of its action and the bits of the key that it changes."""
-CaseName: TypeAlias = tuple[int, int, int]
+type CaseName = tuple[int, int, int]
 """The index of an action, and the start and length of a run of its ground actions; 0 for the whole action."""
-CaseResult: TypeAlias = tuple[CaseName, int, list[CellSet], Steps]
+type CaseResult = tuple[CaseName, int, list[CellSet], Steps]
 """A case, a key, the cells that were read, and the steps."""
 
 _RECENT_STATES: Final = 1024

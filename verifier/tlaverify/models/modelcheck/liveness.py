@@ -16,7 +16,7 @@ from functools import reduce
 from itertools import compress, groupby, pairwise
 from math import inf
 from operator import and_
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct
 
@@ -30,8 +30,8 @@ from tlaverify.models.modelcheck.workers import MAX_CHUNKS, WaveWorkers
 from tlaverify.models.states.memo import Memo
 from tlaverify.models.states.problems import NotExplored
 
-_Edges: TypeAlias = Mapping[int, Sequence[int]]
-_Move: TypeAlias = tuple[StepTest | None, StepFilter | None, int, bool]
+type _Edges = Mapping[int, Sequence[int]]
+type _Move = tuple[StepTest | None, StepFilter | None, int, bool]
 """A transition of an automaton: its ``_guard``, its target, and whether an accepted cycle may take it."""
 
 _EDGES_PER_CHARGE: Final = 20_000

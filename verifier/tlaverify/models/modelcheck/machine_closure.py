@@ -4,7 +4,7 @@ Source: L. Lamport, "Specifying Systems", section 8.9.2.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Final, TypeAlias
+from typing import Final
 
 from tlaverify.kernel.binders import exists, open_bind
 from tlaverify.kernel.mentions import mentions_next, variables_in
@@ -19,7 +19,7 @@ from tlaverify.models.systems.actions import disjuncts
 from tlaverify.models.systems.system import Action, TransitionSystem
 from tlaverify.models.systems.unfold import is_fairness, unfold_head, universal_conjuncts
 
-_GroundCall: TypeAlias = "tuple[Symbol, Value]"
+type _GroundCall = tuple[Symbol, Value]
 """An action's definition, and the tuple of its arguments."""
 _MAX_ARGUMENTS: Final = 100
 

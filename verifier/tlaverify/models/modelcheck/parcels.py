@@ -5,15 +5,15 @@ same state.  They then have the same cells, and the code 0 means the same in bot
 """
 
 from collections.abc import Callable, Iterable
-from typing import Any, Final, NamedTuple, TypeAlias
+from typing import Any, Final, NamedTuple
 
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.value_log import ValueTable
 from tlaverify.models.states.cells import StateLayout
 from tlaverify.models.states.memo import Memo
 
-KeyChange: TypeAlias = Callable[[Iterable[int]], list[int]]
-MapKeys: TypeAlias = Callable[[Any, KeyChange], Any]
+type KeyChange = Callable[[Iterable[int]], list[int]]
+type MapKeys = Callable[[Any, KeyChange], Any]
 """Rebuilds a message with each list of keys changed.  It tells the keys from the other numbers."""
 
 _MAX_SHARED: Final = 100_000

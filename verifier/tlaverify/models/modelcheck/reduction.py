@@ -18,7 +18,7 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from functools import cache, partial
 from itertools import count, islice
-from typing import Final, TypeAlias
+from typing import Final
 from zlib import crc32
 
 from tlaverify.kernel.meter import Operation, charge
@@ -39,8 +39,8 @@ _MAX_GROUP_SIZE: Final = 1_000
 _CALLS_PER_CHARGE: Final = 16
 """A charge for each state would take a sixth of the time of its representative."""
 
-Permutation: TypeAlias = "Mapping[Value, Value]"
-_Candidates: TypeAlias = frozenset[int]
+type Permutation = Mapping[Value, Value]
+type _Candidates = frozenset[int]
 """The indices of some permutations."""
 
 _MAX_CACHED: Final = 20_000

@@ -5,7 +5,7 @@ from collections.abc import Callable, Sequence
 from functools import cache, partial
 from itertools import filterfalse, islice
 from math import inf
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import conjuncts
@@ -23,9 +23,9 @@ from tlaverify.models.states.tracking import TrackedState
 from tlaverify.models.systems.actions import disjuncts
 from tlaverify.models.systems.unfold import components
 
-StepTest: TypeAlias = Callable[[int, int], bool]
-BatchTest: TypeAlias = Callable[[Sequence[Any]], bool]
-StepFilter: TypeAlias = Callable[[int, Sequence[int]], Sequence[int]]
+type StepTest = Callable[[int, int], bool]
+type BatchTest = Callable[[Sequence[Any]], bool]
+type StepFilter = Callable[[int, Sequence[int]], Sequence[int]]
 
 _FEW_EDGES: Final = 3
 """So many steps are tested as fast as they are generated."""

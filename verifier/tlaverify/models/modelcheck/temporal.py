@@ -9,7 +9,7 @@ Source: L. Lamport, "Specifying Systems", sections 8.1, 8.4 and 8.6.
 from collections.abc import Callable, Iterable, Iterator
 from functools import cache
 from itertools import product
-from typing import Literal, TypeAlias
+from typing import Literal
 from weakref import WeakKeyDictionary
 
 from msgspec import Struct
@@ -41,7 +41,7 @@ class Connective(Struct, frozen=True):
     args: tuple[Ltl, ...]
 
 
-Ltl: TypeAlias = StepAtom | Connective
+type Ltl = StepAtom | Connective
 
 _FAIRNESS = WeakKeyDictionary[Instance, Ltl]()
 

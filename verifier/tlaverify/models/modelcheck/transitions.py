@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cached_property
 from itertools import repeat
 from math import ceil
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct, field
 
@@ -36,7 +36,7 @@ from tlaverify.models.states.problems import FAILURES, NotExplored
 from tlaverify.models.states.tracking import TrackedState
 from tlaverify.models.systems.unfold import components, unfold_call
 
-OnFailure: TypeAlias = Callable[[int, NotExplored], None]
+type OnFailure = Callable[[int, NotExplored], None]
 
 _STATES_PER_REVIEW: Final = 1_000
 _MIN_MISS_RATE: Final = 0.01

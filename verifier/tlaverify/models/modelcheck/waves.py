@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterable, Sequence
 from itertools import chain, filterfalse, islice
 from math import ceil
 from random import Random
-from typing import Any, Final, NamedTuple, Protocol, TypeAlias
+from typing import Any, Final, NamedTuple, Protocol
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.modelcheck.checks import Checks
@@ -21,12 +21,12 @@ from tlaverify.models.modelcheck.parcels import KeyChange, MapKeys
 from tlaverify.models.modelcheck.resources import Simulation
 from tlaverify.models.modelcheck.simulation import draw_step, start_walk
 from tlaverify.models.modelcheck.value_log import NotShared
-from tlaverify.models.modelcheck.workers import A, R, WorkBatch
+from tlaverify.models.modelcheck.workers import WorkBatch
 from tlaverify.models.states.problems import NotExplored
 
-_Origins: TypeAlias = dict[int, int]
+type _Origins = dict[int, int]
 """For each state, the first step to it: its source's index times the number of actions, plus its action."""
-_Expansion: TypeAlias = tuple[list[int], list[int], list[int], list[tuple[int, ...]], list[int]]
+type _Expansion = tuple[list[int], list[int], list[int], list[tuple[int, ...]], list[int]]
 """The new successors, their origins, the counts, the rows of edges, and the ends of rejected steps."""
 
 _MAX_WAVE: Final = 4_096
@@ -59,9 +59,9 @@ class ChunkWorkers(Protocol):
     """Local processes, or a cluster.  See ``WaveWorkers``."""
 
     def start(self, jobs: int, functions: Sequence[Callable[[Any], Any]]) -> None: ...
-    def submit(self, function: Callable[[A], R], chunks: Sequence[A]) -> WorkBatch[A, R]: ...
-    def results(self, batch: WorkBatch[A, R]) -> list[R]: ...
-    def map(self, function: Callable[[A], R], chunks: Sequence[A]) -> list[R]: ...
+    def submit[A, R](self, function: Callable[[A], R], chunks: Sequence[A]) -> WorkBatch[A, R]: ...
+    def results[A, R](self, batch: WorkBatch[A, R]) -> list[R]: ...
+    def map[A, R](self, function: Callable[[A], R], chunks: Sequence[A]) -> list[R]: ...
 
 
 class Walk(NamedTuple):

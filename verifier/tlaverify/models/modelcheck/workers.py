@@ -17,7 +17,7 @@ from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from itertools import groupby
 from math import inf
-from typing import Any, Final, Generic, NoReturn, TypeVar
+from typing import Any, Final, NoReturn
 
 from msgspec import Struct, field
 
@@ -25,9 +25,6 @@ from tlaverify.kernel.meter import METER, Operation
 from tlaverify.models.modelcheck.resources import MemoryWatch
 from tlaverify.models.modelcheck.transitions import StateSpace
 from tlaverify.models.modelcheck.value_log import NotShared, ValueLog
-
-A = TypeVar("A")
-R = TypeVar("R")
 
 MAX_CHUNKS: Final = 1 << 12
 _MAX_BATCHES: Final = 4
@@ -41,7 +38,7 @@ _BUFFER_BYTES: Final = 1 << 22
 _READ_BYTES: Final = 1 << 16
 
 
-class WorkBatch(Struct, Generic[A, R]):
+class WorkBatch[A, R](Struct):
     """Chunks that were submitted together.
 
     number    is higher than that of all earlier batches.
@@ -108,7 +105,7 @@ class WaveWorkers:
         if not self._is_worker:
             self._waiting()
 
-    def map(self, function: Callable[[A], R], chunks: Sequence[A]) -> list[R]:
+    def map[A, R](self, function: Callable[[A], R], chunks: Sequence[A]) -> list[R]:
         """The function's result for each chunk."""
         done: list[R] = []
         while len(done) < len(chunks) and self._are_busy():  # sending the chunks would be wasted
@@ -121,7 +118,7 @@ class WaveWorkers:
         """Whether each worker has another chunk to go on with."""
         return sum(len(b.chunks) - len(b.done) for b in self._shared.values()) > len(self._channels)
 
-    def submit(
+    def submit[A, R](
         self, function: Callable[[A], R], chunks: Sequence[A], in_order: bool = False
     ) -> WorkBatch[A, R]:
         """Let the workers begin with these chunks when they have finished the earlier ones."""
@@ -133,7 +130,7 @@ class WaveWorkers:
             self._tell([(self._functions.index(function), chunks, batch.number, in_order, batch.offset)], [])
         return batch
 
-    def results(self, batch: WorkBatch[A, R]) -> list[R]:
+    def results[A, R](self, batch: WorkBatch[A, R]) -> list[R]:
         """Finish a batch.  After an exception, the caller must call ``stop``."""
         while self._is_pending(batch):
             if (index := self._claim(batch)) is not None:
@@ -148,7 +145,7 @@ class WaveWorkers:
                 self.pulse()
         return [batch.done[index] for index in range(len(batch.chunks))]
 
-    def _is_pending(self, batch: WorkBatch[A, R]) -> bool:
+    def _is_pending[A, R](self, batch: WorkBatch[A, R]) -> bool:
         """Whether the workers may still add to the batch."""
         self._exchange()
         return batch.number in self._shared and len(batch.done) < len(batch.chunks)
@@ -165,7 +162,7 @@ class WaveWorkers:
                     self._space.transitions.adopt(news)
                     self._tell([], news, sender=pid)
 
-    def _work_ahead(self, awaited: WorkBatch[A, R]) -> bool:
+    def _work_ahead[A, R](self, awaited: WorkBatch[A, R]) -> bool:
         """Compute a chunk of another batch.  Returns whether there was one."""
         for batch in self._shared.values():
             if batch is not awaited and (index := self._claim(batch)) is not None:
@@ -178,7 +175,7 @@ class WaveWorkers:
                 return True
         return False
 
-    def _claim(self, batch: WorkBatch[A, R]) -> int | None:
+    def _claim[A, R](self, batch: WorkBatch[A, R]) -> int | None:
         """Take the next chunk, whose states are like those of the last, or else halve the longest free run.
 
         Two processes may claim a chunk at the same moment.  That only repeats some work.

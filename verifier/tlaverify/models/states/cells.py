@@ -14,14 +14,14 @@ import sys
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import repeat
 from operator import getitem
-from typing import Any, Final, Protocol, TypeAlias
+from typing import Any, Final, Protocol
 
 from msgspec import Struct
 
 from tlaverify.models.evaluate.values import Function, Value, pairs, to_text
 from tlaverify.models.states.memo import Memo
 
-CellSet: TypeAlias = int
+type CellSet = int
 """One bit for the index of each cell."""
 
 _MAX_CELLS: Final = 128

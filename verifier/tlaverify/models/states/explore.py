@@ -1,7 +1,7 @@
 """Explore the reachable states of an instance by breadth-first search, which finds shortest paths."""
 
 from collections.abc import Callable, Iterable, Sequence
-from typing import TYPE_CHECKING, Any, Final, TypeAlias
+from typing import TYPE_CHECKING, Any, Final
 
 from msgspec import Struct
 
@@ -19,7 +19,7 @@ _MAX_STATE_SIZE: Final = 20_000
 _STEPS_BETWEEN_MEASURES: Final = 4
 """Measuring takes time, so only every fourth state of a path is measured."""
 
-State: TypeAlias = tuple[Any, ...]
+type State = tuple[Any, ...]
 """The values of a system's variables, in their order."""
 
 

@@ -6,7 +6,7 @@ from functools import cached_property, lru_cache
 from math import isqrt
 from operator import itemgetter
 from pathlib import Path
-from typing import Any, Final, NamedTuple, TypeVar
+from typing import Any, Final, NamedTuple
 
 from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.meter import Operation, charge, uninterrupted
@@ -54,8 +54,6 @@ from tlaverify.models.states.problems import (
 from tlaverify.models.states.tracking import KEPT, TrackedSuccessor
 from tlaverify.models.systems.system import Action, TransitionSystem
 from tlaverify.models.systems.unfold import is_unbounded_choice
-
-T = TypeVar("T")
 
 _TLC_ERRORS = (NoValue, KeyError, Disputed)
 """The failures of a TLC model that the evaluator may not overrule."""
@@ -312,7 +310,7 @@ class Instance:
         """Whether TLC draws a random value when it takes a step."""
         return self.facts.random(self.system.next)
 
-    def remembering(self, formula: Term, test: Callable[[State], T]) -> Callable[[State], T]:
+    def remembering[T](self, formula: Term, test: Callable[[State], T]) -> Callable[[State], T]:
         """Test a state formula only once for each combination of the values that it reads."""
         read = self.reads(formula).now
         places = [i for i, variable in enumerate(self.system.variables) if variable in read]

@@ -1,13 +1,9 @@
 """A cache whose hits need no call of a Python function."""
 
 from collections.abc import Callable
-from typing import TypeVar
-
-K = TypeVar("K")
-V = TypeVar("V")
 
 
-class Memo(dict[K, V]):
+class Memo[K, V](dict[K, V]):
     """The results of a function.  It starts anew when it has ``size`` of them."""
 
     __slots__ = ("_find", "_size")

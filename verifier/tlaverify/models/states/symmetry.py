@@ -5,8 +5,6 @@ If the nodes are interchangeable, ``\E a, b \in Node : Send(a, b)`` preserves a 
 Source: C. N. Ip and D. L. Dill, "Better verification through symmetry", 1996.
 """
 
-from typing import TypeAlias
-
 from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.shapes import is_choose
 from tlaverify.kernel.structs import replace
@@ -16,7 +14,7 @@ from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import Action
 
-Classes: TypeAlias = list[list[Value]]
+type Classes = list[list[Value]]
 """Groups of two or more model values; each permutation within the groups is a symmetry."""
 
 

@@ -5,7 +5,7 @@ code has the same result in every state that agrees on the recorded cells.  A wr
 """
 
 from collections.abc import Callable, Iterable
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 from tlaverify.models.evaluate.values import Function, Value, pairs
 from tlaverify.models.states.cells import CellSet, StateLayout, StatePart
@@ -13,11 +13,11 @@ from tlaverify.models.states.compile.computed import apply, except_functions
 from tlaverify.models.states.memo import Memo
 from tlaverify.models.states.overrides.run import TlcRun
 
-CellPath: TypeAlias = Any
+type CellPath = Any
 """The index of a variable, or a tuple of that index and arguments: ``(2, p, q)`` for ``f[p][q]``."""
-_Place: TypeAlias = tuple[StatePart, tuple[Value, ...], CellSet]
+type _Place = tuple[StatePart, tuple[Value, ...], CellSet]
 """The smallest part that holds a path, the remaining arguments, and the cells that determine the value."""
-_Same: TypeAlias = Callable[[Value, Value], bool]
+type _Same = Callable[[Value, Value], bool]
 
 _MAX_PATHS: Final = 20_000
 

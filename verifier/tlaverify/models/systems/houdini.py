@@ -4,12 +4,9 @@ Source: Flanagan and Leino, "Houdini, an annotation assistant for ESC/Java" (FME
 """
 
 from collections.abc import Callable, Collection, Iterable
-from typing import TypeVar
-
-T = TypeVar("T")
 
 
-def houdini(candidates: Iterable[T], failing: Callable[[list[T]], Collection[T]]) -> list[T]:
+def houdini[T](candidates: Iterable[T], failing: Callable[[list[T]], Collection[T]]) -> list[T]:
     """Drop failing candidates until none fails, and return the rest in their original order.
 
     ``failing(kept)`` returns the candidates that a step can falsify if all of ``kept`` hold before it.

@@ -12,7 +12,7 @@ Source: Abadi and Lamport, "The existence of refinement mappings" (1991), sectio
 
 from collections import Counter
 from collections.abc import Iterator, Sequence, Set
-from typing import Final, TypeVar
+from typing import Final
 
 from tlaverify.kernel.binders import exists, open_bind
 from tlaverify.kernel.mentions import mentions_next, reached_subterms, symbols_in, variables_in
@@ -38,13 +38,11 @@ from tlaverify.language.semantics.table import Table
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, components, unfold_head
 
-System = TypeVar("System", bound=TransitionSystem)
-
 _MAX_TESTS: Final = 4
 """Each test in an assignment may double its size.  With more, their variables stay in the slice."""
 
 
-def without_unread(system: System, observed: Sequence[Term]) -> System:
+def without_unread[System: TransitionSystem](system: System, observed: Sequence[Term]) -> System:
     """Return the system without its unread variables, or ``system`` itself if it has none.
 
     observed  formulas that count as reading their variables, such as the property.
@@ -61,7 +59,7 @@ def without_unread(system: System, observed: Sequence[Term]) -> System:
     return system
 
 
-def list_slices(system: System, observed: Sequence[Term]) -> Iterator[System]:
+def list_slices[System: TransitionSystem](system: System, observed: Sequence[Term]) -> Iterator[System]:
     """Growing abstractions of the system, each with fewer variables than it has.
 
     The first has the observed variables, and those from which they are computed.  Each further one adds the
@@ -79,7 +77,7 @@ def list_slices(system: System, observed: Sequence[Term]) -> Iterator[System]:
         kept |= missing or {v for v, count in slicer.guards.items() if count == max(slicer.guards.values())}
 
 
-def _without_unused_constants(system: System, observed: Sequence[Term]) -> System:
+def _without_unused_constants[System: TransitionSystem](system: System, observed: Sequence[Term]) -> System:
     """Drop the constants that only other variables needed, and the ASSUMEs that mention them."""
     used = symbols_in(conjunction([system.init, system.next, *observed]), system.definitions)
     unused = set(system.constants).difference(used)
@@ -102,7 +100,7 @@ class _Eraser:
         self._variables = {ref(v) for v in variables}
         self._primed = {builtin("'", v) for v in self._variables}
 
-    def erase(self, system: System) -> System:
+    def erase[System: TransitionSystem](self, system: System) -> System:
         self._rewrite_definitions(system)
         init = self._in_init(system.init)
         module = replace(

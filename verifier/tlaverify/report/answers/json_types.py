@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Annotated, Literal, TypeAlias
+from typing import Annotated, Literal
 
 from msgspec import Struct
 
@@ -41,7 +41,7 @@ from tlaverify.search.invariance.outcome import (
 from tlaverify.search.properties.outcome import PropertyOutcome
 from tlaverify.solvers.schedule.result import Result
 
-_Results: TypeAlias = Literal[
+type _Results = Literal[
     "proved", "explored", "not proved", "false", "not known", "no invariant", "interrupted", "not searched"
 ]
 

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 from enum import Enum
-from typing import TYPE_CHECKING, ClassVar, Literal, TypeAlias
+from typing import TYPE_CHECKING, ClassVar, Literal
 
 from msgspec import Struct
 
@@ -100,8 +100,8 @@ class UnstartedAttempt(_Failure, frozen=True, kw_only=True):
     violation: ClassVar[None] = None
 
 
-FailedAttempt: TypeAlias = RefutedAttempt | OpenAttempt | RefusedAttempt | UnstartedAttempt
-ProofAttempt: TypeAlias = ProvedAttempt | FailedAttempt
+FailedAttempt = RefutedAttempt | OpenAttempt | RefusedAttempt | UnstartedAttempt
+type ProofAttempt = ProvedAttempt | FailedAttempt
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,7 +1,6 @@
 """The possible results of the search for an invariant."""
 
 from collections.abc import Mapping
-from typing import TypeAlias
 
 from msgspec import Struct, field
 
@@ -161,7 +160,7 @@ class Falsified(Struct, frozen=True):
     missing_assumptions: tuple[Term, ...] = ()
 
 
-Inference: TypeAlias = Synthesised | Inconclusive | Falsified
+type Inference = Synthesised | Inconclusive | Falsified
 
 
 def is_open(outcome: Inference) -> bool:

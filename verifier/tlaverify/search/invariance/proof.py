@@ -1,7 +1,7 @@
 """The one proof graph of a model, which all its searches extend by entering proposed invariants."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence, Set
-from typing import TYPE_CHECKING, Final, TypeAlias
+from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.proofs.draft import ByProof, DraftStep, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit
@@ -34,7 +34,7 @@ if TYPE_CHECKING:
 _FIRST_NUMBER: Final = 1_000_000
 """Above the index of any atom, so that the identities of other lemmas differ from those."""
 
-Condition: TypeAlias = Term | str
+type Condition = Term | str
 """What only some searches have: an assumption from the TLC model, or the name of a standard module."""
 
 

@@ -7,7 +7,6 @@ A source is a generator.  It yields a ``Proposal``, and receives the ``Feedback`
 
 from collections.abc import Callable, Generator, Sequence
 from enum import Enum, auto
-from typing import TypeAlias, TypeVar
 
 from msgspec import Struct
 
@@ -92,6 +91,5 @@ class Feedback(Struct, frozen=True):
         return replace(self.proposal, continues=self.proof)
 
 
-T = TypeVar("T")
-Proposals: TypeAlias = Generator[Proposal, Feedback, T]
+type Proposals[T] = Generator[Proposal, Feedback, T]
 """A source, or a part of one that returns a T.  After a proof it is closed, and not resumed."""

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping, Sequence, Set
 from contextlib import AbstractContextManager, nullcontext, suppress
 from functools import cached_property
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct
 
@@ -62,7 +62,7 @@ from tlaverify.search.proof_search.strategies.step_lemma import prove_by_step_le
 from tlaverify.search.proof_search.strategies.witnesses import try_witnesses
 from tlaverify.search.proof_search.unused_steps import drop_unused_steps
 
-_Strategies: TypeAlias = Mapping[Strategy, Set[Level]]
+type _Strategies = Mapping[Strategy, Set[Level]]
 _ANY: Final = frozenset(Level)
 _NOT_TEMPORAL: Final = _ANY - {Level.TEMPORAL}
 

@@ -1,7 +1,7 @@
 """Premise selection: which facts and definitions to try for an open leaf, the likeliest first."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
-from typing import Final, TypeAlias
+from typing import Final
 
 from tlaverify.explain.citations.additions import Addition, definitions_around, worth_expanding
 from tlaverify.kernel import mentions
@@ -17,7 +17,7 @@ from tlaverify.obligations.replace import terms_of
 from tlaverify.search.proof_search.facts import Citable, collect_symbols, find_heads, select_relevant
 from tlaverify.search.proof_search.shapes import list_assumed_terms, list_enclosing_assumptions
 
-Selection: TypeAlias = tuple[Addition, ...]
+type Selection = tuple[Addition, ...]
 
 _SMALL_SELECTION: Final = 4
 """Most steps need only a few facts, so these are tried first."""

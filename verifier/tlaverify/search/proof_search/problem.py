@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cached_property
 from itertools import count
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct, field
 
@@ -270,7 +270,7 @@ class Subgoal(Struct, frozen=True, dict=True):
         return declared or (names is not None and names.means(name))
 
 
-Strategy: TypeAlias = Callable[[Subgoal], Iterator[StepsProof]]
+type Strategy = Callable[[Subgoal], Iterator[StepsProof]]
 """Yields proofs that reduce the goal to open leaves, the most promising first."""
 
 

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cache, reduce
 from itertools import islice
-from typing import Any, Final, NamedTuple, TypeAlias
+from typing import Any, Final, NamedTuple
 
 from tlaverify.kernel.meter import Operation, charge, checkpoint
 from tlaverify.kernel.term import Bound, Symbol, Term, builtin, is_builtin, is_builtin_of
@@ -40,7 +40,7 @@ _MAX_SLOW_VALUES: Final = 200
 One such term must not use up the budget.
 """
 
-Values: TypeAlias = Mapping[Symbol, Value]
+type Values = Mapping[Symbol, Value]
 
 _WALK_STARTS: Final = 20
 """Walks from different explored states reach more phases than walks from the initial ones."""

@@ -7,7 +7,7 @@ The proof checks every rewriting here, so a wrong one can only make the proof fa
 
 from collections.abc import Iterator
 from itertools import product
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct, field
 
@@ -100,7 +100,7 @@ class Liveness(Struct, frozen=True):
     steps: tuple[Term, ...] = ()
 
 
-Claim: TypeAlias = Initially | Always | Liveness
+type Claim = Initially | Always | Liveness
 
 
 class PropertyPart(Struct, frozen=True):

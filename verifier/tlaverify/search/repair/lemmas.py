@@ -1,7 +1,7 @@
 """Repair invariants that are no longer inductive: keep the lemmas that hold, and search for missing ones."""
 
 from collections.abc import Callable, Sequence, Set
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct
 
@@ -37,7 +37,7 @@ _STATES: Final = 3_000
 A false conjunct that they miss still fails in the prover.
 """
 
-Search: TypeAlias = Callable[[str, str, Sequence[str], bool], str | None]
+type Search = Callable[[str, str, Sequence[str], bool], str | None]
 """Takes a text of the module, the name of a theorem ``Spec => []P`` in it, formulas as hints, and whether
 the theorem is more than a generated lemma.  Returns the text of a module that proves the theorem, or None."""
 

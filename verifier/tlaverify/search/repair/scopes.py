@@ -5,14 +5,13 @@ This needs no elaboration, so it also works on a module that mentions names whic
 
 import re
 from collections.abc import Iterable, Mapping
-from typing import TypeAlias
 
 from msgspec import Struct
 
 from tlaverify.check.proofs.edit import Edit, ModuleEditor
 from tlaverify.language.syntax import ast
 
-_Scope: TypeAlias = Mapping[str, int]
+type _Scope = Mapping[str, int]
 """For each local name, the offset at which it is bound."""
 
 

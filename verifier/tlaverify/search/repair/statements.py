@@ -6,7 +6,6 @@ The functions need no elaboration, so they also work on a module that mentions n
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import count
-from typing import TypeAlias
 
 from msgspec import Struct
 
@@ -15,8 +14,8 @@ from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import nodes
 from tlaverify.search.repair.scopes import list_occurrences
 
-Provable: TypeAlias = ast.Theorem | ast.Step
-NamedUnit: TypeAlias = ast.OpDef | ast.FnDef | ast.InstanceDef | ast.Assumption | ast.Theorem
+type Provable = ast.Theorem | ast.Step
+NamedUnit = ast.OpDef | ast.FnDef | ast.InstanceDef | ast.Assumption | ast.Theorem
 
 
 def collect_names(*roots: ast.Node) -> set[str]:

@@ -14,7 +14,7 @@ from tlaverify.check.proofs.draft import ByProof
 from tlaverify.induction.engine.effort import ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
 from tlaverify.induction.graph.cells import NEXT, CellKey, CellProof
 from tlaverify.induction.graph.facts.helpers import is_large
-from tlaverify.induction.graph.graph import ConjunctGraph, Role, Row
+from tlaverify.induction.graph.graph import ConjunctGraph, GraphRow, Role
 from tlaverify.induction.graph.minimise import ShrinkingLeaf, drop_citations, minimise, reach_symbols
 from tlaverify.induction.graph.outline import Outline
 from tlaverify.induction.graph.trials import CellTrials
@@ -67,7 +67,7 @@ def drop_unreached_definitions(graph: WrittenGraph, outline: Outline, trials: Ce
     replace_leaves(graph, outline, proofs, {})
 
 
-def check_edits(
+def check_edits[Row: GraphRow](
     graph: ConjunctGraph[Row], outline: Outline, trials: CellTrials, cells: Sequence[CellProof]
 ) -> Iterator[bool]:
     """Whether each edited cell is proved by its own citations.  The solvers run on demand.

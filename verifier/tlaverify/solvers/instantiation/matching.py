@@ -8,7 +8,7 @@ import operator
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from itertools import chain
-from typing import Any, Final, NamedTuple, TypeAlias
+from typing import Any, Final, NamedTuple
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.instantiation import GroundProblem, Quantifier
@@ -18,9 +18,9 @@ from tlaverify.encodings.statement import list_subterms
 from tlaverify.solvers.instantiation.structure import Row, Structure, rank
 from tlaverify.solvers.instantiation.terms import Classes
 
-_Env: TypeAlias = list[Any]
+type _Env = list[Any]
 """The values of a quantifier's parameters, and then those of its variables."""
-_Reader: TypeAlias = Callable[[_Env], Any]
+type _Reader = Callable[[_Env], Any]
 """The value of a term, which is None if it is unknown; or the result of a test."""
 
 _ARITHMETIC: Final = {smt.PLUS: operator.add, smt.MINUS: operator.sub, smt.TIMES: operator.mul}

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Hashable
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.smt import Expr
@@ -10,7 +10,7 @@ from tlaverify.solvers.instantiation.costs import Costs
 from tlaverify.solvers.instantiation.terms import Classes
 from tlaverify.solvers.instantiation.z3_ground import Value
 
-Row: TypeAlias = tuple[Value, ...]
+type Row = tuple[Value, ...]
 
 
 class Structure:

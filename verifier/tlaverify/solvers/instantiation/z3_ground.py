@@ -3,14 +3,14 @@
 import re
 from collections.abc import Iterable, Sequence
 from ctypes import byref, c_void_p
-from typing import Final, TypeAlias
+from typing import Final
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.smt import BOOL, INT, Expr
 from tlaverify.kernel.verdict import Answer
 from tlaverify.solvers.z3_library import Refused, Z3Library
 
-Value: TypeAlias = int
+type Value = int
 """A Boolean, an integer, or the address of an element of U.  Only the first two have a meaningful order."""
 
 _VARIADIC: Final = {smt.AND: "and", smt.OR: "or", smt.PLUS: "add", smt.MINUS: "sub", smt.TIMES: "mul"}

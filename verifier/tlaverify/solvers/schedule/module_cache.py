@@ -13,7 +13,7 @@ import os
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
-from typing import Any, Final, NamedTuple, TypeVar
+from typing import Any, Final, NamedTuple
 
 from msgspec import Struct, ValidationError, convert
 
@@ -45,8 +45,6 @@ from tlaverify.solvers.schedule.record import (
 from tlaverify.solvers.schedule.result import Attempt, Result, result_for
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 from tlaverify.solvers.schedule.stored import structure, to_json
-
-T = TypeVar("T")
 
 _MAX_FIGURES: Final = 20_000
 
@@ -317,7 +315,7 @@ class TrialCache:
         return _key("trial", identity, obligation_digest(obligation)) if identity else ""
 
 
-def _load(cache: SqliteCache, key: str, kind: type[T]) -> T | None:
+def _load[T](cache: SqliteCache, key: str, kind: type[T]) -> T | None:
     """The JSON document with this key; None if the key is empty, or if there is none of this type."""
     try:
         return convert(json.loads(cache.get_document(key) or ""), kind) if key else None

@@ -6,13 +6,11 @@ Parts(holds=('A',), open=(), uncited=())
 """
 
 import json
-from typing import Any, TypeVar
+from typing import Any
 
 from msgspec import Struct, ValidationError, convert, to_builtins
 
 from tlaverify.kernel.structs import is_record, list_fields
-
-T = TypeVar("T")
 
 
 def to_json(value: object) -> str:
@@ -20,7 +18,7 @@ def to_json(value: object) -> str:
     return json.dumps(to_builtins(value))
 
 
-def structure(plain: object, kind: type[T], sparse: bool = False) -> T:
+def structure[T](plain: object, kind: type[T], sparse: bool = False) -> T:
     """The value of type ``kind`` that parsed JSON stands for.  Raises ValueError if there is none.
 
     sparse  whether a field may be missing if its default is the empty string.

@@ -5,7 +5,7 @@ A transcript only repeats results.  It proves nothing, and no proving code reads
 
 import hashlib
 from collections.abc import Callable, Iterator, Mapping
-from typing import Literal, TypeAlias
+from typing import Literal
 
 from msgspec import Struct
 
@@ -15,7 +15,7 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation, Place
 from tlaverify.solvers.schedule.result import Attempt, Confirmation, Parts
 
-Sequents: TypeAlias = Callable[[], Mapping[str, Obligation]]
+type Sequents = Callable[[], Mapping[str, Obligation]]
 """Returns the obligations of a run by id.  A transcript does not hold them, so this may read modules."""
 
 

@@ -10,7 +10,7 @@ state, because solvers seldom find these themselves.
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from itertools import islice
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct
 
@@ -39,9 +39,9 @@ from tlaverify.kernel.term import (
     ref,
 )
 
-_Step: TypeAlias = Callable[[Term, Term], Term]
+type _Step = Callable[[Term, Term], Term]
 """Gives the value with one more element, from that element and the value without it."""
-_Law: TypeAlias = Callable[[Term, Term], Term]
+type _Law = Callable[[Term, Term], Term]
 """Gives a formula about a collection and its value."""
 
 _ABOUT_RECURSION: Final = ("EmptySequence", "EmptySet", "HeadRecursion", "LastRecursion", "SetRecursion")

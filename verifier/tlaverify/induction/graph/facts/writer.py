@@ -1,7 +1,7 @@
 """Write the theorems about one use of an operator: ``Facts`` states them, and ``Value`` proves it."""
 
 from collections.abc import Callable, Container, Iterable, Mapping, Sequence
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct
 
@@ -36,7 +36,7 @@ _GLOBAL: Final = ("Facts", "Value", "Change", "Rules", "Folds")
 _MARK: Final = "_of_the_proof"
 """The printer renames all that has a name of the proof.  This suffix exempts the proof's own variables."""
 
-Prove: TypeAlias = Callable[[tuple[str, ...]], Sequence[DraftStep]]
+type Prove = Callable[[tuple[str, ...]], Sequence[DraftStep]]
 """Gives the steps that prove a claim, from the definitions to expand while the operator is folded."""
 
 

@@ -8,7 +8,7 @@ A == /\\ x
 import textwrap
 from collections.abc import Iterable
 from functools import cached_property
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct
 
@@ -17,7 +17,7 @@ from tlaverify.language.syntax.pluscal.expressions import Expression
 
 _LIST_WIDTH: Final = 60
 
-_Line: TypeAlias = list[tuple[str, Span]]
+type _Line = list[tuple[str, Span]]
 """Pieces of text, each with its origin in the algorithm."""
 
 

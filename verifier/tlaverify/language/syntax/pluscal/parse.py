@@ -2,14 +2,12 @@
 
 import re
 from collections.abc import Callable
-from typing import Final, TypeVar
+from typing import Final
 
 from tlaverify.language.syntax.ast import NOWHERE, Span
 from tlaverify.language.syntax.pluscal.expressions import Expression, expression, expression_of
 from tlaverify.language.syntax.pluscal.tokens import Token, tokens
 from tlaverify.language.syntax.pluscal.tree import Algorithm, Block, Declaration, Macro, Statement, Unit
-
-T = TypeVar("T")
 
 _KEYWORDS: Final = frozenset({
     "if", "either", "while", "with", "call", "return", "goto", "print", "assert", "skip",
@@ -285,7 +283,7 @@ class _Parser:
             if not (self._skip("||") or self._skip("‖")):
                 return found
 
-    def _parenthesised(self, read: Callable[[], T]) -> list[T]:
+    def _parenthesised[T](self, read: Callable[[], T]) -> list[T]:
         self._expect("(")
         found: list[T] = []
         while not self._skip(")"):

@@ -10,7 +10,7 @@ a failure in the module.
 from collections.abc import Callable, Collection, Mapping
 from copy import copy
 from itertools import count
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 from tlaverify.kernel.binders import let
 from tlaverify.kernel.operators import NUMBERS
@@ -54,7 +54,7 @@ _MAX_DEPTH: Final = 30
 """A term nested this deep moves into its own function. Python allows at most 200 nested parentheses."""
 
 
-Write: TypeAlias = Callable[[Term, CodeScope], str]
+type Write = Callable[[Term, CodeScope], str]
 
 
 class TermCompiler:

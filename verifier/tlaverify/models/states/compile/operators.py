@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable
 from functools import lru_cache
-from typing import TYPE_CHECKING, Final, TypeAlias
+from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.shapes import is_image, is_variable
 from tlaverify.kernel.term import Apply, Kind, Num, Str, Term, builtin, is_builtin, is_builtin_of
@@ -33,8 +33,8 @@ _MAX_RECORD_TYPES: Final = 64
 _MAX_RECORDS: Final = 2048
 """So many records of one type take about a megabyte."""
 
-Args: TypeAlias = tuple[Term, ...]
-Rule: TypeAlias = "Callable[[TermCompiler, Args, CodeScope], str]"
+type Args = tuple[Term, ...]
+type Rule = Callable[[TermCompiler, Args, CodeScope], str]
 
 
 def _may_repeat(text: str) -> bool:

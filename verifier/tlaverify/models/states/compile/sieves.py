@@ -13,7 +13,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 from itertools import islice, takewhile
-from typing import TYPE_CHECKING, Any, Final, TypeAlias
+from typing import TYPE_CHECKING, Any, Final
 
 from tlaverify.kernel.binders import open_first
 from tlaverify.kernel.rewrite import subterms
@@ -38,7 +38,7 @@ from tlaverify.models.systems.unfold import unfold_call
 if TYPE_CHECKING:
     from tlaverify.models.states.compile.expressions import TermCompiler
 
-_Inputs: TypeAlias = tuple[Value, ...]
+type _Inputs = tuple[Value, ...]
 
 _TESTS_PER_REVIEW: Final = 10_000
 """This bounds the memory of a sieve to about a megabyte."""

@@ -8,7 +8,7 @@ Each function returns None for a term of another form, or if the compiler is not
 translation then reads the whole variable, which is always correct.
 """
 
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING
 
 from tlaverify.kernel.shapes import is_variable, without_prime
 from tlaverify.kernel.term import Apply, Kind, Num, Str, Symbol, Term, builtin, is_builtin, ref
@@ -18,7 +18,7 @@ from tlaverify.models.states.compile.views import CodeScope
 if TYPE_CHECKING:
     from tlaverify.models.states.compile.expressions import TermCompiler
 
-_Update: TypeAlias = tuple[tuple[Term, ...], Term, Term]
+type _Update = tuple[tuple[Term, ...], Term, Term]
 """The arguments after ``!``, the term for ``@``, and the new value."""
 
 

@@ -5,7 +5,7 @@ import math
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.lazy import FunctionSet, Sequences
@@ -28,11 +28,11 @@ from tlaverify.models.states.equality import MAX_SET_SIZE, same, size
 from tlaverify.models.states.overrides.run import TlcRun
 from tlaverify.models.states.problems import CAUSAL, OVERFLOW, AssertionFailed, Disputed
 
-Operator: TypeAlias = Callable[..., Value]
-Test: TypeAlias = Callable[..., bool]
-Items: TypeAlias = "tuple[Value, ...]"
-Entries: TypeAlias = "Mapping[Value, Value]"
-Bag: TypeAlias = "Mapping[Value, int]"
+type Operator = Callable[..., Value]
+type Test = Callable[..., bool]
+type Items = tuple[Value, ...]
+type Entries = Mapping[Value, Value]
+type Bag = Mapping[Value, int]
 
 _INTEGER: Final = re.compile(r"[+-]?[0-9]+")
 _WORD_BITS: Final = 32

@@ -10,12 +10,12 @@ few literals to choose from.
 import random
 from collections.abc import Callable, Iterator
 from contextlib import suppress
-from typing import Final, TypeAlias
+from typing import Final
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.search.infer.samples.sample import Sample, list_ones
 
-Refute: TypeAlias = Callable[[tuple[int, ...]], int | None]
+type Refute = Callable[[tuple[int, ...]], int | None]
 """Looks for an uncovered state outside the sample.  Returns the atoms in which it agrees with the given
 state; None if there is no such state."""
 

@@ -7,7 +7,7 @@ counterexamples.  Both only guide the search: numbers, sequences and large sets 
 
 from collections.abc import Mapping, Sequence
 from itertools import chain, cycle, islice
-from typing import Final, NamedTuple, TypeAlias
+from typing import Final, NamedTuple
 
 from tlaverify.encodings.finite.circuit import Assignment, Lit
 from tlaverify.encodings.finite.ground import Limits, Precision
@@ -206,7 +206,7 @@ class SplicingOracle:
         return splicer.select_satisfying([target], states) == states
 
 
-RowOracle: TypeAlias = CircuitOracle | SplicingOracle
+type RowOracle = CircuitOracle | SplicingOracle
 
 
 def _spread(states: list[Spliced]) -> list[Spliced]:

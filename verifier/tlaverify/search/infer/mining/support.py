@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from enum import Enum, auto
 from functools import lru_cache
 from itertools import islice
-from typing import Final, Generic, TypeVar
+from typing import Final
 
 from tlaverify.induction.engine.turns import get_seconds_spent, is_overdue
 from tlaverify.induction.evidence.splicing import Spliced
@@ -33,7 +33,6 @@ _MAX_FAILURES: Final = 8
 _NUMERIC: Final = ("<", "<=", "+", "Cardinality", "Len")
 """A goal with one of these operators is about numbers.  An interval is mostly just a domain."""
 
-Oracle = TypeVar("Oracle", bound=RowOracle)
 Support = dict[Term, list[Term]]
 """For each row, the other conjuncts that it assumes."""
 
@@ -50,7 +49,7 @@ class OutOfTime(Exception):
     """The search has passed its deadline.  Another call keeps the premises that it has collected."""
 
 
-class SupportSearch(Generic[Oracle]):
+class SupportSearch[Oracle: RowOracle]:
     """The one loop that chooses lemmas.  The methods raise OutOfTime, and one of TOO_LARGE.
 
     list_extra  returns what the prover may need for a row, although no counterexample calls for it.

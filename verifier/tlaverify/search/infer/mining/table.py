@@ -7,7 +7,7 @@ formula in all rows are the bits of one integer.
 from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 from random import Random
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct
 
@@ -29,9 +29,9 @@ from tlaverify.search.infer.mining.paths import Paths
 from tlaverify.search.infer.mining.written_terms import list_written_terms
 from tlaverify.search.infer.samples.sample import list_ones
 
-Scope: TypeAlias = tuple[Bound, ...]
-Row: TypeAlias = tuple[Walks, State, tuple[Value, ...]]
-Column: TypeAlias = dict[Value, int]
+type Scope = tuple[Bound, ...]
+type Row = tuple[Walks, State, tuple[Value, ...]]
+type Column = dict[Value, int]
 """For each value of a term, the bits of the rows in which it has this value."""
 
 _ROWS: Final = 400

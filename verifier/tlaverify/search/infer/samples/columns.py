@@ -11,7 +11,7 @@ from functools import cache, reduce
 from itertools import product
 from math import prod
 from operator import itemgetter
-from typing import Any, Final, TypeAlias, TypeVar
+from typing import Any, Final
 
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import symbols_in, variables_in
@@ -31,10 +31,9 @@ Bits = tuple[int, int]
 
 Partition = tuple[dict[Any, int], int]
 """For each value of a term, the states in which it has this value; and the states in which it has none."""
-T = TypeVar("T")
-Compiled: TypeAlias = Callable[[Elements], T]
+type Compiled[T] = Callable[[Elements], T]
 """What is known of a term, as a function of the values of its free variables."""
-Column: TypeAlias = Compiled[Bits]
+type Column = Compiled[Bits]
 
 _SIMPLE: Final = ("APPLY", "Len", "Head", "DOMAIN", "..", "+", "-", "=", "<", "<=", "\\in", "\\subseteq")
 _MAX_SET_ELEMENTS: Final = 32
@@ -202,7 +201,7 @@ class Columns:
         """Evaluate an atomic formula once for each combination of values of its free variables."""
         return self._compile_shared(term, slots, self._test)
 
-    def _compile_shared(
+    def _compile_shared[T](
         self,
         term: Term,
         slots: Mapping[Symbol, int],

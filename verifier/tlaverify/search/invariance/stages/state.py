@@ -4,7 +4,7 @@ from collections.abc import Callable, Hashable, Iterable
 from contextlib import suppress
 from functools import cached_property
 from itertools import chain
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec import Struct, field
 
@@ -50,7 +50,7 @@ _MANY_GOALS: Final = 4
 _LEARNER_SECONDS: Final = 8.0
 """Four times the learner's mean for a goal of the gallery and the research list."""
 
-CircuitSupport: TypeAlias = SupportSearch[CircuitOracle]
+type CircuitSupport = SupportSearch[CircuitOracle]
 
 
 class SharedState(Struct, dict=True):

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from math import inf
-from typing import Final, TypeAlias
+from typing import Final
 
 from tlaverify.induction.engine.turns import Cost, get_seconds_spent, get_share_left, note_progress, pause
 from tlaverify.induction.graph.attempts import Depth
@@ -44,7 +44,7 @@ _LEAST_SECONDS: Final = 2.0
 _LARGE_CIRCUIT: Final = 20_000
 """With more gates than this, one round takes seconds, so the other goals' proofs go first."""
 
-Unsettled: TypeAlias = Synthesised | Inconclusive
+type Unsettled = Synthesised | Inconclusive
 """How a search has ended without a proof: with an invariant that has open steps, or without one."""
 
 

@@ -9,7 +9,7 @@ from contextlib import suppress
 from functools import cache, cached_property
 from graphlib import TopologicalSorter
 from itertools import chain
-from typing import Final, TypeAlias
+from typing import Final
 
 from tlaverify.induction.problem.type_structure import Template
 from tlaverify.kernel.mentions import mentions_next
@@ -44,7 +44,7 @@ _MAX_CASES: Final = 24
 """The number of predicates that are tried as the case of a measure.  Each is combined with each measure."""
 
 
-_Term: TypeAlias = tuple[tuple[Bound, ...], Term]
+type _Term = tuple[tuple[Bound, ...], Term]
 """A term with the variables over which a component quantifies it."""
 
 

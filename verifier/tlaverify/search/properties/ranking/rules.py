@@ -9,8 +9,6 @@ Feautrier and Gonnord, "Multi-dimensional rankings" (SAS 2010), for the greedy c
 "Toward liveness proofs at scale" (CAV 2024), for components that are relations.
 """
 
-from typing import TypeAlias
-
 from msgspec import Struct
 
 from tlaverify.induction.problem.finiteness import IS_FINITE
@@ -180,7 +178,7 @@ class Shrinking(Struct, frozen=True):
         return for_all(self.bounds, Apply(IS_FINITE, (self.elements,)))
 
 
-Component: TypeAlias = Helpful | Monotone | Measure | Position | Shrinking
+type Component = Helpful | Monotone | Measure | Position | Shrinking
 
 
 def needs_finite_bounds(component: Component) -> bool:
