@@ -36,6 +36,7 @@ from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.term import Apply, Bind, Decimal, Kind, Num, Str, Symbol, Term
 from tlaverify.obligations.opaque import BOOLEAN
+lazy from tlaverify.encodings.forms import build, match, sorts
 
 type Env = Mapping[Symbol, Value]
 type Rule = Callable[[Encoder, Apply, Env], Value]
@@ -376,8 +377,6 @@ class Encoder(Vocabulary):
 
     def bound_value(self, t: Type, hint: str) -> tuple[Value, tuple[Expr, ...]]:
         """A value of the flat type ``t`` that consists of new bound variables, and these variables."""
-        from tlaverify.encodings.forms import build, sorts
-
         bound = tuple(self.fresh_var(hint + suffix, sort) for suffix, sort in sorts(t))
         return build(t, iter(bound)), bound
 
@@ -396,8 +395,6 @@ class Encoder(Vocabulary):
         if isinstance(s, SetVal):
             return s.member(x)
         if isinstance(s, RelVal):
-            from tlaverify.encodings.forms import match
-
             out = []
             for name, t in s.parts:
                 guard, leaves = match(self, t, x)

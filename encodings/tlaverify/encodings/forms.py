@@ -1,7 +1,6 @@
 """Build values of a given type, and test whether a value has a given type."""
 
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.smt import BOOL, FALSE, INT, TRUE, Expr, U
@@ -34,9 +33,7 @@ from tlaverify.encodings.values import (
     UVal,
     Value,
 )
-
-if TYPE_CHECKING:
-    from tlaverify.encodings.encoder import Encoder
+lazy from tlaverify.encodings.encoder import Encoder
 
 
 def sorts(t: Type) -> list[tuple[str, str]]:

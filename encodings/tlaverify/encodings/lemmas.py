@@ -17,6 +17,7 @@ from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Lambda, Term
 from tlaverify.kernel.work import at_most
 from tlaverify.obligations.temporal.local import local_formula
+lazy from tlaverify.language.semantics.load import load_module
 
 _MODULES: Final = "ImplicitLemmas", "ImplicitSums"
 
@@ -53,8 +54,6 @@ def _formula(name: str, operators: tuple[Term, ...]) -> Term:
 
 @cache
 def _statements(module: str) -> Mapping[str, Sequent]:
-    from tlaverify.language.semantics.load import load_module  # imported late: few obligations need a lemma
-
     theorems = load_module(module).main.theorems
     stated = {theorem.id: theorem.statement for theorem in theorems}
     return {name: s if isinstance(s, Sequent) else Sequent((), s) for name, s in stated.items()}

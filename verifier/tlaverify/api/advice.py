@@ -5,7 +5,7 @@ It suggests ``verify infer`` for invariants that are not inductive, and for modu
 
 from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.check.session.advice.hints import CitationSearch, trace_hints
 from tlaverify.check.session.caching import Caches
@@ -17,9 +17,16 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.solvers.schedule.record import ModuleRecord
 from tlaverify.solvers.schedule.result import Result
-
-if TYPE_CHECKING:
-    from tlaverify.language.semantics.program import ModuleInfo
+lazy from tlaverify.check.session.modules.find_model import find_model
+lazy from tlaverify.check.session.modules.workspace import Workspace
+lazy from tlaverify.explain.claim import theorem_of
+lazy from tlaverify.explain.refute import Refutation
+lazy from tlaverify.induction.question.subject import list_state_predicates
+lazy from tlaverify.kernel.mentions import symbols_in
+lazy from tlaverify.language.semantics.load import load_module
+lazy from tlaverify.language.semantics.program import ModuleInfo
+lazy from tlaverify.models.systems.read import read_system
+lazy from tlaverify.models.traces.inductive import invariant_to_infer
 
 _MAX_MODULES: Final = 3
 """The largest number of modules to suggest a property for."""
@@ -101,12 +108,6 @@ def without_theorems(modules: Sequence[SelectedModule]) -> list[str]:
 
 def _property_hint(module: SelectedModule, info: ModuleInfo) -> str:
     """The command that examines the module's properties; empty if it specifies no behaviours."""
-    from tlaverify.check.session.modules.find_model import find_model
-    from tlaverify.check.session.modules.workspace import Workspace
-    from tlaverify.induction.question.subject import list_state_predicates
-    from tlaverify.kernel.mentions import symbols_in
-    from tlaverify.models.systems.read import read_system
-
     path = shown_path(module.path)
     try:
         model = find_model(Workspace(), module.path, module.roots)
@@ -131,9 +132,6 @@ def infer_hints(modules: Sequence[SelectedModule], broken: Sequence[str]) -> lis
     """
     if not broken:
         return []
-    from tlaverify.explain.claim import theorem_of
-    from tlaverify.models.traces.inductive import invariant_to_infer
-
     out = []
     for module in modules:
         own = [step for step in broken if step.startswith(f"{module.name}!")]
@@ -151,8 +149,6 @@ def not_inductive(results: Iterable[Result]) -> list[str]:
     found = [(r.step, r.verdict.counterexample) for r in results if isinstance(r.verdict, Refuted)]
     if not found:
         return []
-    from tlaverify.explain.refute import Refutation
-
     return [step for step, why in found if isinstance(why, Refutation) and why.reading.lacks_lemmas]
 
 
@@ -160,8 +156,6 @@ def _read(module: SelectedModule) -> ModuleInfo | None:
     """The module; it is read now if only its cached results were used."""
     if module.info is not None:
         return module.info
-    from tlaverify.language.semantics.load import load_module
-
     try:
         return load_module(module.path, module.roots).main
     except DiagnosticError:

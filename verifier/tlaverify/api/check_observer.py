@@ -2,16 +2,13 @@
 
 from contextlib import AbstractContextManager, nullcontext
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from tlaverify.check.session.run import Observer
 from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import Diagnostic
-
-if TYPE_CHECKING:
-    from tlaverify.api.exploring import ExploredModel
-    from tlaverify.api.model_cache import ModelReport
-    from tlaverify.models.modelcheck.results import Check, Finding
+lazy from tlaverify.api.exploring import ExploredModel
+lazy from tlaverify.api.model_cache import ModelReport
+lazy from tlaverify.models.modelcheck.results import Check, Finding
 
 
 class CheckObserver(Observer):

@@ -35,6 +35,9 @@ from tlaverify.solvers.schedule.options import REFUTER, Options
 from tlaverify.solvers.schedule.record import ModuleRecord
 from tlaverify.solvers.schedule.result import Result
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
+lazy from tlaverify.api.model_checking import check_models
+lazy from tlaverify.check.session.second_opinion.testing import CONFIRM_STEPS, GATE_STEPS, falsify_proved
+lazy from tlaverify.check.session.second_opinion.tlapm import confirmed_by_tlapm
 
 
 @dataclass(frozen=True)  # the signature of a Struct needs the types that are imported late
@@ -183,8 +186,6 @@ def check_selection(
     if result.run.stopped:
         selection = replace(selection, models=(), tables=())
     if selection.models:
-        from tlaverify.api.model_checking import check_models
-
         reports, interrupted = check_models(
             selection, result.project, result.run, request, observer=observer, caches=caches, token=token
         )
@@ -229,8 +230,6 @@ def _check_proofs(
         project, options, pool, observer, caches, confirm=request.confirm, started=started
     ).run
     if request.confirm_tlapm and not run.interrupted:
-        from tlaverify.check.session.second_opinion.tlapm import confirmed_by_tlapm
-
         run = confirmed_by_tlapm(run, project, options)
     project = replace(project, diagnostics=run.diagnostics)
     hints = []
@@ -312,8 +311,6 @@ def check_project(
             observer.warn(alarms)
         run = replace(confirmed, diagnostics=(*run.diagnostics, *alarms))
     if (test or confirm) and not run.interrupted:
-        from tlaverify.check.session.second_opinion.testing import CONFIRM_STEPS, GATE_STEPS, falsify_proved
-
         reported = len(run.diagnostics)
         run = falsify_proved(run, project, CONFIRM_STEPS if confirm else GATE_STEPS)
         if errors := run.diagnostics[reported:]:

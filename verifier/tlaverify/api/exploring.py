@@ -41,6 +41,8 @@ from tlaverify.report.answers.explored import explored_table
 from tlaverify.report.answers.rows import model_rows
 from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.identity import program_identity
+lazy from tlaverify.induction.finite.constants import list_initialised
+lazy from tlaverify.induction.symbolic import SymbolicExploration
 
 
 class ExploredModel(Struct, frozen=True):
@@ -119,8 +121,6 @@ class ModelExplorer:
             Exploration, resources=resources, simulation=request.task.simulation
         )
         if (depth := request.task.symbolic_depth) is not None:
-            from tlaverify.induction.symbolic import SymbolicExploration
-
             self._explorer = partial(SymbolicExploration, depth=depth, options=options, token=token)
 
     @cached_property
@@ -139,8 +139,6 @@ class ModelExplorer:
 
     def initialise(self, record: ModelRecord, roots: Sequence[Path]) -> list[ModelRecord]:
         """The records for the choices of constants that ``--cinit`` allows.  Raises DiagnosticError."""
-        from tlaverify.induction.finite.constants import list_initialised
-
         assert record.config is not None
         model = ConfiguredModel(self._project.workspace(), record.config, roots, overrides=record).model
         return list_initialised(model, record)

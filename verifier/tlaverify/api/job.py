@@ -4,7 +4,6 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from os import PathLike
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, field
 
@@ -18,9 +17,7 @@ from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
-
-if TYPE_CHECKING:
-    from tlaverify.check.session.modules.workspace import Workspace
+lazy from tlaverify.check.session.modules.workspace import Workspace
 
 
 class ModuleText(Struct, frozen=True):
@@ -64,8 +61,6 @@ class Job(Struct, frozen=True):
 
     def workspace(self, module: Module) -> tuple[Path, Workspace]:
         """Return the module's path, and a workspace with all texts."""
-        from tlaverify.check.session.modules.workspace import Workspace
-
         texts = (given for given in (*self.texts, module) if isinstance(given, ModuleText))
         workspace = Workspace((Path(given.path), given.text) for given in texts)
         return Path(module.path if isinstance(module, ModuleText) else module), workspace

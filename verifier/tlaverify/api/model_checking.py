@@ -3,7 +3,6 @@
 from functools import cache
 from itertools import chain
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from tlaverify.api.check_observer import CheckObserver
 from tlaverify.api.check_request import CheckRequest, roots_beside
@@ -17,9 +16,8 @@ from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.files import state_of
 from tlaverify.models.states.tlc.record import ModelRecord
 from tlaverify.solvers.schedule.cancel import Cancellation
-
-if TYPE_CHECKING:
-    from tlaverify.api.exploring import ExploredModel, ModelExplorer
+lazy from tlaverify.api.exploring import ExploredModel, ModelExplorer, report_model
+lazy from tlaverify.models.modelcheck.exploration import ExplorationListener
 
 
 def check_models(
@@ -42,8 +40,6 @@ def check_models(
 
     @cache
     def make_explorer() -> ModelExplorer:
-        from tlaverify.api.exploring import ModelExplorer
-
         return ModelExplorer(project, run, request, observer.warn, token)
 
     def add(report: ModelReport, explored: ExploredModel | None = None) -> None:
@@ -54,8 +50,6 @@ def check_models(
         observer.on_model(report, explored)
 
     def initialise(record: ModelRecord) -> list[ModelRecord]:
-        from tlaverify.api.exploring import ExploredModel, report_model
-
         assert record.config is not None
         try:
             return make_explorer().initialise(
@@ -74,9 +68,6 @@ def check_models(
             if (report := entry.find()) is not None:
                 add(report)
                 continue
-        from tlaverify.api.exploring import ExploredModel, report_model
-        from tlaverify.models.modelcheck.exploration import ExplorationListener
-
         if interrupted:
             explored = ExploredModel(record.config, interrupted=True)
         else:

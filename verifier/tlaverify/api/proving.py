@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from functools import partial
 from itertools import takewhile
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from msgspec import Struct
 
@@ -36,10 +36,9 @@ from tlaverify.solvers.schedule.options import REFUTER, Options
 from tlaverify.solvers.schedule.run import run_or_raise
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
-
-if TYPE_CHECKING:
-    from tlaverify.search.answers.answer import ProofAttempt
-    from tlaverify.search.answers.theorem import PropertyProof
+lazy from tlaverify.search.answers.answer import ProofAttempt
+lazy from tlaverify.search.answers.theorem import PropertyProof, prove_property
+lazy from tlaverify.search.properties.proof.liveness import INSTANCES
 
 BUDGET_S: Final = 60.0
 """The nominal seconds of solver work for one theorem or step."""
@@ -247,15 +246,11 @@ class ProofRequest(Struct, frozen=True):
         return self._confirm_inferred(theorem, depth, late) or _add_inference(found, late.attempt)
 
     def _infer(self, theorem: ProofContext, quick: bool) -> PropertyProof | None:
-        from tlaverify.search.answers.theorem import prove_property  # few runs need it
-
         prover = Prover(replace(self.options, refuter=REFUTER), pool=self.pool)
         path, roots = self.module.path, self.module.roots
         return prove_property(theorem, path, roots, prover, lambda _: self.on_step(self.step), quick=quick)
 
     def _confirm_inferred(self, theorem: ProofContext, depth: int, proof: PropertyProof) -> FoundProof | None:
-        from tlaverify.search.properties.proof.liveness import INSTANCES
-
         if proof.draft is None:
             return None
         instances = [*INSTANCES, *proof.instances]

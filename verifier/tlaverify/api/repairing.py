@@ -13,6 +13,7 @@ from tlaverify.language.syntax.source import read_source, source_of
 from tlaverify.models.modelcheck.exploration import MAX_STATES
 from tlaverify.search.repair.run import FalseProperty, ModuleRepair, Repairer, RepairOptions
 from tlaverify.solvers.schedule.options import REFUTER
+lazy from tlaverify.api.diagnosis import DoubtfulTrace, NotPreserved, PropertyFalse, diagnose_regression
 
 
 def repair(
@@ -66,8 +67,6 @@ def repair(
 
 def has_counterexample(ledgers: Path | None, job: Job, snapshot: Snapshot, unproved: Set[str]) -> bool:
     """Whether the table refutes a cell of these theorems.  Raises FalseProperty if that leads to a trace."""
-    from tlaverify.api.diagnosis import DoubtfulTrace, NotPreserved, PropertyFalse, diagnose_regression
-
     assert snapshot.program is not None
     job = replace(job, texts=[*job.texts, ModuleText(snapshot.path, snapshot.program.main.source.text)])
     found = diagnose_regression(snapshot, unproved, ledgers, job) if ledgers else None

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct
 
@@ -11,9 +11,8 @@ from tlaverify.check.session.usage import usage_problems
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.structs import list_fields
 from tlaverify.solvers.schedule.options import REFUTER, Options
-
-if TYPE_CHECKING:
-    from tlaverify.check.session.caching import Caches
+lazy from tlaverify.check.session.caching import Caches, open_caches
+lazy from tlaverify.solvers.schedule.tools import plan_of
 
 
 class Settings(Struct, frozen=True):
@@ -104,14 +103,10 @@ class Settings(Struct, frozen=True):
         )
         usual = Options()
         if (options.solvers, options.encodings, options.portfolio) != (usual.solvers, None, usual.portfolio):
-            from tlaverify.solvers.schedule.tools import plan_of
-
             with usage_problems():
                 plan_of(options)
         return options
 
     def open_caches(self, options: Options, warn: Callable[[Iterable[Diagnostic]], None]) -> Caches | None:
         """The caches for runs with these options; None with ``--no-cache``."""
-        from tlaverify.check.session.caching import open_caches
-
         return open_caches(self.cache_dir, options, warn) if self.cache else None

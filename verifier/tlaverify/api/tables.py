@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from tlaverify.api.job import Job
 from tlaverify.api.model_cache import ModelReport
@@ -16,9 +15,8 @@ from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
 from tlaverify.models.states.tlc.project import settings_above
 from tlaverify.models.states.tlc.record import InductiveRecord
-
-if TYPE_CHECKING:
-    from tlaverify.api.induction import InductiveResult
+lazy from tlaverify.api.induction import InductiveResult, inductive
+lazy from tlaverify.report.inductive.words import command, summary
 
 
 def find_tables(near: Iterable[Path], inside: Sequence[Path] | None) -> list[InductiveRecord]:
@@ -35,8 +33,6 @@ def find_tables(near: Iterable[Path], inside: Sequence[Path] | None) -> list[Ind
 
 def answer_table(record: InductiveRecord, job: Job) -> InductiveResult:
     """Ask the table's question, without a cache.  Raises KeyboardInterrupt."""
-    from tlaverify.api.induction import inductive
-
     result = inductive(
         shown_path(record.module),
         record.invariants,
@@ -59,8 +55,6 @@ def name_table(record: InductiveRecord) -> str:
 
 def describe_failure(record: InductiveRecord, result: InductiveResult) -> Diagnostic:
     """The error for a table that does not pass."""
-    from tlaverify.report.inductive.words import command, summary
-
     message = f"{name_table(record)} does not pass"
     if (table := result.table) is None:
         return Diagnostic("unfinished", message, notes=tuple(d.message for d in result.diagnostics[:1]))
@@ -70,8 +64,6 @@ def describe_failure(record: InductiveRecord, result: InductiveResult) -> Diagno
 
 def report_table(record: InductiveRecord, result: InductiveResult) -> ModelReport:
     """The answer in the form of a model with one check, which all reports can show."""
-    from tlaverify.report.inductive.words import summary
-
     title, table, code = f"{shown_path(record.module)} [[inductive]]", result.table, result.exit_code
     failures = () if code is Exit.PROVED else (describe_failure(record, result),)
     if table is None:

@@ -5,10 +5,9 @@ import sys
 from functools import lru_cache
 from math import inf
 from pathlib import Path
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from psutil import Process
+lazy import psutil
+lazy from psutil import Process
 
 _CONTROL_GROUPS = (
     ("/sys/fs/cgroup", "memory.max", "anon"),
@@ -19,8 +18,6 @@ _CONTROL_GROUPS = (
 
 def resident(pid: int) -> int | None:
     """The physical memory of process ``pid`` in MiB; None if it cannot be determined."""
-    import psutil  # a run that the cache answers never needs it
-
     try:
         return _process(pid).memory_info().rss >> 20
     except psutil.Error, OSError:
@@ -29,8 +26,6 @@ def resident(pid: int) -> int | None:
 
 def cpu_seconds(pid: int) -> float:
     """The CPU time of process ``pid`` and of its finished children; infinite if it cannot be determined."""
-    import psutil
-
     try:
         times = _process(pid).cpu_times()
     except psutil.Error, OSError:
@@ -41,15 +36,11 @@ def cpu_seconds(pid: int) -> float:
 @lru_cache(64)
 def _process(pid: int) -> Process:
     """A worker asks after each obligation, and creating this object takes longer than reading the size."""
-    import psutil
-
     return psutil.Process(pid)
 
 
 def available() -> int | None:
     """The MiB that the machine, or the container, has left; None if that cannot be determined."""
-    import psutil
-
     free = []
     with contextlib.suppress(OSError):
         free.append(psutil.virtual_memory().available >> 20)
@@ -74,8 +65,6 @@ def limit_address_space(pid: int, mebibytes: int) -> bool:
     if sys.platform != "linux":
         return False
     import resource
-
-    import psutil
 
     with contextlib.suppress(psutil.Error, OSError, ValueError):
         mapped = psutil.Process(pid).memory_info().vms

@@ -10,15 +10,13 @@ import threading
 from collections.abc import Callable, Iterable, Iterator, Mapping, Set
 from itertools import chain
 from operator import is_
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.kernel.binders import bind, fresh_like, lambda_, let, open_let
 from tlaverify.kernel.substitution import ScopeError, applied, fresh, map_scoped, replaced, require_fresh
 from tlaverify.kernel.term import Apply, Bind, Bound, Kind, Lambda, Let, LetDef, Symbol, Term, is_builtin, ref
 from tlaverify.kernel.work import at_most, spend
-
-if TYPE_CHECKING:
-    from tlaverify.kernel.sequent import Definition
+lazy from tlaverify.kernel.sequent import Definition
 
 _WORK_BATCH: Final = 1024
 """``subterms`` charges the work budget once for this many subterms."""

@@ -12,6 +12,7 @@ from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.files import shown_place
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.report.serialise import OPTIONAL, JsonObject, serialise
+lazy from tlaverify.report.schemas import empty_body
 
 FORMAT: Final = 2
 """The number in ``format``.  It changes if a key is removed or changes its meaning, not if one is added."""
@@ -79,8 +80,6 @@ class Document(Struct, frozen=True):
         )
         plain: JsonObject = serialise(envelope)
         if self.unanswered:
-            from tlaverify.report.schemas import empty_body
-
             plain |= empty_body(self.schema)
         plain |= serialise(self.body) or {}
         if "run" in plain:  # an error after the run may have changed the exit code

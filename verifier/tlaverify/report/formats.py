@@ -1,17 +1,22 @@
 """The machine-readable formats, by name."""
 
-from typing import TYPE_CHECKING
-
 from tlaverify.check.session.outcome.results import ModuleRun, Run
 from tlaverify.check.session.outcome.transcribe import transcribe
 from tlaverify.check.session.outcome.transcript import Circumstances, Sequents, Transcript
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.report.failures import failures
-
-if TYPE_CHECKING:
-    from tlaverify.explain.render.picture import Picture
-    from tlaverify.models.traces.trace import Trace
-    from tlaverify.report.html.proof_graph import LemmaDiagram
+lazy from tlaverify.explain.render.picture import Picture
+lazy from tlaverify.models.traces.trace import Trace
+lazy from tlaverify.report.document import to_json
+lazy from tlaverify.report.github import workflow_commands
+lazy from tlaverify.report.html.behaviour import behaviour_page, behaviour_picture
+lazy from tlaverify.report.html.page import to_html
+lazy from tlaverify.report.html.proof_graph import LemmaDiagram
+lazy from tlaverify.report.json_report import json_lines, run_document
+lazy from tlaverify.report.junit import to_junit
+lazy from tlaverify.report.markdown import markdown_lines
+lazy from tlaverify.report.sarif import to_sarif
+lazy from tlaverify.report.sequent import sequent_lines
 
 
 def document(
@@ -32,42 +37,22 @@ def document(
     """
     match name:
         case "json":
-            from tlaverify.report.document import to_json
-            from tlaverify.report.json_report import run_document
-
             return to_json(run_document(run, sequents).as_object())
         case "jsonl":
-            from tlaverify.report.json_report import json_lines
-
             return "\n".join(json_lines(run))
         case "github":
-            from tlaverify.report.github import workflow_commands
-
             return workflow_commands([*run.diagnostics, *failures(run)])
         case "junit":
-            from tlaverify.report.junit import to_junit
-
             return to_junit(run)
         case "sarif":
-            from tlaverify.report.sarif import to_sarif
-
             return to_sarif(run)
         case "markdown":
-            from tlaverify.report.markdown import markdown_lines
-
             return "\n".join(markdown_lines(run))
         case "svg" if picture is not None:
-            from tlaverify.report.html.behaviour import behaviour_picture
-
             return behaviour_picture(picture)
         case "html" if picture is not None:
-            from tlaverify.report.html.behaviour import behaviour_page
-
             return behaviour_page(run, picture)
         case "html":
-            from tlaverify.report.html.page import to_html
-            from tlaverify.report.sequent import sequent_lines
-
             return to_html(run, {name: "\n".join(sequent_lines(o)) for name, o in sequents().items()}, graph)
     raise ValueError(f"there is no format {name!r}")
 

@@ -29,6 +29,7 @@ from tlaverify.report.document import INTERRUPTED, Document, next_steps
 from tlaverify.report.failures import failures
 from tlaverify.report.serialise import INLINE, OPTIONAL, if_unanswered, serialise
 from tlaverify.solvers.schedule.result import Parts
+lazy from tlaverify.report.sequent import sequent_formula
 
 _UNANSWERED = {INTERRUPTED: INTERRUPTED, "cancelled": INTERRUPTED, STOPPED: STOPPED}
 """The reasons of unknown obligations that no solver has finished."""
@@ -268,8 +269,6 @@ def _describe_open_steps(run: Transcript, sequents: Sequents) -> list[OpenStepJs
 def describe_open_step(checked: CheckedObligation, obligation: Obligation | None) -> OpenStepJson:
     formula = None
     if obligation is not None:
-        from tlaverify.report.sequent import sequent_formula
-
         formula = sequent_formula(obligation)
     return OpenStepJson(
         id=checked.id,

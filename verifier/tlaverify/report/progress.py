@@ -2,9 +2,15 @@
 
 from collections import deque
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING, Self
+from typing import Self
 
 from msgspec import Struct
+lazy from rich.console import Console as RichConsole
+lazy from rich.console import Group, RenderableType
+lazy from rich.live import Live
+lazy from rich.progress_bar import ProgressBar
+lazy from rich.table import Table
+lazy from rich.text import Text
 
 from tlaverify.check.audit.dependencies import DependencyGraph
 from tlaverify.check.session.files import shown_path
@@ -20,10 +26,6 @@ from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.report.failures import failure
 from tlaverify.report.tree import COLOURS, Line, theorem_lines
 from tlaverify.solvers.schedule.result import Result
-
-if TYPE_CHECKING:
-    from rich.console import Console as RichConsole
-    from rich.console import RenderableType
 
 
 class View(Struct, frozen=True):
@@ -126,9 +128,6 @@ class LiveProgress(Progress):
     def __init__(
         self, batch: Sequence[SelectedModule], graph: DependencyGraph, view: View, stderr: bool
     ) -> None:
-        from rich.console import Console as RichConsole
-        from rich.live import Live
-
         self._console: RichConsole = RichConsole(
             stderr=stderr,
             color_system="auto" if view.colour else None,
@@ -169,16 +168,9 @@ class LiveProgress(Progress):
         super().__call__(result)
 
     def _print_above(self, line: str) -> None:
-        from rich.text import Text
-
         self._console.print(Text.from_ansi(line), soft_wrap=True)
 
     def _render(self) -> RenderableType:
-        from rich.console import Group
-        from rich.progress_bar import ProgressBar
-        from rich.table import Table
-        from rich.text import Text
-
         done = sum(self._counts.values())
         busy = [name for name, left in self._left.items() if left > 0]
         shown = busy[: max(1, min(6, self._console.size.height - 4))]

@@ -7,6 +7,8 @@ assumptions", SAT 2013.
 from collections.abc import Iterable
 from typing import Final
 
+lazy from pysat.solvers import Cadical195, Glucose4
+
 from tlaverify.encodings.finite.circuit import TRUE, Assignment, Circuit, Lit
 from tlaverify.kernel.meter import Operation, charge
 
@@ -30,8 +32,6 @@ class SatSolver:
     """
 
     def __init__(self, circuit: Circuit, conflicts: int | None = None) -> None:
-        from pysat.solvers import Cadical195, Glucose4  # imported late: many proofs need no SAT solver
-
         self._circuit: Final = circuit
         self._solver: Final = Glucose4() if conflicts is None else Cadical195()
         if conflicts is not None:

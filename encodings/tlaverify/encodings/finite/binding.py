@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from itertools import product
 from math import prod
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.encodings.finite.circuit import FALSE, Lit
 from tlaverify.encodings.finite.combine import make_function
@@ -22,9 +22,7 @@ from tlaverify.encodings.finite.symbolic import (
 from tlaverify.kernel.rewrite import children, conjuncts
 from tlaverify.kernel.term import Apply, Bind, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.evaluate.values import Value
-
-if TYPE_CHECKING:
-    from tlaverify.encodings.finite.ground import Grounder
+lazy from tlaverify.encodings.finite.ground import Grounder
 
 _WELL_DEFINED: Final = "each recursive function is well defined"
 

@@ -7,7 +7,7 @@ because TLA+ only says that equal sets of candidates give equal choices ("Specif
 
 from collections.abc import Sequence
 from itertools import combinations
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.encodings.finite.binding import ground_function
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Lit
@@ -19,9 +19,7 @@ from tlaverify.models.evaluate.binders import membership_guards
 from tlaverify.models.evaluate.choose import RESERVED
 from tlaverify.models.evaluate.recursive_functions import recursive_constructor
 from tlaverify.models.evaluate.values import Order, Value
-
-if TYPE_CHECKING:
-    from tlaverify.encodings.finite.ground import Grounder
+lazy from tlaverify.encodings.finite.ground import Grounder
 
 _MAX_COMPARED: Final = 24
 """A choice agrees with so many earlier ones.  Comparing fewer only allows more choices."""

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import partial
 from math import inf, prod
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.encodings.finite import numbers, sequences
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Lit
@@ -27,9 +27,7 @@ from tlaverify.encodings.finite.symbolic import (
 from tlaverify.kernel.structs import replace
 from tlaverify.models.evaluate.show import tabulate
 from tlaverify.models.evaluate.values import LazyFunction, LazySet, Value
-
-if TYPE_CHECKING:
-    from tlaverify.encodings.finite.ground import Grounder
+lazy from tlaverify.encodings.finite.ground import Grounder
 
 MAX_COMBINATIONS: Final = 20_000
 """An operator or the body of a binder is grounded once for each combination of values."""

@@ -5,7 +5,7 @@ the set, the grounder records the cut.
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.encodings.finite.circuit import TRUE, Lit
 from tlaverify.encodings.finite.combine import SETS, elements_of, make_function
@@ -26,9 +26,7 @@ from tlaverify.encodings.finite.symbolic import (
 from tlaverify.models.evaluate.lazy import INT, NAT, Interval
 from tlaverify.models.evaluate.steps import is_unbounded
 from tlaverify.models.evaluate.values import ORDER, Model, Value
-
-if TYPE_CHECKING:
-    from tlaverify.encodings.finite.ground import Grounder
+lazy from tlaverify.encodings.finite.ground import Grounder
 
 _MAX_LISTED: Final = 64
 """An element of a larger set is built from its parts, or is an integer of the SMT solver."""

@@ -1,7 +1,7 @@
 """Ground formulas: a rule for each built-in operator whose result is a truth value."""
 
 from collections.abc import Callable, Mapping
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.encodings.finite.choose import list_arms
 from tlaverify.encodings.finite.circuit import TRUE
@@ -10,9 +10,7 @@ from tlaverify.encodings.finite.symbolic import ALWAYS, NEVER, UNDEFINED, Ternar
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Bind, Term, is_builtin
 from tlaverify.obligations.enabled import expand_enabled
-
-if TYPE_CHECKING:
-    from tlaverify.encodings.finite.ground import Grounder
+lazy from tlaverify.encodings.finite.ground import Grounder
 
 Rule = Callable[["Grounder", Apply, Env, SymbolicFrame], Ternary]
 

@@ -9,7 +9,7 @@ wrong w, a model may take a true quantifier for false.  ``list_refinements`` the
 from collections.abc import Iterator, Sequence
 from itertools import combinations, islice, product
 from math import inf, prod
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from msgspec import Struct
 
@@ -36,9 +36,7 @@ from tlaverify.kernel.term import Bind, Binder, Symbol, is_builtin
 from tlaverify.models.evaluate.binders import membership_guards
 from tlaverify.models.evaluate.lazy import INT, NAT
 from tlaverify.models.evaluate.values import Value
-
-if TYPE_CHECKING:
-    from tlaverify.encodings.finite.ground import Grounder
+lazy from tlaverify.encodings.finite.ground import Grounder
 
 _MAX_EXPANDED: Final = 256
 """With an SMT solver at hand, a larger powerset or set of functions gets a witness."""

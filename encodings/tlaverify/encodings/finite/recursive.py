@@ -1,7 +1,7 @@
 """Ground recursive operators, and the folds of the library without their recursion."""
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Final, NamedTuple
+from typing import Final, NamedTuple
 
 from tlaverify.encodings.finite.circuit import Lit
 from tlaverify.encodings.finite.combine import as_function
@@ -20,9 +20,7 @@ from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Lambda, Symbol, Term, is_builtin, is_builtin_of, ref
 from tlaverify.models.evaluate.values import Value
-
-if TYPE_CHECKING:
-    from tlaverify.encodings.finite.ground import Grounder
+lazy from tlaverify.encodings.finite.ground import Grounder
 
 _ABOUT_NEXT_STATE: Final = ("'", "UNCHANGED", "[]_", "<<>>_", "ENABLED", "\\cdot")
 _MAX_SPLIT: Final = 256

@@ -4,7 +4,7 @@ TLA+ does not say whether ``1 = "a"``.  So two concrete values count as differen
 so.
 """
 
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.encodings.finite.circuit import FALSE
 from tlaverify.encodings.finite.combine import SETS, as_function, elements_of
@@ -31,9 +31,7 @@ from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.kinds import alike, all_alike
 from tlaverify.models.evaluate.lazy import INT, NAT, REAL, STRING
 from tlaverify.models.evaluate.values import LazyFunction, LazySet, Model, Undefined, Value
-
-if TYPE_CHECKING:
-    from tlaverify.encodings.finite.ground import Grounder
+lazy from tlaverify.encodings.finite.ground import Grounder
 
 _ANY_SET: Final = (*SETS, LazySet, Space)
 

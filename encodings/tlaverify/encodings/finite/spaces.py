@@ -2,7 +2,7 @@
 
 from itertools import combinations, product
 from math import inf, prod
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Lit
 from tlaverify.encodings.finite.combine import MAX_ELEMENTS, SETS, as_function, elements_of, make_function
@@ -30,9 +30,7 @@ from tlaverify.models.evaluate.reach import Reach, within
 from tlaverify.models.evaluate.show import tabulate
 from tlaverify.models.evaluate.values import ORDER, LazySet, Model, Undefined, Value, to_text
 from tlaverify.models.evaluate.work import Work
-
-if TYPE_CHECKING:
-    from tlaverify.encodings.finite.ground import Grounder
+lazy from tlaverify.encodings.finite.ground import Grounder
 
 _LISTED_LENGTH: Final = 2
 """The number of sequences grows exponentially with their length, and two elements already have an order."""

@@ -1,15 +1,12 @@
 """Make an unknown for the next value of a variable that the action does not determine."""
 
 from collections.abc import Iterable, Sequence
-from typing import TYPE_CHECKING
 
 from tlaverify.encodings.finite.combine import SETS, as_function
 from tlaverify.encodings.finite.elements import pick_among
 from tlaverify.encodings.finite.symbolic import Symbolic, SymbolicFunction, SymbolicSet
 from tlaverify.models.evaluate.values import FALSE, TRUE, Boolean, Model, Value
-
-if TYPE_CHECKING:
-    from tlaverify.encodings.finite.ground import Grounder
+lazy from tlaverify.encodings.finite.ground import Grounder
 
 
 def any_similar_value(grounder: Grounder, shapes: Sequence[Symbolic], any_kind: bool) -> Symbolic:

@@ -11,6 +11,7 @@ from itertools import islice
 from typing import Final
 
 from msgspec import Struct
+lazy from pysat.solvers import Glucose4
 
 from tlaverify.obligations.ptl.certificate import State, UnfoldedFormulas
 from tlaverify.obligations.ptl.formula import Formula, conjuncts
@@ -38,8 +39,6 @@ class Transitions:
     """
 
     def __init__(self, rigid: frozenset[str], budget: int) -> None:
-        from pysat.solvers import Glucose4  # imported late: most obligations are not temporal
-
         self._circuit = UnfoldedFormulas(rigid)
         self._solver = Glucose4()
         self._budget = budget

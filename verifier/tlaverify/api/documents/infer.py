@@ -16,6 +16,9 @@ from tlaverify.report.answers.table import summary
 from tlaverify.report.document import INTERRUPTED, Document, Suggestion, unanswered_document
 from tlaverify.report.serialise import JsonObject
 from tlaverify.search.answers.answer import Conclusion, InferReport
+lazy from tlaverify.report.answers.json_types import describe_report
+lazy from tlaverify.report.answers.open_checks import explain_failure, is_open
+lazy from tlaverify.report.answers.retries import suggest_handover, suggest_retries
 
 _EXITS: Final = {
     Conclusion.HOLDS: Exit.PROVED,
@@ -54,8 +57,6 @@ def infer_document(result: InferResult, written: str | None = None) -> Document:
     report = result.report
     if report is None:
         return unanswered_model(result.question, infer_exit(result), result.diagnostics)
-    from tlaverify.report.answers.json_types import describe_report
-
     return Document(
         schema="infer",
         exit=infer_exit(result),
@@ -111,9 +112,6 @@ def _not_checked(report: InferReport) -> Iterator[tuple[str, str]]:
 
 def _next(report: InferReport, written: bool) -> Iterator[Suggestion]:
     """The violations, the ways to ask again, and the command that saves the proofs."""
-    from tlaverify.report.answers.open_checks import explain_failure, is_open
-    from tlaverify.report.answers.retries import suggest_handover, suggest_retries
-
     answers = [a for a in report.answers if a.selected]
     for answer in answers:
         name, command = answer.check.name, infer_command(report.question, answer.check.name)

@@ -10,6 +10,7 @@ from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.report.document import Document
 from tlaverify.report.sequent import sequent_formula, sequent_lines
+lazy from tlaverify.encodings.encode import STRATEGIES, NotApplicable, encode
 
 
 class SequentJson(Struct, frozen=True):
@@ -43,8 +44,6 @@ def show_document(project: Project, smt2: bool = False, encodings: Sequence[str]
 
 def script_lines(obligation: Obligation, encodings: Sequence[str]) -> Iterator[str]:
     """The queries of the first applicable encoding, or of each requested one."""
-    from tlaverify.encodings.encode import STRATEGIES, NotApplicable, encode
-
     yield f"; {obligation.id}"
     if obligation.refused:
         yield f"; {obligation.refused}"

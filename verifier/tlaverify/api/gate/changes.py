@@ -35,6 +35,7 @@ from tlaverify.language.semantics.files import named_path
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.models.modelcheck.decision import contradiction
 from tlaverify.obligations.step_outline import theorem_id
+lazy from tlaverify.api import diagnosis as table
 
 _FIRST_STATES: Final = 200
 """Of each small instance.  They take less time than a table."""
@@ -164,8 +165,6 @@ def _explain_module(
     work: GateRun, doubtful: Sequence[SpecTheorem], causes: Causes, found: Explanations
 ) -> None:
     """A short trace is the best answer, and a long search for one is the most costly."""
-    from tlaverify.api import diagnosis as table  # a green run needs none of it
-
     module, models = doubtful[0].module, [now.model for now in work.models.recorded.values()]
 
     doubts: list[table.Diagnosis] = []

@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, field
 
@@ -25,9 +24,7 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.files import named_path
 from tlaverify.models.states.tlc.record import InductiveRecord
-
-if TYPE_CHECKING:
-    from tlaverify.induction.table.table import InductionTable
+lazy from tlaverify.induction.table.table import InductionTable
 
 
 class InductiveSelection(Struct):

@@ -27,6 +27,7 @@ from tlaverify.language.semantics.meaning import obligation_digest
 from tlaverify.obligations.step_outline import theorem_id
 from tlaverify.solvers.schedule.job import Goal
 from tlaverify.solvers.schedule.result import Result, result_for
+lazy from tlaverify.api import diagnosis as table
 
 if TYPE_CHECKING:
     from tlaverify.api.diagnosis import Diagnosis
@@ -137,8 +138,6 @@ def _diagnose(
     on_false: Callable[[Diagnostic], None],
 ) -> tuple[dict[Path, Diagnosis], dict[Path, str]]:
     """By the paths of the modules with broken theorems: the diagnoses, and the ids of false theorems."""
-    from tlaverify.api import diagnosis as table  # a green run needs none of it
-
     outlines = [t.outline for t in project.theorems]
     proved = {t.name for t in outlines} - {t.name for t in outlines if t.id in doubtful}
     diagnoses: dict[Path, Diagnosis] = {}

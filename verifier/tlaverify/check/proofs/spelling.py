@@ -33,6 +33,7 @@ from tlaverify.language.semantics.scope import Declared, Defined, FactEntry, Sco
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.source import Source
 from tlaverify.language.syntax.walk import nodes
+lazy from tlaverify.language.syntax.pluscal.insert import translated_source
 
 _CONNECTIVES: Final = ("/\\", "\\/", "~", "=>", "<=>", "[]", "<>", "~>", "'", "ENABLED")
 _SUBSCRIPTED: Final = ("[]_", "<<>>_", "WF_", "SF_")
@@ -148,8 +149,6 @@ def _written(body: ast.Expr, source: Source) -> tuple[ast.Expr, ModuleEditor]:
     if editor.source(body):
         return body, editor
     # It points into a comment, so it comes from PlusCal that was translated in memory.
-    from tlaverify.language.syntax.pluscal.insert import translated_source
-
     editor = ModuleEditor(translated_source(source).text)
     same = (u.body for u in editor.tree.units if isinstance(u, ast.OpDef) and u.body == body)
     return next(same, body), editor

@@ -3,8 +3,10 @@
 import os
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from pathlib import Path
+lazy from random import random
 
 from msgspec import Struct
+lazy from platformdirs import user_cache_path
 
 from tlaverify.check.audit.citations import LINK
 from tlaverify.check.session.selection.project import SelectedModule
@@ -17,6 +19,11 @@ from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.record import Meanings, ModuleRecord, is_reproducible, position_of
 from tlaverify.solvers.schedule.result import Result
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
+lazy from tlaverify.check.session.modules.unchanged import theorem_keys
+lazy from tlaverify.language.semantics.load import load_module
+lazy from tlaverify.language.semantics.printing import show
+lazy from tlaverify.obligations.generate import obligations_of
+lazy from tlaverify.solvers.schedule.run import run
 
 
 def user_cache_folder() -> Path:
@@ -24,8 +31,6 @@ def user_cache_folder() -> Path:
     named = os.environ.get("XDG_CACHE_HOME", "")
     if named and Path(named).is_absolute():
         return Path(named) / "tlaverify"
-    from platformdirs import user_cache_path  # its import takes 20 ms
-
     folder = user_cache_path("tlaverify", appauthor=False, opinion=False)
     if not folder.is_absolute():  # a cache in the current folder could come from a stranger's repository
         return Path.home() / ".cache" / "tlaverify"
@@ -71,8 +76,6 @@ class Caches(Struct, frozen=True):
         """Store the record of a module that was selected as a whole, or only read for others."""
         if module.program is None or (module.theorems and not module.whole):
             return
-        from tlaverify.check.session.modules.unchanged import theorem_keys
-
         record = replace(_record(module, results), keys=theorem_keys(module.program))
         if module.whole:
             everything = [results[name] for theorem in module.theorems for name in theorem.ids]
@@ -107,8 +110,6 @@ class Caches(Struct, frozen=True):
 
 
 def _record(module: SelectedModule, results: Mapping[str, Result]) -> ModuleRecord:
-    from tlaverify.language.semantics.printing import show
-
     checked = (t for t in module.known if not t.left_out)
     groups = {t.outline.id: tuple(_without_link(results[name]) for name in t.ids) for t in checked}
     goals = {
@@ -170,8 +171,6 @@ def recheck_modules(modules: Sequence[SelectedModule], options: Options, caches:
     Returns an error for each contradiction.  A result that is cut short now (timeout, memory limit) is no
     contradiction.
     """
-    from random import random
-
     out: list[Diagnostic] = []
     recheck_all = replace(options, fail_fast=False, recheck=1.0, hints=False)
     for module in modules:
@@ -192,10 +191,6 @@ def recheck_modules(modules: Sequence[SelectedModule], options: Options, caches:
 def _proved_again(
     module: SelectedModule, names: Collection[str], options: Options, caches: Caches
 ) -> dict[str, Result]:
-    from tlaverify.language.semantics.load import load_module
-    from tlaverify.obligations.generate import obligations_of
-    from tlaverify.solvers.schedule.run import run
-
     program = load_module(module.path, module.roots)
     made = [o for group in obligations_of(program.main, program) for o in group.obligations]
     return {r.id: r for r in run([o for o in made if o.id in names], options, cache=caches.outcomes).results}

@@ -11,7 +11,6 @@ search nor that text is trusted.  The theorem answers the question if
 
 import os
 from collections.abc import Container, Mapping, Sequence
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, field
 
@@ -27,11 +26,9 @@ from tlaverify.language.semantics.printing import called, show
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.unfold import without_let
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
-
-if TYPE_CHECKING:
-    from tlaverify.check.session.modules.snapshot import Snapshot
-    from tlaverify.check.session.prove import Prover
-    from tlaverify.solvers.schedule.result import Result
+lazy from tlaverify.check.session.modules.snapshot import Snapshot
+lazy from tlaverify.check.session.prove import Prover
+lazy from tlaverify.solvers.schedule.result import Result
 
 
 class Conjecture(Struct, frozen=True):

@@ -2,14 +2,11 @@
 
 from collections.abc import Iterable
 from enum import IntEnum
-from typing import TYPE_CHECKING
 
 from tlaverify.kernel.structs import replace
-
-if TYPE_CHECKING:
-    from tlaverify.check.session.outcome.results import Run
-    from tlaverify.check.session.selection.project import Project
-    from tlaverify.kernel.diagnostic import Diagnostic
+lazy from tlaverify.check.session.outcome.results import Run
+lazy from tlaverify.check.session.selection.project import Project
+lazy from tlaverify.kernel.diagnostic import Diagnostic
 
 
 class Exit(IntEnum):

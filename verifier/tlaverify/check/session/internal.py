@@ -3,6 +3,9 @@
 import os
 import sys
 from pathlib import Path
+lazy import platform
+lazy import tempfile
+lazy import traceback
 
 from tlaverify.kernel.diagnostic import Diagnostic
 
@@ -18,10 +21,6 @@ def version() -> str:
 
 def internal_error(error: BaseException, doing: str) -> Diagnostic:
     """The diagnostic for an unexpected exception, with the path of the report file."""
-    import platform
-    import tempfile
-    import traceback
-
     text = "\n".join(
         [
             f"tlaverify {version()}, Python {platform.python_version()}, {platform.platform()}",

@@ -10,17 +10,16 @@ obligation.  Its result says nothing about the original.
 """
 
 from collections.abc import Iterable, Iterator
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.kernel.structs import replace
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
-
-if TYPE_CHECKING:
-    from tlaverify.kernel.sequent import Obligation
-    from tlaverify.solvers.schedule.job import Goal
-    from tlaverify.solvers.schedule.result import Result
-    from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
+lazy from tlaverify.kernel.sequent import Obligation
+lazy from tlaverify.solvers.schedule.job import Goal
+lazy from tlaverify.solvers.schedule.result import Result
+lazy from tlaverify.solvers.schedule.run import results
+lazy from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 
 class Prover:
@@ -53,14 +52,10 @@ class Prover:
         options  replace those of the Prover for this question.
         Raises ValueError for invalid options.
         """
-        from tlaverify.solvers.schedule.run import results
-
         return results(goals, self.pool, options or self.options, self.cache)
 
     def proved(self, obligations: Iterable[Obligation], options: Options | None = None) -> list[bool]:
         """Whether each obligation is proved, in the order given."""
-        from tlaverify.solvers.schedule.job import Goal
-
         results = dict(self.results((Goal(o) for o in obligations), options))
         return [results[number].proved for number in range(len(results))]
 

@@ -23,6 +23,7 @@ from tlaverify.kernel.verdict import Unknown
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result, result_for
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
+lazy from tlaverify.solvers.schedule.run import run as run_obligations
 
 INTERRUPTED: Final = "interrupted"
 STOPPED: Final = "not run: an earlier obligation was not proved"
@@ -143,8 +144,6 @@ def _run(
         return results, halted
     if not obligations:
         return [], ""
-    from tlaverify.solvers.schedule.run import run as run_obligations
-
     given = ((o, earlier) for o in obligations if (earlier := known(o)) is not None)
     cached = _cached_results(batch, options, caches)
     cached |= {o.id: result_for(o, r.verdict, r.attempts, work=r.work) for o, r in given}

@@ -11,12 +11,13 @@ from tlaverify.check.session.selection.cited import add_cited, list_assumed, mod
 from tlaverify.check.session.selection.project import Project, SelectedModule, SelectedTheorem
 from tlaverify.kernel.structs import replace
 from tlaverify.solvers.schedule.options import REFUTER
+lazy from tlaverify.check.session.run import run_project
+lazy from tlaverify.solvers.schedule.options import Options
+lazy from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 if TYPE_CHECKING:
     from tlaverify.kernel.sequent import Cited, Obligation, Place
     from tlaverify.obligations.step_outline import StepOutline
-    from tlaverify.solvers.schedule.options import Options
-    from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 
 class Stated(Struct, frozen=True):
@@ -67,8 +68,6 @@ class Standing:
         self, module: SelectedModule, theorem: StepOutline, obligations: tuple[Obligation, ...]
     ) -> str:
         """The combined state of these obligations; empty if they are proved."""
-        from tlaverify.check.session.run import run_project
-
         own = replace(module, theorems=(SelectedTheorem(theorem, obligations, ()),), cited=(), whole=False)
         project = add_cited(Project((own,)))
         list_assumed([*project.cited, *project.modules], self._citations)

@@ -7,7 +7,7 @@ The result is only a suggestion; the step's verdict does not change.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from msgspec import Struct
 
@@ -27,9 +27,8 @@ from tlaverify.kernel.term import Kind, Symbol, Term
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.printing import called
 from tlaverify.obligations.replace import terms_of
-
-if TYPE_CHECKING:
-    from tlaverify.explain.counterexample.finite_search import Counterexample
+lazy from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of
+lazy from tlaverify.models.evaluate.evaluate import truth
 
 Judge = Callable[[Obligation, Sequence[Hypothesis]], Mapping[Hypothesis, str]]
 """Returns the status, such as "refuted" or "omitted", of each added fact that has a problem."""
@@ -126,9 +125,6 @@ def may_be_missing(obligation: Obligation, found: Counterexample | None) -> bool
 
     An uncited definition cannot, because the counterexample search expands all definitions.
     """
-    from tlaverify.explain.counterexample.finite_search import interpretation_of  # the hints do not need it
-    from tlaverify.models.evaluate.evaluate import truth
-
     if found is None:
         return True
     meaning = interpretation_of(found, obligation)

@@ -9,6 +9,8 @@ from tlaverify.api.settings import Settings
 from tlaverify.check.session.outcome.results import Run
 from tlaverify.frontends.cli.output.console import Console
 from tlaverify.kernel.diagnostic import Diagnostic
+lazy from tlaverify.api.diagnosis import diagnose_regression, list_proved, report_diagnosis
+lazy from tlaverify.check.session.modules.workspace import Workspace
 
 
 def list_diagnoses(
@@ -32,10 +34,6 @@ def diagnose_module(
     """``unproved`` has the ids of theorems.  Only those that ``run`` has proved are taken as true."""
     if not settings.ledger_folder.is_dir():
         return []
-    # A green run needs none of these.
-    from tlaverify.api.diagnosis import diagnose_regression, list_proved, report_diagnosis
-    from tlaverify.check.session.modules.workspace import Workspace
-
     snapshot, found = Workspace().snapshot(path, roots), None
     job = Job(settings.make_options(), on_progress=console.activity)
     with suppress(KeyboardInterrupt), console.during(f"checking the invariants of {path.stem}"):

@@ -7,16 +7,18 @@ import typing
 from collections.abc import Callable, Sequence
 from dataclasses import Field, dataclass, field, fields
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Final
+from typing import Annotated, Any, ClassVar, Final
+
+lazy import typer
 
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.output.reply import asked_for
 from tlaverify.frontends.cli.signals import listen
 from tlaverify.kernel.structs import list_fields, replace
 from tlaverify.models.states.tlc.record import ModelRecord
-
-if TYPE_CHECKING:  # ``with_flags`` evaluates the annotations with typer, ``quick`` without it
-    from tlaverify.api.check_request import ModelTask
+lazy from tlaverify.api.check_request import ModelTask
+lazy from tlaverify.api.settings import Settings
+lazy from tlaverify.models.modelcheck.resources import Simulation
 
 _SYMBOLIC_DEPTH: Final = 10
 """As in Apalache."""
@@ -52,8 +54,6 @@ class Flags:
 
     def settings(self) -> dict[str, Any]:
         """The given flags, by the names of the settings that they override.  Raises UsageProblem."""
-        from tlaverify.api.settings import Settings
-
         said = {name: getattr(self, name) for name in list_fields(self) if name in list_fields(Settings)}
         said["roots"] = [str(r) for r in self.roots] if self.roots else None
         if self.json and said.get("output_format") not in (None, "json"):
@@ -216,9 +216,6 @@ class RunFlags(ReportFlags, ModelFlags, ConfirmFlags):
 
     def task(self, max_states: int | None, fail_fast: bool) -> ModelTask:
         """What to do with each model.  A simulation without --seed gets a new one."""
-        from tlaverify.api.check_request import ModelTask
-        from tlaverify.models.modelcheck.resources import Simulation
-
         if self.symbolic:
             return ModelTask(
                 None, fail_fast, symbolic_depth=_SYMBOLIC_DEPTH if self.depth is None else self.depth
@@ -265,9 +262,6 @@ def _refuse_idle_flags(flags: Flags) -> None:
 
 def with_flags(command: Callable[[Sequence[str], Any], int], metavar: str, help: str) -> Callable[..., int]:
     """Make a function for typer from ``command(selectors, flags)``; the texts describe the selectors."""
-
-    import typer
-
     kind = typing.get_type_hints(command)["flags"]
 
     def call(**given: Any) -> int:

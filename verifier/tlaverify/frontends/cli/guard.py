@@ -2,16 +2,16 @@
 
 import sys
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING
 
 from tlaverify.check.session.exits import Exit
 from tlaverify.frontends.cli.output.reply import has_reply, take_reply
 from tlaverify.frontends.cli.signals import final_exit, one_command, reporting, timed_out
 from tlaverify.kernel.structs import replace
-
-if TYPE_CHECKING:
-    from tlaverify.kernel.diagnostic import Diagnostic
-    from tlaverify.report.document import Document
+lazy from tlaverify.check.session.internal import internal_error
+lazy from tlaverify.check.session.usage import UsageProblem
+lazy from tlaverify.frontends.cli.output.console import make_console
+lazy from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+lazy from tlaverify.report.document import Document, to_json, unanswered_document
 
 
 def run_guarded(command: Callable[[], int], schema: Callable[[], str | None]) -> int:
@@ -24,9 +24,6 @@ def run_guarded(command: Callable[[], int], schema: Callable[[], str | None]) ->
 
 
 def _run(command: Callable[[], int], schema: Callable[[], str | None]) -> int:
-    from tlaverify.check.session.usage import UsageProblem
-    from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-
     try:
         code = command()
         if code == Exit.INTERRUPTED and not has_reply() and schema() is not None:
@@ -42,8 +39,6 @@ def _run(command: Callable[[], int], schema: Callable[[], str | None]) -> int:
     except KeyboardInterrupt:
         found, ended = (Diagnostic("interrupted", "interrupted before there was a result"),), Exit.INTERRUPTED
     except Exception as error:
-        from tlaverify.check.session.internal import internal_error
-
         cluster = sys.modules.get("tlaverify.solvers.schedule.cluster")  # loaded only with --cluster
         if cluster is not None and isinstance(error, cluster.ClusterProblem):
             found, ended = UsageProblem(str(error)).diagnostics, Exit.USAGE
@@ -69,15 +64,11 @@ def print_reply(code: int) -> None:
 
 
 def _report_failure(diagnostics: Sequence[Diagnostic], code: Exit, schema: str | None) -> int:
-    from tlaverify.frontends.cli.output.console import make_console
-
     document, asked = take_reply()
     make_console(colour="--no-color" not in sys.argv).diagnostics(diagnostics)
     if document is not None:
         _print(replace(document, exit=code, diagnostics=(*document.diagnostics, *diagnostics)))
     elif schema is not None:
-        from tlaverify.report.document import unanswered_document
-
         if not asked and (code is Exit.INTERRUPTED or timed_out()):
             asked = (".",)
         _print(unanswered_document(schema, code, diagnostics, asked))
@@ -85,9 +76,6 @@ def _report_failure(diagnostics: Sequence[Diagnostic], code: Exit, schema: str |
 
 
 def _print(document: Document) -> None:
-    from tlaverify.frontends.cli.output.console import make_console
-    from tlaverify.report.document import to_json
-
     make_console(machine=True).document(
         to_json(replace(document, timed_out=document.timed_out or timed_out()).as_object())
     )

@@ -29,6 +29,11 @@ from tlaverify.report.inductive.text import (
     table_text,
     written_lines,
 )
+lazy from tlaverify.api.configurations import configured_checks
+lazy from tlaverify.api.documents.inductive import inductive_document
+lazy from tlaverify.api.table_entry import add_entry, find_obstacle
+lazy from tlaverify.frontends.cli.output.reports import write_text
+lazy from tlaverify.report.inductive.page import table_page
 
 _WIDTH: Final = 96
 _REPORTS: Final = (".html", ".json")
@@ -125,9 +130,6 @@ def verify_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
 def _describe(
     result: InductiveResult, file: Path, flags: InductiveFlags, written: str | None = None
 ) -> Document:
-    from tlaverify.api.configurations import configured_checks
-    from tlaverify.api.documents.inductive import inductive_document
-
     asked = [*(flags.invariant or ()), *(flags.lemma or ())] or configured_checks(file, flags.config)
     return inductive_document(result, asked, written)
 
@@ -182,8 +184,6 @@ def _print_and_write(
 
 
 def _offer_entry(table: InductionTable, is_wanted: bool, settings: Settings, console: Console) -> None:
-    from tlaverify.api.table_entry import add_entry, find_obstacle
-
     if is_wanted and not table.passes:  # the exit code belongs to the table
         console.text("the invariant is not recorded, because it does not pass")
     elif is_wanted:
@@ -210,9 +210,6 @@ def _write_reports(files: Sequence[Path], result: InductiveResult, document: Doc
 
 
 def _write_report(file: Path, result: InductiveResult, document: Document) -> None:
-    from tlaverify.frontends.cli.output.reports import write_text
-    from tlaverify.report.inductive.page import table_page
-
     if file.suffix.lower() == ".json":
         write_text(file, to_json(document.as_object()))
     else:

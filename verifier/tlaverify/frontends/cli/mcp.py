@@ -9,6 +9,7 @@ import typer
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.config import read_settings
 from tlaverify.frontends.mcp.request import ServedFolder
+lazy from tlaverify.frontends.mcp.tools import make_server
 
 
 def command(
@@ -28,8 +29,6 @@ def command(
     served = [_configure_folder(folder) for folder in folders or [Path()]]
     if find_spec("mcp") is None or find_spec("mcp.server.mcpserver") is None:
         raise UsageProblem("verify mcp needs version 2 of the mcp package", "pip install 'tlaverify[mcp]'")
-    from tlaverify.frontends.mcp.tools import make_server
-
     make_server(served, jobs).run("stdio")
     return 0
 

@@ -11,6 +11,11 @@ from tlaverify.frontends.cli.guard import run_guarded
 from tlaverify.frontends.cli.modes import resolve_mode
 from tlaverify.kernel.deep import more_recursion, with_room_for_frames
 from tlaverify.kernel.garbage import rarely_collected
+lazy from tlaverify.check.session.usage import UsageProblem
+lazy from tlaverify.frontends.cli.config import read_settings
+lazy from tlaverify.frontends.cli.main import dispatch
+lazy from tlaverify.frontends.cli.quick import run_quickly
+lazy from tlaverify.report.schemas import schema_name
 
 
 def main() -> None:
@@ -28,14 +33,10 @@ def run(arguments: Sequence[str]) -> int:
 
 
 def _dispatch(arguments: Sequence[str]) -> int:
-    from tlaverify.frontends.cli.quick import run_quickly
-
     arguments = _with_default_file(_with_checker(_with_current_flags(arguments)))
     code = run_quickly(arguments)
     if code is not None:
         return code
-    from tlaverify.frontends.cli.main import dispatch
-
     return dispatch(arguments)
 
 
@@ -94,10 +95,6 @@ def _open_streams() -> None:
 
 def _wanted_schema(arguments: Sequence[str]) -> str | None:
     """The schema of the command's document; None unless a flag or a setting asks for JSON."""
-    from tlaverify.check.session.usage import UsageProblem
-    from tlaverify.frontends.cli.config import read_settings
-    from tlaverify.report.schemas import schema_name
-
     commands = [w for w in arguments if not w.startswith("-")]
     command = " ".join(commands[: 1 + (commands[:1] == ["ledger"])])
     name = schema_name(command)

@@ -17,6 +17,11 @@ from tlaverify.language.semantics.scope import Defined
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.source import read_source
 from tlaverify.models.systems.read import read_system
+lazy from tlaverify import api
+lazy from tlaverify.induction.table.written.target import ProofTarget
+lazy from tlaverify.report.inductive.page import table_page
+lazy from tlaverify.report.inductive.text import next_step_lines, table_text, written_lines
+lazy from tlaverify.report.inductive.words import summary
 
 _WIDTH: Final = 100
 
@@ -57,12 +62,6 @@ def induction_table(
 
     choices  ``only``, ``fail_fast``, ``fixed_constants`` and ``write``, like the flags of that command.
     """
-    from tlaverify import api
-    from tlaverify.induction.table.written.target import ProofTarget
-    from tlaverify.report.inductive.page import table_page
-    from tlaverify.report.inductive.text import next_step_lines, table_text, written_lines
-    from tlaverify.report.inductive.words import summary
-
     module, job, path = search.module_text, search.job, search.state.path
     file = path.with_name(f"{path.stem}Inductive.tla") if choices.get("write") else None
     flags = {name: choices[name] for name in ("only", "fail_fast", "fixed_constants") if name in choices}

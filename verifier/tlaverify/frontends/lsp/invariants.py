@@ -3,7 +3,6 @@
 import shlex
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
@@ -19,10 +18,12 @@ from tlaverify.kernel.term import Term, is_builtin
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.language.syntax import ast
 from tlaverify.models.systems.read import read_claim
-
-if TYPE_CHECKING:
-    from tlaverify.models.traces.trace import Trace
-    from tlaverify.report.answers.json_types import InvariantJson
+lazy from tlaverify import api
+lazy from tlaverify.check.session.outcome.transcript import Circumstances
+lazy from tlaverify.explain.render.picture import picture_of
+lazy from tlaverify.models.traces.trace import Trace
+lazy from tlaverify.report.answers.json_types import InvariantJson, describe_report
+lazy from tlaverify.report.formats import behaviour_transcript, document
 
 
 class InvariantRequest(Struct, frozen=True):
@@ -122,9 +123,6 @@ def _ask(name: str, search: Search) -> tuple[InvariantJson, Trace | None]:
 
     Raises NothingFound if there is no answer.
     """
-    from tlaverify import api
-    from tlaverify.report.answers.json_types import describe_report
-
     result = api.infer(search.module_text, name, job=search.job)
     if result.interrupted:
         raise NothingFound("the search for an invariant was stopped")
@@ -140,10 +138,6 @@ def shown_behaviour(why: str, trace: Trace, path: Path, *flags: str) -> NothingF
 
     path, flags  the arguments with which ``verify infer`` finds the behaviour.
     """
-    from tlaverify.check.session.outcome.transcript import Circumstances
-    from tlaverify.explain.render.picture import picture_of
-    from tlaverify.report.formats import behaviour_transcript, document
-
     picture = picture_of(trace)
     made = Circumstances(version(), shlex.join(["verify", "infer", path.name, *flags]), exit=10)
     page = document("html", behaviour_transcript(trace, picture, made, 0.0), dict, None, picture)

@@ -25,6 +25,7 @@ from tlaverify.search.proof_search.minimisation import CitationHistory
 from tlaverify.search.proof_search.problem import Subgoal
 from tlaverify.search.proof_search.prover import BudgetedProver, OutOfBudget
 from tlaverify.solvers.schedule.job import Goal
+lazy from tlaverify.search.proof_search.shorten import minimise_steps, shorten_proofs
 
 
 class NothingFound(Exception):
@@ -148,8 +149,6 @@ def insert_draft(cursor: StepCursor, draft: Draft) -> str:
 
 def shorter_proofs(search: Search, cursor: StepCursor) -> str:
     """Remove unneeded citations from a theorem's proof; a second run confirms the result."""
-    from tlaverify.search.proof_search.shorten import minimise_steps, shorten_proofs
-
     snapshot, info = search.snapshot, search.state.module
     assert info is not None
     found = minimise_steps(whole_module(snapshot), snapshot.obligations(cursor.theorem.id), search.prover)

@@ -15,6 +15,16 @@ from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.meaning import statement_digest
 from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.options import Options
+lazy from tlaverify import api
+lazy from tlaverify.api.diagnosis import diagnose_regression, report_diagnosis
+lazy from tlaverify.check.ledger.causes import find_causes
+lazy from tlaverify.check.ledger.outcomes import NEEDS_REPAIR, RESTATED
+lazy from tlaverify.check.ledger.violations import (
+    SMALL_STATES,
+    find_violations,
+    models_of,
+    violation_diagnostic,
+)
 
 _STATES: Final = 20_000
 """The states of a model that are explored after a check; the quick fix explores more."""
@@ -31,8 +41,6 @@ def can_repair(state: ModuleState, line: int) -> bool:
 
 def propose_repair(search: Search, ledgers: Path) -> str:
     """The text that ``verify repair`` gives the module."""
-    from tlaverify import api
-
     result = api.repair(search.module_text, ledgers=ledgers, job=search.job)
     for outcome in result.violations:
         violation = outcome.finding.violation
@@ -55,16 +63,6 @@ def outcomes_of(
         return
     if state.snapshot is None or program is None or (ledgers / ledger.path).resolve() != state.path.resolve():
         return
-    from tlaverify.api.diagnosis import diagnose_regression, report_diagnosis
-    from tlaverify.check.ledger.causes import find_causes
-    from tlaverify.check.ledger.outcomes import NEEDS_REPAIR, RESTATED
-    from tlaverify.check.ledger.violations import (
-        SMALL_STATES,
-        find_violations,
-        models_of,
-        violation_diagnostic,
-    )
-
     module = program.main
     listed = find_proved_lines(module, [ledger])
     own = [t for t in state.theorems if t.outline.id in listed]

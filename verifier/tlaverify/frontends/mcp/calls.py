@@ -26,6 +26,19 @@ from tlaverify.kernel.garbage import rarely_collected
 from tlaverify.kernel.structs import replace
 from tlaverify.models.states.tlc.record import ModelRecord
 from tlaverify.report.document import Document, unanswered_document
+lazy from tlaverify.api.configurations import configured_checks
+lazy from tlaverify.api.documents.audit import audit_document
+lazy from tlaverify.api.documents.check import check_document
+lazy from tlaverify.api.documents.explain import explain_document
+lazy from tlaverify.api.documents.inductive import inductive_document
+lazy from tlaverify.api.documents.infer import infer_document
+lazy from tlaverify.api.documents.prove import prove_document
+lazy from tlaverify.api.documents.repair import repair_document
+lazy from tlaverify.api.documents.show import show_document
+lazy from tlaverify.api.documents.try_proofs import try_document
+lazy from tlaverify.check.session.module_files import check_module_name
+lazy from tlaverify.induction.table.written.target import ProofTarget
+lazy from tlaverify.models.modelcheck.exploration import MAX_STATES
 
 _NOTICE_SECONDS: Final = 1.0
 """The time that the work gets to notice its cancelled token, before it is interrupted as by Ctrl-C."""
@@ -115,34 +128,20 @@ def _run_tool(
     """Each call starts a new process, so a tool imports only its own document."""
     match schema:
         case "check":
-            from tlaverify.api.documents.check import check_document
-
             given |= {"max_states": folder.max_states, "skip_models": folder.skip_models}
             # Proved steps are only counted, because a large proof would fill the assistant's context.
             return check_document(api.check(module, advise=True, job=job, **given), with_proved=False)
         case "show":
-            from tlaverify.api.documents.show import show_document
-
             return show_document(job.project(module, given["selector"]))
         case "explain":
-            from tlaverify.api.documents.explain import explain_document
-
             return explain_document(api.explain(module, given["selector"], job=job))
         case "audit":
-            from tlaverify.api.documents.audit import audit_document
-
             return audit_document(api.check(module, given["selector"], only="proofs", job=job))
         case "try-proofs":
-            from tlaverify.api.documents.try_proofs import try_document
-
             return try_document(api.try_proofs(module, given["step"], given["proofs"], job=job))
         case "prove":
-            from tlaverify.api.documents.prove import prove_document
-
             return prove_document(api.prove(module, given["selector"], depth=given["depth"], job=job))
         case "infer":
-            from tlaverify.api.documents.infer import infer_document
-
             names = given.pop("properties")
             given["overrides"] = ModelRecord(init=given.pop("init"), next=given.pop("next"))
             return infer_document(api.infer(module, *names, max_states=folder.max_states, job=job, **given))
@@ -154,11 +153,6 @@ def _run_tool(
 
 
 def _inductive(module: Module, job: api.Job, **given: Any) -> Document:
-    from tlaverify.api.configurations import configured_checks
-    from tlaverify.api.documents.inductive import inductive_document
-    from tlaverify.check.session.module_files import check_module_name
-    from tlaverify.induction.table.written.target import ProofTarget
-
     if file := given.get("proof_file"):
         if given["fixed_constants"]:
             raise UsageProblem("fixed_constants gives no proof", "leave it out, or leave out proof_file")
@@ -173,9 +167,6 @@ def _inductive(module: Module, job: api.Job, **given: Any) -> Document:
 
 
 def _repair(module: Module, job: api.Job, folder: ServedFolder, **rest: Any) -> Document:
-    from tlaverify.api.documents.repair import repair_document
-    from tlaverify.models.modelcheck.exploration import MAX_STATES
-
     others = [file.path for file in find_modules([], Folders(folder.paths or (folder.path,), ())).files]
     result = api.repair(
         module,

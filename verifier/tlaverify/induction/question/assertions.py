@@ -12,6 +12,7 @@ from tlaverify.models.states.constants import SIZES, small_instances
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
+lazy from tlaverify.models.modelcheck.instances import check_small_instances
 
 
 def calls_assert(system: TransitionSystem, invariants: Sequence[Term]) -> bool:
@@ -27,8 +28,6 @@ def sample_assertions(
     system: TransitionSystem, invariants: Sequence[Term], limit: int, instances: Sequence[Instance] = ()
 ) -> Finding:
     """Look for a failed Assert in ``limit`` states of each instance, or else of small ones."""
-    from tlaverify.models.modelcheck.instances import check_small_instances  # few runs need the model checker
-
     chosen = list(instances)
     for size in () if instances else (*SIZES, 1):
         with suppress(NotExplored):

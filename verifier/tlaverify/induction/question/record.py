@@ -11,6 +11,7 @@ from tlaverify.language.semantics.meaning import statement_digest
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.systems.system import TransitionSystem
+lazy from tlaverify.check.ledger.models import list_settings
 
 
 def record_question(
@@ -48,8 +49,6 @@ def record_question(
         )
     if subject.model is not None:
         # Without fixed constants, the model is explored with its replacements.
-        from tlaverify.check.ledger.models import list_settings  # it imports the model checker
-
         settings = (s for s in list_settings(subject.model) if s.setting.endswith(("<-", "(...)")))
         parts += (QuestionPart("replacement", s.setting.split()[1], s.value) for s in settings)
     return tuple(sorted(set(parts)))

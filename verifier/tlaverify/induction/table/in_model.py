@@ -26,6 +26,9 @@ from tlaverify.models.modelcheck.results import (
     Violation,
 )
 from tlaverify.models.states.tlc.record import NO_OVERRIDES
+lazy from tlaverify.induction.question.pacing import PacedExploration, has_assertions
+lazy from tlaverify.induction.table.reachable import open_model, ranges_over_numbers
+lazy from tlaverify.models.modelcheck.exploration import MAX_STATES, ExplorationListener
 
 _BRIEF_SECONDS: Final = 0.1
 """The nominal seconds for finding errors in a model whose checks are all proved.
@@ -50,11 +53,6 @@ def check_in_model(
 
     The predicates are not split into conjuncts, because the model may replace a whole conjunction.
     """
-    # These import the model checker, which a module without a model does not need.
-    from tlaverify.induction.question.pacing import PacedExploration, has_assertions
-    from tlaverify.induction.table.reachable import open_model, ranges_over_numbers
-    from tlaverify.models.modelcheck.exploration import MAX_STATES, ExplorationListener
-
     checks = tuple(Check(CheckKind.INVARIANT, name, formula) for name, formula in dict.fromkeys(given))
     subject = context.subject
     resources = resources_of(context.prover.options.jobs, context.prover.options.memory)

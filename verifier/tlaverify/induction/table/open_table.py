@@ -3,7 +3,6 @@
 from collections.abc import Collection, Sequence
 from contextlib import suppress
 from functools import cached_property, partial
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, field
 
@@ -25,9 +24,7 @@ from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
-
-if TYPE_CHECKING:
-    from tlaverify.induction.table.structured import StructuredSearch
+lazy from tlaverify.induction.table.structured import StructuredSearch
 
 
 class OpenTable(Struct, dict=True):
@@ -99,8 +96,6 @@ class OpenTable(Struct, dict=True):
 
     @cached_property
     def structured(self) -> StructuredSearch:
-        from tlaverify.induction.table.structured import StructuredSearch  # few tables need it
-
         return StructuredSearch(self.builder, self.prover.trials, self.fixed, self.typed)
 
 

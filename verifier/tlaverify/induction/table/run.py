@@ -73,6 +73,7 @@ from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.systems.verification_conditions import implication
 from tlaverify.solvers.schedule.cache import DISAGREES
 from tlaverify.solvers.schedule.result import Result
+lazy from tlaverify.induction.table.reachable import find_violations
 
 _SEARCHED_STATES: Final = 5_000
 """The number of states in which false conjuncts are sought, unless the user gives another.
@@ -321,8 +322,6 @@ class _Run:
             self._view.find_open_parts(key)
 
     def _explore(self, names: Set[str]) -> None:
-        from tlaverify.induction.table.reachable import find_violations  # it imports the model checker
-
         conjuncts = (c for c in self._candidate.conjuncts if c.name in names - {self._candidate.added})
         seems_true = all(map(self._fixed.is_unrefuted, self._graph.list_open_cells()))
         find_violations(

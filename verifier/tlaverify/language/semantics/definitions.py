@@ -1,7 +1,6 @@
 """Elaborate definitions of operators and functions, and RECURSIVE sections, in modules, proofs and LETs."""
 
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING
 
 from tlaverify.kernel.binders import bind, fresh, lambda_, with_level
 from tlaverify.kernel.sequent import Definition
@@ -22,9 +21,7 @@ from tlaverify.language.semantics.scope import (
     Text,
 )
 from tlaverify.language.syntax import ast
-
-if TYPE_CHECKING:
-    from tlaverify.language.semantics.expressions import Elaborator
+lazy from tlaverify.language.semantics.expressions import Elaborator
 
 DefinitionUnit = ast.OpDef | ast.FnDef
 

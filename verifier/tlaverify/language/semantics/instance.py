@@ -8,7 +8,6 @@ Source: "Specifying Systems", sections 17.5 and 17.6.
 
 from collections.abc import Iterator, Mapping
 from functools import partial
-from typing import TYPE_CHECKING
 
 from tlaverify.kernel.binders import eta, lambda_
 from tlaverify.kernel.declarations import map_terms
@@ -36,9 +35,7 @@ from tlaverify.language.semantics.scope import (
     Unsupported,
 )
 from tlaverify.language.syntax import ast
-
-if TYPE_CHECKING:
-    from tlaverify.language.semantics.expressions import Elaborator
+lazy from tlaverify.language.semantics.expressions import Elaborator
 
 
 def instantiate(

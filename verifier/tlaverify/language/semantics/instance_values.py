@@ -1,7 +1,6 @@
 """The values that INSTANCE ... WITH gives to a module's parameters, and the levels that they may have."""
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
 
 from tlaverify.kernel.binders import open_lambda
 from tlaverify.kernel.leibniz import is_leibniz_operator
@@ -9,10 +8,8 @@ from tlaverify.kernel.term import Apply, Kind, Lambda, Level, Symbol, Term, ref
 from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.language.semantics.scope import Scope
 from tlaverify.language.syntax import ast
-
-if TYPE_CHECKING:
-    from tlaverify.language.semantics.expressions import Elaborator
-    from tlaverify.language.semantics.program import ModuleInfo
+lazy from tlaverify.language.semantics.expressions import Elaborator
+lazy from tlaverify.language.semantics.program import ModuleInfo
 
 
 def substituted_values(

@@ -14,7 +14,6 @@ Source: "Specifying Systems", sections 17.5, 17.6 and 17.8.
 from collections import ChainMap
 from contextlib import suppress
 from functools import cache
-from typing import TYPE_CHECKING
 
 from tlaverify.kernel.binders import lambda_, open_lambda
 from tlaverify.kernel.instantiation import BINDS_VARIABLES, Instantiation, NotInstantiable
@@ -29,10 +28,8 @@ from tlaverify.language.semantics.levels import Analysis, info_of
 from tlaverify.language.semantics.scope import ModuleEntry, OperatorInfo, Scope
 from tlaverify.language.semantics.unfold import CannotUnfold, expand_all, unfold_enabled
 from tlaverify.language.syntax import ast
-
-if TYPE_CHECKING:
-    from tlaverify.language.semantics.expressions import Elaborator
-    from tlaverify.language.semantics.program import ModuleInfo
+lazy from tlaverify.language.semantics.expressions import Elaborator
+lazy from tlaverify.language.semantics.program import ModuleInfo
 
 
 class ModuleInstance:

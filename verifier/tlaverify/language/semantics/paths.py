@@ -9,7 +9,6 @@ Source: L. Lamport, "TLA+2: A Preliminary Guide", section 6 (naming subexpressio
 
 from collections import deque
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, field
 
@@ -39,9 +38,7 @@ from tlaverify.language.semantics.scope import (
 from tlaverify.language.semantics.statements import assume_prove
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import nodes
-
-if TYPE_CHECKING:
-    from tlaverify.language.semantics.expressions import Elaborator
+lazy from tlaverify.language.semantics.expressions import Elaborator
 
 Component = ast.Name | ast.Select | ast.Args
 

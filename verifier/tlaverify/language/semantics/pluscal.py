@@ -14,6 +14,7 @@ from tlaverify.language.semantics.translations import point_into_algorithm
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.pluscal.locate import algorithm_of, only_quotes, written_translation
 from tlaverify.language.syntax.source import Source
+lazy from tlaverify.language.syntax.pluscal.translate import translate
 
 
 def with_translation(
@@ -35,8 +36,6 @@ def with_translation(
         extended = elaborate(replace(node, units=()))
         if extended.variables and "Next" in extended.exports:
             return elaborate(node)
-    from tlaverify.language.syntax.pluscal.translate import translate
-
     line = located.begin or located.span.line
     at = sum(unit.span.line < line for unit in node.units)
     added = translate(source, located).units

@@ -1,6 +1,7 @@
 """Create the diagnostics of the elaboration."""
 
 from collections.abc import Iterable
+lazy from difflib import get_close_matches
 
 from tlaverify.kernel.diagnostic import DiagnosticError
 
@@ -19,8 +20,6 @@ def did_you_mean(name: str, known: Iterable[str]) -> tuple[str, ...]:
     candidates = sorted(set(known))
     lower = name.lower()
     same = [c for c in candidates if c.lower() == lower and c != name]
-    from difflib import get_close_matches
-
     close = same or get_close_matches(name, candidates, n=2, cutoff=0.75)
     if not close:
         return ()

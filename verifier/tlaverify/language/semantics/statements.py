@@ -1,16 +1,12 @@
 """Elaborate the statements of theorems and steps: formulas and ASSUME/PROVE."""
 
-from typing import TYPE_CHECKING
-
 from tlaverify.kernel.declarations import close_sequent, local_symbol
 from tlaverify.kernel.sequent import New, Sequent
 from tlaverify.kernel.term import Kind, Level, Term, declared_symbol
 from tlaverify.language.semantics.operands import bare
 from tlaverify.language.semantics.scope import Scope
 from tlaverify.language.syntax import ast
-
-if TYPE_CHECKING:
-    from tlaverify.language.semantics.expressions import Elaborator
+lazy from tlaverify.language.semantics.expressions import Elaborator
 
 _NEW_KINDS = {
     "CONSTANT": (Kind.CONSTANT, Level.CONSTANT),

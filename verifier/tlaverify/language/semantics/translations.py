@@ -6,7 +6,7 @@ The translator is imported only when it is needed, because most modules have no 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from functools import lru_cache
-from typing import TYPE_CHECKING, Final
+from typing import Final
 from weakref import WeakKeyDictionary
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
@@ -17,11 +17,15 @@ from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.pluscal.locate import Located, algorithm_of, locate, written_translation
 from tlaverify.language.syntax.recover import parse_readable
 from tlaverify.language.syntax.source import Source
-
-if TYPE_CHECKING:
-    from tlaverify.language.syntax.pluscal.boxes import TextBox
-    from tlaverify.language.syntax.pluscal.compare import Difference
-    from tlaverify.language.syntax.pluscal.translate import Translation
+lazy from tlaverify.language.syntax.pluscal.boxes import TextBox
+lazy from tlaverify.language.syntax.pluscal.compare import (
+    INLINED,
+    Difference,
+    counterpart,
+    differences,
+    is_same_text,
+)
+lazy from tlaverify.language.syntax.pluscal.translate import Translation, translate
 
 STALE: Final = "stale-translation"
 _WARNINGS: Final[WeakKeyDictionary[ModuleInfo, tuple[Diagnostic, ...]]] = WeakKeyDictionary()
@@ -34,9 +38,6 @@ def place_in_algorithm(place: Place, source: Source) -> Place:
     located = locate(source.text) if place.path == source.path else None
     if located is None or not located.begin < place.line < located.end:
         return place
-    from tlaverify.language.syntax.pluscal.compare import counterpart
-    from tlaverify.language.syntax.pluscal.translate import translate
-
     span = ast.Span(place.line, place.column, place.end_line, place.end_column)
     with suppress(DiagnosticError):
         written = written_translation(parse_readable(source), located)
@@ -64,8 +65,6 @@ def check_translation(node: ast.Module, source: Source) -> tuple[Diagnostic, ...
     located = algorithm_of(node, source)
     if located is None:
         return ()
-    from tlaverify.language.syntax.pluscal.translate import translate
-
     where = (Annotation(source.place(located.span)),)
     if node.translated:
         translation = translate(source, located)
@@ -96,9 +95,6 @@ def _find_differences(
     written: Sequence[ast.Unit], source: Source, located: Located
 ) -> tuple[Translation, list[Difference]]:
     """Most actions have the very text that we would write, so they need not be parsed again."""
-    from tlaverify.language.syntax.pluscal.compare import INLINED, differences, is_same_text
-    from tlaverify.language.syntax.pluscal.translate import translate
-
     lines, same = source.text.split("\n"), set[str]()
     definitions = [unit for unit in written if isinstance(unit, ast.OpDef)]
     spans = {unit.name: unit.span for unit in definitions if unit.span.column == 1}

@@ -17,6 +17,7 @@ from tlaverify.language.syntax.reader import parse_tree
 from tlaverify.language.syntax.rewrite import rewrite
 from tlaverify.language.syntax.source import Source
 from tlaverify.language.syntax.steps import absolute_levels
+lazy from tlaverify.language.syntax.explain import explain_error
 
 _RELATIVE = re.compile(r"<[*+]>")
 _LABEL = re.compile(r"::(?!=)|∷")
@@ -47,8 +48,6 @@ def parse_blanked(blanked: Blanked) -> ast.Module:
         rewritten = inserted.apply(rewritten)
         root = parse_tree(rewritten)
     if root.has_error:
-        from tlaverify.language.syntax.explain import explain_error
-
         raise DiagnosticError([explain_error(blanked, inserted, rewritten, root)])
     try:
         with uncollected():

@@ -3,13 +3,10 @@
 import hashlib
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from tlaverify.kernel.diagnostic import error_at
 from tlaverify.kernel.sequent import Place
-
-if TYPE_CHECKING:
-    from tlaverify.language.syntax.ast import Span
+lazy from tlaverify.language.syntax.ast import Span
 
 
 @dataclass(frozen=True, slots=True)

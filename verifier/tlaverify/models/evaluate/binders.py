@@ -1,7 +1,6 @@
 """Evaluate quantifiers, CHOOSE, and set and function constructors."""
 
 from collections.abc import Callable, Iterator
-from typing import TYPE_CHECKING
 
 from tlaverify.kernel.binders import bind as bind_term
 from tlaverify.kernel.binders import fresh
@@ -15,9 +14,7 @@ from tlaverify.models.evaluate.lazy import Product
 from tlaverify.models.evaluate.parts import Filter, Image
 from tlaverify.models.evaluate.rules import from_truth
 from tlaverify.models.evaluate.values import LazyFunction, Result, Truth, Undefined, Value, function
-
-if TYPE_CHECKING:
-    from tlaverify.models.evaluate.machine import Machine
+lazy from tlaverify.models.evaluate.machine import Machine
 
 
 def bind(machine: Machine, term: Bind, env: Env, frame: Frame) -> Result:

@@ -10,7 +10,7 @@ If the set cannot be enumerated, the evaluator only makes a choice among integer
 """
 
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.shapes import is_function
@@ -32,9 +32,7 @@ from tlaverify.models.evaluate.values import (
     function,
     is_lazy,
 )
-
-if TYPE_CHECKING:
-    from tlaverify.models.evaluate.machine import Machine
+lazy from tlaverify.models.evaluate.machine import Machine
 
 RESERVED: Final = tuple(Model(f"choice!{i}") for i in range(6))
 """The first values in the order of CHOOSE. They belong to no set that the evaluation uses."""

@@ -9,7 +9,7 @@ is Undefined.  So the result is FALSE only if every branch is contradictory.
 """
 
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from tlaverify.kernel.rewrite import all_subterms
 from tlaverify.kernel.shapes import is_call, is_existential, is_universal, is_variable
@@ -18,9 +18,7 @@ from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.frames import Closure, Env, Frame
 from tlaverify.models.evaluate.kleene import any_of
 from tlaverify.models.evaluate.values import Truth, Undefined, Value
-
-if TYPE_CHECKING:
-    from tlaverify.models.evaluate.machine import Machine
+lazy from tlaverify.models.evaluate.machine import Machine
 
 Task = tuple[Term, Env]
 

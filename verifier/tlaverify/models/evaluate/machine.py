@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.term import Apply, Bind, Decimal, Kind, Lambda, Let, Num, Str, Symbol, Term
@@ -27,9 +27,7 @@ from tlaverify.models.evaluate.values import (
     to_text,
 )
 from tlaverify.models.evaluate.work import Work
-
-if TYPE_CHECKING:
-    from tlaverify.models.evaluate.evaluate import Interpretation
+lazy from tlaverify.models.evaluate.evaluate import Interpretation
 
 Argument = Callable[..., Result]
 """Computes an argument.  For an operator, it takes the values to which that is applied."""

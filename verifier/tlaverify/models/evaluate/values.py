@@ -23,13 +23,11 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from decimal import Decimal
 from operator import attrgetter
 from typing import TYPE_CHECKING, Any, ClassVar, Final
+lazy from typing import Self
 
 from msgspec import Struct
 
-if TYPE_CHECKING:
-    from typing import Self
-
-    from tlaverify.models.evaluate.work import Work
+lazy from tlaverify.models.evaluate.work import Work
 
 
 class Undefined(Struct, frozen=True):

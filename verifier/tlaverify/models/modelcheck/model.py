@@ -33,6 +33,7 @@ from tlaverify.models.systems.actions import disjuncts
 from tlaverify.models.systems.read import find_entry, in_module, read_system, system_of, with_replacements
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import is_unbounded_choice, unfold_call, unfold_head
+lazy from tlaverify.language.syntax.pluscal.insert import translated_source
 
 _WORD: Final = re.compile(r'"(?:[^"\\\n]|\\.)*"|(?<![\w\\])\w+')
 _SPELLINGS: Final = {"=<": "<=", "\\leq": "<=", "\\geq": ">="}
@@ -330,8 +331,6 @@ class TlcModel(Struct, frozen=True):
         for module in (self.module, *sorted(others, key=lambda m: m.library)):
             source = module.source
             if module.node.translated:
-                from tlaverify.language.syntax.pluscal.insert import translated_source
-
                 source = translated_source(source)
             code = " ".join(blank(source).text.split())  # a generated module is mostly blanks
             words = dict.fromkeys(_WORD.findall(code))

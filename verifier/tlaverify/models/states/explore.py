@@ -1,16 +1,14 @@
 """Explore the reachable states of an instance by breadth-first search, which finds shortest paths."""
 
 from collections.abc import Callable, Iterable, Sequence
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 from msgspec import Struct
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.evaluate.values import Function
 from tlaverify.models.states.problems import OutOfSteps
-
-if TYPE_CHECKING:
-    from tlaverify.models.states.instance import Instance
+lazy from tlaverify.models.states.instance import Instance
 
 STEPS_PER_STATE: Final = 200
 """The iteration budget of a search, per state of its state limit."""

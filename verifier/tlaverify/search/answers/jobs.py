@@ -3,7 +3,7 @@
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import cached_property, partial
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
@@ -30,9 +30,10 @@ from tlaverify.models.states.constants.sizes import list_fixed_sizes
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.answers.answer import OpenAttempt, ProofAttempt, RefusedAttempt, UnstartedAttempt
 from tlaverify.search.answers.findings import RunFindings
-
-if TYPE_CHECKING:
-    from tlaverify.search.answers.ask import InvariantSearch
+lazy from tlaverify.induction.question.context import QuestionContext
+lazy from tlaverify.search.answers.ask import InvariantSearch
+lazy from tlaverify.search.answers.narrowing import Narrowing
+lazy from tlaverify.search.answers.properties import PropertySearch
 
 _FIRST_SECONDS: Final = 1.5
 """If states are slow to compute, the proofs begin after this many nominal seconds."""
@@ -88,9 +89,6 @@ class ProofJobs:
 
     @cached_property
     def search(self) -> InvariantSearch:
-        from tlaverify.induction.question.context import QuestionContext
-        from tlaverify.search.answers.ask import InvariantSearch
-
         options, listener = self._options, self._listener
         context = QuestionContext(
             self._question,
@@ -152,8 +150,6 @@ class ProofJobs:
         """Search briefly for proofs that assume more about the constants."""
 
         def run(check: Check) -> None:
-            from tlaverify.search.answers.narrowing import Narrowing
-
             finding, failed = self._known.get_finding(check), self._known.attempts[check]
             if failed.proved:
                 return
@@ -258,8 +254,6 @@ class ProofJobs:
             reason = Diagnostic("weak-check", subscript_problem(self._subject.system))
             return RefusedAttempt(reasons=(reason,))
         if check.kind is CheckKind.PROPERTY:
-            from tlaverify.search.answers.properties import PropertySearch
-
             return PropertySearch(self.search, check, finding, progress).attempt()
         if check.formula is None or finding.status is Status.VIOLATED:
             formula = check.formula or builtin("ENABLED", self._subject.system.next)

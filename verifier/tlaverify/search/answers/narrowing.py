@@ -19,6 +19,7 @@ from tlaverify.models.states.problems import NotExplored
 from tlaverify.search.answers.answer import FailedAttempt, ProofAttempt, RefutedAttempt
 from tlaverify.search.answers.ask import InvariantSearch
 from tlaverify.search.properties.outcome import PropertyOutcome
+lazy from tlaverify.search.answers.properties import PropertySearch
 
 _SECONDS: Final = 5.0
 """The nominal seconds for each step, at budget 1.  If an assumption helps at all, it helps at once."""
@@ -46,8 +47,6 @@ class Narrowing(Struct, frozen=True):
         return self._assume_more(failed) if self.check.kind is CheckKind.INVARIANT else None
 
     def _attempt_with(self, assumed: tuple[Term, ...]) -> ProofAttempt:
-        from tlaverify.search.answers.properties import PropertySearch
-
         search, check = self.search, self.check
         assert check.formula is not None
         if check.kind is CheckKind.PROPERTY:

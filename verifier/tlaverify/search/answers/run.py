@@ -31,6 +31,8 @@ from tlaverify.search.answers.answer import CheckAnswer, InferReport, RefusedAtt
 from tlaverify.search.answers.findings import RunFindings
 from tlaverify.search.answers.jobs import EAGER_SECONDS, SECONDS_BEFORE_PASSING, ProofJobs
 from tlaverify.search.answers.options import InferOptions, Listener
+lazy from tlaverify.explain.vacuity.dead_actions import idle_actions
+lazy from tlaverify.search.answers.errors import excludes_errors
 
 _STATES_BEFORE_PROOFS: Final = 5_000
 """Exploring this many states takes about as long as a proof without lemmas."""
@@ -163,8 +165,6 @@ class _Session:
         known.explore(known.max_states, _SMALL_MODEL_SECONDS)
         if known.exploration is None or not known.paced.is_unfinished():
             return False
-        from tlaverify.search.answers.errors import excludes_errors
-
         attempts = (known.attempts[check] for check in checks)
         graphs = (attempt.checked.proof.graph for attempt in attempts if attempt.proved)
         proved = dict.fromkeys(row.formula for graph in graphs for row in graph.rows.values())
@@ -250,8 +250,6 @@ class _Session:
 
     def _check_vacuity(self) -> None:
         """Say so if the proofs may be about a specification that does nothing."""
-        from tlaverify.explain.vacuity.dead_actions import idle_actions
-
         system = next(
             a.problem.system for a in self._known.attempts.values() if a.proved and a.problem is not None
         )

@@ -1,7 +1,7 @@
 """The one proof graph of a model, which all its searches extend by entering proposed invariants."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence, Set
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, DraftStep, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit
@@ -27,9 +27,7 @@ from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.infer.learn.written import make_lemma
 from tlaverify.search.shortening.names import name_lemma
 from tlaverify.search.shortening.simplify import simplify_lemma
-
-if TYPE_CHECKING:
-    from tlaverify.induction.tactics.proof import StructuredLemmas
+lazy from tlaverify.induction.tactics.proof import StructuredLemmas
 
 _FIRST_NUMBER: Final = 1_000_000
 """Above the index of any atom, so that the identities of other lemmas differ from those."""
@@ -264,8 +262,6 @@ class GraphView:
         return {name: row for name, row in self.whole.graph.rows.items() if self._sees(name)}
 
     def _write_structured_proof(self, builder: CellBuilder, key: CellKey, plan: CellPlan) -> CellPlan | None:
-        from tlaverify.induction.tactics.proof import StructuredLemmas
-
         self._structured = self._structured or StructuredLemmas(builder, self.prover.trials, self.whole.taken)
         return self._structured.prove(builder, key, plan)
 

@@ -7,6 +7,8 @@ from tlaverify.check.proofs.draft import Draft
 from tlaverify.check.session import prove
 from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.obligations.generate import proof_contexts
+lazy from tlaverify.search.proof_search.open_step import prove_step
+lazy from tlaverify.search.proof_search.prover import BudgetedProver
 
 _STEP_LIMITS: Final = 8.0, 3
 """Nominal seconds and depth for each step.  All open steps together get about half a theorem's time."""
@@ -18,10 +20,6 @@ def prove_open_steps(
     proof_module: Snapshot, steps: Sequence[str], prover: prove.Prover
 ) -> dict[str, Draft] | None:
     """Proofs of the steps with these ids; None if one is not found.  Raises KeyboardInterrupt."""
-    # Few runs get here, so the others do not pay for these imports.
-    from tlaverify.search.proof_search.open_step import prove_step
-    from tlaverify.search.proof_search.prover import BudgetedProver
-
     program = proof_module.program
     assert program is not None
     theorems = {t.id: t for t in proof_contexts(program.main)}

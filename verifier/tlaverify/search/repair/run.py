@@ -59,6 +59,11 @@ from tlaverify.search.repair.removal import remove_theorems
 from tlaverify.search.repair.statements import list_premises, name_of
 from tlaverify.search.repair.table import fill_table_again, take_proof
 from tlaverify.search.repair.workbench import Version, Workbench
+lazy from tlaverify.induction.question.subject import Question
+lazy from tlaverify.search.answers.options import InferOptions, Listener
+lazy from tlaverify.search.answers.run import answer_question
+lazy from tlaverify.search.repair.lemmas import repair_invariants
+lazy from tlaverify.search.repair.steps import prove_open_steps, remove_needless_steps, replace_false_steps
 
 
 class RepairOptions(Struct, frozen=True):
@@ -231,8 +236,6 @@ class _ModuleRepairer:
 
     def _apply_repairs(self, version: Version) -> Version:
         """Apply the repairs in order, each only while steps fail.  Raises FalseProperty."""
-        from tlaverify.search.repair.lemmas import repair_invariants
-
         bench = self._bench
         protected = frozenset(list_protected_names(version, self._outside))
         baseline = version
@@ -278,8 +281,6 @@ class _ModuleRepairer:
                 return remove_unused(bench, version, assumptions)
         version = run_guarded(add_citations) if bench.list_suspects(version) and not is_refuted else version
         if bench.has_failure(version):
-            from tlaverify.search.repair.steps import prove_open_steps, remove_needless_steps
-
             failing = [o.step for o in bench.list_failures(version)]
             doubtful = {f"{version.module.name}!{name}" for name in list_doubtful_theorems(version, failing)}
             is_refuted = self._repairer.has_counterexample(version.snapshot, doubtful) or is_refuted
@@ -299,8 +300,6 @@ class _ModuleRepairer:
 
     def _replace_false_steps(self, bench: Workbench, version: Version) -> Version:
         """A person's text goes only if the module is proved then.  A generated one is written anew."""
-        from tlaverify.search.repair.steps import replace_false_steps
-
         trial = version if version.generated else replace_false_steps(bench, version)
         if trial is version or trial.errors:
             return version
@@ -385,10 +384,6 @@ class _ModuleRepairer:
 
         final  whether it is a property, and no lemma.  If so, a violation raises FalseProperty.
         """
-        from tlaverify.induction.question.subject import Question
-        from tlaverify.search.answers.options import InferOptions, Listener
-        from tlaverify.search.answers.run import answer_question
-
         bench, recipe, workspace = self._bench, recipe_of(text), Workspace()
         text = self._extend_own_model(text)
         for path, other in {**self._repairer.texts, bench.path: text}.items():

@@ -18,6 +18,7 @@ from tlaverify.language.syntax.source import source_of
 from tlaverify.models.states.tlc.record import ModelRecord
 from tlaverify.search.repair.protected import find_objection
 from tlaverify.search.repair.workbench import Version, Workbench
+lazy from tlaverify.induction.table.run import check_candidate
 
 
 def fill_table_again(
@@ -32,8 +33,6 @@ def fill_table_again(
         return None
     if version.text == text and not _has_failing_step(bench, version):
         return None
-    from tlaverify.induction.table.run import check_candidate
-
     try:
         question = _read_question(bench, recipe_of(text))
         options = InductiveOptions(

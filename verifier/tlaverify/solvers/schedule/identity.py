@@ -14,6 +14,7 @@ import sys
 from functools import cache
 from pathlib import Path
 from typing import Final
+lazy from importlib import metadata
 
 import tlaverify
 from tlaverify.kernel.structs import list_fields
@@ -21,6 +22,7 @@ from tlaverify.kernel.verdict import text_digest
 from tlaverify.solvers.driver import Driver
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.portfolio import drivers_of, load_portfolio, select
+lazy from tlaverify.solvers.command_engine import read_version
 
 PACKAGES: Final = {
     "z3": "z3_solver",
@@ -94,8 +96,6 @@ def versions() -> tuple[tuple[str, str], ...]:
     This program is identified by a digest of its files, because two states of the source may have one
     version.
     """
-    from importlib import metadata
-
     versions = [("tlaverify", _digest_files()[:16]), ("python", ".".join(map(str, sys.version_info[:2])))]
     for distribution in PACKAGES.values():
         try:
@@ -151,8 +151,6 @@ def options_identity(options: Options) -> str:
 
 def _command_identity(driver: Driver) -> str:
     """The identity of the program that a driver starts: its file and the version that it prints."""
-    from tlaverify.solvers.command_engine import read_version
-
     version = read_version(driver)
     program = shutil.which(driver.command[0])
     if version == "unknown" or program is None:

@@ -45,6 +45,8 @@ from tlaverify.solvers.schedule.tools import Plan, make_attempt
 from tlaverify.solvers.schedule.wire import PackedObligation, Receiver
 from tlaverify.solvers.schedule.words import current_state_note, instance_fairness_note, summary
 from tlaverify.solvers.worker import Progress, resolve
+lazy from tlaverify.solvers.schedule.instantiate import InstantiatingPass
+lazy from tlaverify.solvers.schedule.parts import parts_of
 
 MIN_TIMEOUT_S: Final = 60.0
 """Budgets end queries, not the clock.  So the timeout must be too long for a slow machine to reach it."""
@@ -329,8 +331,6 @@ class PortfolioRun:
 
     def _instantiate(self, step: Pass) -> tuple[Query, ...]:
         """Search for the instances of a ground proof, unless ``instances`` has those of an earlier search."""
-        from tlaverify.solvers.schedule.instantiate import InstantiatingPass  # few runs need it
-
         if self._has_died(step, step.encoding):
             return ()
         plan, driver = self.plan, self.plan.drivers[step.solver]
@@ -547,8 +547,6 @@ class PortfolioRun:
             report = PortfolioRun(plan, case, (), progress).run()
             left -= report.work
             return isinstance(report.verdict, Proved)
-
-        from tlaverify.solvers.schedule.parts import parts_of  # few runs need it
 
         try:
             return parts_of(self.obligation, proved)

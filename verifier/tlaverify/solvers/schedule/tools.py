@@ -17,6 +17,9 @@ from tlaverify.solvers.schedule.portfolio import Pass, Portfolio, drivers_of, lo
 from tlaverify.solvers.schedule.result import Attempt
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 from tlaverify.solvers.worker import resolve
+lazy from tlaverify.solvers.command_engine import CommandEngine
+lazy from tlaverify.solvers.cvc5_engine import Cvc5Engine
+lazy from tlaverify.solvers.z3_engine import Z3Engine
 
 _ENGINES: Final[list[tuple[Driver, Engine]]] = []
 """Those that this process has loaded.  All plans share them."""
@@ -110,13 +113,7 @@ def make_engine(driver: Driver) -> Engine:
     Raises ImportError if that library is not installed.
     """
     if driver.engine == "z3":
-        from tlaverify.solvers.z3_engine import Z3Engine
-
         return Z3Engine(driver)
     if driver.engine == "cvc5":
-        from tlaverify.solvers.cvc5_engine import Cvc5Engine
-
         return Cvc5Engine(driver)
-    from tlaverify.solvers.command_engine import CommandEngine
-
     return CommandEngine(driver)

@@ -3,17 +3,15 @@
 import os
 from functools import cached_property
 from importlib import import_module
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.solvers.schedule.options import RUNNER, Options
-
-if TYPE_CHECKING:  # not imported at run time: not needed if the cache has all results
-    from tlaverify.solvers.pool import Pool
-    from tlaverify.solvers.schedule.cancel import Cancellation
-    from tlaverify.solvers.schedule.cluster import ClusterPool
-    from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
-    from tlaverify.solvers.schedule.tools import Plan
-    from tlaverify.solvers.schedule.wire import Sender
+lazy from tlaverify.solvers.pool import Pool
+lazy from tlaverify.solvers.schedule.cancel import Cancellation
+lazy from tlaverify.solvers.schedule.cluster import ClusterPool
+lazy from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
+lazy from tlaverify.solvers.schedule.tools import Plan, plan_of
+lazy from tlaverify.solvers.schedule.wire import Sender
 
 _SHARED: Final = (
     "tlaverify.solvers.schedule.task",
@@ -44,15 +42,11 @@ class WorkerPool:
     @cached_property
     def plan(self) -> Plan:
         """The settings that apply to every task that brings none of its own."""
-        from tlaverify.solvers.schedule.tools import plan_of
-
         return plan_of(self._options, self._cache)
 
     @property
     def sender(self) -> Sender:
         """What the workers have received.  All runs share it, because a search makes thousands."""
-        from tlaverify.solvers.schedule.wire import Sender
-
         self._sender = self._sender or Sender()
         return self._sender
 
@@ -65,8 +59,6 @@ class WorkerPool:
     def workers(self) -> Pool | ClusterPool:
         """The running workers, or new ones.  Raises ClusterProblem, a ValueError."""
         if self._workers is None and self._options.cluster:
-            from tlaverify.solvers.schedule.cluster import ClusterPool
-
             self._workers = ClusterPool(self._options.cluster, self.plan)
         elif self._workers is None:
             self._workers = self._local_pool()
@@ -91,7 +83,5 @@ class WorkerPool:
         self._sender = None  # new workers will have the same numbers
 
     def _local_pool(self) -> Pool:
-        from tlaverify.solvers.pool import Pool
-
         jobs = self._options.jobs if self._options.jobs is not None else (os.cpu_count() or 1)
         return Pool(RUNNER, self.plan, jobs, self._options.memory)

@@ -1,19 +1,16 @@
 """Check whether a fact may be suggested: it must be proved and consistent with the step's facts."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import TYPE_CHECKING
 
 from tlaverify.check.session.outcome.results import covers
 from tlaverify.check.session.standing import Standing, Stated
 from tlaverify.check.session.vacuity.contexts import proves_anything
-
-if TYPE_CHECKING:
-    from tlaverify.check.session.selection.project import Project, SelectedModule
-    from tlaverify.kernel.sequent import Hypothesis, Obligation
-    from tlaverify.obligations.step_outline import StepOutline
-    from tlaverify.solvers.schedule.options import Options
-    from tlaverify.solvers.schedule.result import Result
-    from tlaverify.solvers.schedule.worker_pool import WorkerPool
+lazy from tlaverify.check.session.selection.project import Project, SelectedModule
+lazy from tlaverify.kernel.sequent import Hypothesis, Obligation
+lazy from tlaverify.obligations.step_outline import StepOutline
+lazy from tlaverify.solvers.schedule.options import Options
+lazy from tlaverify.solvers.schedule.result import Result
+lazy from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 
 class FactChecker(Standing):

@@ -2,21 +2,31 @@
 
 from collections.abc import Sequence
 from functools import cached_property
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Refuted, Unknown
-
-if TYPE_CHECKING:
-    from tlaverify.check.session.advice.fact_checker import FactChecker
-    from tlaverify.check.session.caching import Caches
-    from tlaverify.check.session.outcome.results import Run
-    from tlaverify.check.session.selection.project import Project, SelectedModule
-    from tlaverify.explain.citations.missing import MissingCitations
-    from tlaverify.kernel.sequent import Obligation
-    from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
-    from tlaverify.solvers.schedule.options import Options
-    from tlaverify.solvers.schedule.worker_pool import WorkerPool
+lazy from tlaverify.check.session.advice.fact_checker import FactChecker
+lazy from tlaverify.check.session.advice.recursion import unused_equations
+lazy from tlaverify.check.session.advice.trials import Trials
+lazy from tlaverify.check.session.caching import Caches
+lazy from tlaverify.check.session.outcome.results import Run
+lazy from tlaverify.check.session.selection.project import Project, SelectedModule
+lazy from tlaverify.explain.citations.missing import (
+    MissingCitations,
+    find_sufficient,
+    first_hints,
+    list_candidates,
+    try_expanding_enabled,
+)
+lazy from tlaverify.explain.citations.premises import missing_premises
+lazy from tlaverify.explain.citations.stuttering import left_out_stuttering
+lazy from tlaverify.explain.claim import search_claim, theorem_of
+lazy from tlaverify.explain.render.trace_text import trace_headline
+lazy from tlaverify.kernel.sequent import Obligation
+lazy from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
+lazy from tlaverify.solvers.schedule.options import Options
+lazy from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 _MAX_FAILED_STEPS: Final = 3
 """If more steps than this fail, a single forgotten citation is probably not the cause."""
@@ -47,20 +57,11 @@ class CitationSearch:
 
     @cached_property
     def _judge(self) -> FactChecker:
-        from tlaverify.check.session.advice.fact_checker import FactChecker
-
         results = {(result.place.path, result.id): result for result in self._run.results}
         return FactChecker(self._project, self._options, self._pool, results)
 
     def _try_candidates(self, obligation: Obligation) -> MissingCitations | None:
         """Try single citations, with tiny budgets."""
-        from tlaverify.check.session.advice.trials import Trials
-        from tlaverify.explain.citations.missing import (
-            find_sufficient,
-            list_candidates,
-            try_expanding_enabled,
-        )
-
         candidates = list_candidates(obligation, self._list_neighbours(obligation))
         options = replace(self._options, budget=self._options.budget * _QUICK_BUDGET, trial=True)
         plain = Trials(options, self._pool, _QUICK_SHARE, self._memory, is_plain=True)
@@ -91,12 +92,6 @@ class CitationSearch:
         failed = [o for o in self._project.obligations if o.id in unknown]
         if run.interrupted or run.stopped or not failed:
             return []
-        from tlaverify.check.session.advice.recursion import unused_equations
-        from tlaverify.check.session.advice.trials import Trials
-        from tlaverify.explain.citations.missing import first_hints
-        from tlaverify.explain.citations.premises import missing_premises
-        from tlaverify.explain.citations.stuttering import left_out_stuttering
-
         options, pool, memory = self._options, self._pool, self._memory
         few, first = len(unknown) <= _MAX_FAILED_STEPS, failed[:_MAX_FAILED_STEPS]
         found = {o.id: missing for o in failed[:_MAX_OWN] if (missing := self._try_candidates(o))}
@@ -127,9 +122,6 @@ def trace_hints(run: Run, modules: Sequence[SelectedModule]) -> list[str]:
     failed = [r.id for r in run.results if isinstance(r.verdict, Unknown | Refuted)]
     if run.interrupted or run.stopped or not failed:
         return []
-    from tlaverify.explain.claim import search_claim, theorem_of
-    from tlaverify.explain.render.trace_text import trace_headline
-
     found: dict[TheoremUnit, ModuleInfo] = {}
     for module in modules:
         if module.info is not None:

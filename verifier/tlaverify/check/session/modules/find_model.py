@@ -17,6 +17,7 @@ from tlaverify.models.states.tlc.configuration import Configuration
 from tlaverify.models.states.tlc.find import configurations_of, load_configuration, module_of
 from tlaverify.models.states.tlc.project import record_of, settings_above
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
+lazy from tlaverify.solvers.schedule.cluster import ClusterPool
 
 
 def find_record(file: Path, named: Path | None = None, overrides: ModelRecord = NO_OVERRIDES) -> ModelRecord:
@@ -84,8 +85,6 @@ def resources_of(jobs: int | None, memory: int, cluster: str = "") -> Resources:
     """An exploration gets as many processes, as much memory for each, and the same cluster as the solvers."""
 
     def connect() -> Cluster:
-        from tlaverify.solvers.schedule.cluster import ClusterPool
-
         return ClusterPool(cluster, None)
 
     return Resources(jobs or os.cpu_count() or 1, memory, cluster=connect if cluster else None)

@@ -1,14 +1,13 @@
 """A stale PlusCal translation fails a check, unless the settings say that it was edited on purpose."""
 
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.structs import replace
 from tlaverify.models.states.tlc.project import is_edited_translation
-
-if TYPE_CHECKING:
-    from tlaverify.language.semantics.program import Program
+lazy from tlaverify.language.semantics.program import Program
+lazy from tlaverify.language.semantics.translations import translation_warnings
 
 _ALLOW: Final = "if the translation was edited on purpose, add the module to the edited_translations setting"
 
@@ -28,7 +27,5 @@ def judge_staleness(warning: Diagnostic) -> Diagnostic:
 
 def require_current_translations(program: Program) -> None:
     """Raises DiagnosticError if one of the modules has a stale translation."""
-    from tlaverify.language.semantics.translations import translation_warnings  # a cached run parses nothing
-
     if errors := [d for d in map(judge_staleness, translation_warnings(program)) if d.severity == "error"]:
         raise DiagnosticError(errors)

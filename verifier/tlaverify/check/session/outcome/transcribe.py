@@ -3,7 +3,7 @@
 import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.check.session.outcome.results import ModuleRun, Run, StepFigures, TheoremRun, reason
 from tlaverify.check.session.outcome.transcript import (
@@ -19,9 +19,8 @@ from tlaverify.check.session.selection.project import SelectedModule
 from tlaverify.kernel.verdict import Error, Omitted, Proved, Refuted, Unknown, Verdict, text_digest, word
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.solvers.schedule.result import Result
-
-if TYPE_CHECKING:
-    from tlaverify.explain.refute import Refutation
+lazy from tlaverify.explain.refute import Refutation, refutation_of
+lazy from tlaverify.language.semantics.printing import show
 
 Goal = Callable[[str], str]
 """Returns the goal of the obligation with this id as TLA+ text; empty if it is not known."""
@@ -131,8 +130,6 @@ def checked(
 def _find_refutation(verdict: Verdict) -> Refutation | None:
     if not isinstance(verdict, Refuted) or verdict.counterexample is None:
         return None
-    from tlaverify.explain.refute import refutation_of  # a run without a failure needs none of it
-
     return refutation_of(verdict)
 
 
@@ -199,8 +196,6 @@ def goals(modules: Sequence[SelectedModule]) -> Goal:
     def goal(name: str) -> str:
         if name not in by_id:
             return printed.get(name, "")
-        from tlaverify.language.semantics.printing import show
-
         return show(by_id[name].goal, names=by_id[name].names)
 
     return goal

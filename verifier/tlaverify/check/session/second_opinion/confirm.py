@@ -15,13 +15,14 @@ from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Answer, Proved, is_temporal_encoding
 from tlaverify.solvers.schedule.result import Confirmation, Result
+lazy from tlaverify.check.session.outcome.results import Run, TheoremRun
+lazy from tlaverify.solvers.schedule.options import Options
+lazy from tlaverify.solvers.schedule.run import run_or_raise
+lazy from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
+lazy from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 if TYPE_CHECKING:
-    from tlaverify.check.session.outcome.results import Run, TheoremRun
     from tlaverify.kernel.sequent import Obligation, Place
-    from tlaverify.solvers.schedule.options import Options
-    from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
-    from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 DISAGREE: Final = "solvers-disagree"
 
@@ -95,8 +96,6 @@ def confirm(
     solved = [proof for proof in proofs if proof.proved.solver != _TRIVIAL]
 
     def again(chosen: Sequence[_Proof], **changes: tuple[str, ...]) -> None:
-        from tlaverify.solvers.schedule.run import run_or_raise
-
         if not chosen:
             return
         under = replace(

@@ -37,6 +37,7 @@ from tlaverify.kernel.verdict import Verdict, prove_trivial
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.solvers.schedule.record import ModuleRecord, position_of
 from tlaverify.solvers.schedule.result import result_for
+lazy from tlaverify.solvers.schedule.run import immediate_verdict
 
 Verdicts = Callable[[Path, "Sequence[Obligation]"], "Mapping[str, Verdict]"]
 """Returns the known verdicts of obligations of the module in a file, by id."""
@@ -271,8 +272,6 @@ def _remembered(
     outline: StepOutline, obligations: Sequence[Obligation], known: Mapping[str, Verdict]
 ) -> SelectedTheorem:
     """The theorem with its known verdicts, and those that need no solver."""
-    from tlaverify.solvers.schedule.run import immediate_verdict
-
     verdicts = {o.id: immediate_verdict(o) or known.get(o.id) for o in obligations}
     results = tuple(result_for(o, v) for o in obligations if (v := verdicts[o.id]) is not None)
     left_out = tuple(o.step for o in obligations if verdicts[o.id] is None)

@@ -9,14 +9,13 @@ from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.selection.project import SelectedModule
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.obligations.step_outline import StepOutline
+lazy from tlaverify.language.semantics.load import library_modules
 
 
 def explain_misreading(
     user: SelectedModule, theorem: StepOutline, cited: OpenFact, modules: Sequence[SelectedModule]
 ) -> Diagnostic:
     """Build the error for a ``theorem`` of ``user``.  It names the files that may be the cause."""
-    from tlaverify.language.semantics.load import library_modules
-
     used = {Path(file).stem: file for file in user.files}
     notes = []
     for home in modules:

@@ -33,11 +33,12 @@ from tlaverify.kernel.sequent import Cited, Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Omitted
 from tlaverify.solvers.schedule.record import Meanings, ModuleRecord
+lazy from tlaverify.check.session.modules.unchanged import theorem_keys
+lazy from tlaverify.language.semantics.program import ModuleInfo, Program
 
 if TYPE_CHECKING:
     from tlaverify.check.session.modules.snapshot import Snapshot
     from tlaverify.check.session.modules.workspace import Workspace
-    from tlaverify.language.semantics.program import ModuleInfo, Program
     from tlaverify.obligations.step_outline import StepOutline
     from tlaverify.solvers.schedule.result import Result
 
@@ -344,8 +345,6 @@ class _Opener(Struct):
 
     def _unchanged(self, file: ModuleFile, program: Program | None) -> ModuleRecord:
         """The record of the last run, reduced to the proved theorems that have not changed since."""
-        from tlaverify.check.session.modules.unchanged import theorem_keys
-
         last = self.last(file.path, file.roots) if self.last and file.whole and not self.test else None
         if last is None or program is None:
             return ModuleRecord({}, name=file.path.stem, outlines=(), diagnostics=(), goals={})

@@ -64,6 +64,14 @@ from tlaverify.solvers.schedule.portfolio import load_portfolio
 from tlaverify.solvers.schedule.result import Result
 from tlaverify.solvers.schedule.run import run_or_raise
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
+lazy from tlaverify.encodings.finite.scope import SearchBounds
+lazy from tlaverify.explain.counterexample.finite_search import find_in_worker
+lazy from tlaverify.models.modelcheck.fairness import (
+    COMPARED_STATES,
+    FAIRNESS_HINT,
+    FairnessDoubt,
+    check_fairness,
+)
 
 _SHARES: Final = (0.1, 0.3, 1.0)
 """The shares of the portfolio's budget for the last search.  It gets as much work as the proof took."""
@@ -234,9 +242,6 @@ class VacuityCheck:
 
     def _has_small_model(self, context: Obligation) -> bool:
         """A solver finds relations such as an order or a ring, of which there are too many to list."""
-        from tlaverify.encodings.finite.scope import SearchBounds
-        from tlaverify.explain.counterexample.finite_search import find_in_worker  # few proofs get here
-
         scopes = [SearchBounds(size, 2, steps=_MODEL_FORMULAS) for size in (1, *SIZES)]
         with nullcontext(self._pool) if self._pool else WorkerPool(self._options) as pool:
             return find_in_worker(pool, context, scopes, is_wide=False) is not None
@@ -261,13 +266,6 @@ class VacuityCheck:
         """A doubt is evidence only if all sizes show it.  A safety proof needs only some fair behaviour."""
         if not system.fairness or looks_machine_closed(Instance(system, {})):
             return None
-        # Importing the model checker takes a tenth of the time of a small proof, and few proofs get here.
-        from tlaverify.models.modelcheck.fairness import (
-            COMPARED_STATES,
-            FAIRNESS_HINT,
-            FairnessDoubt,
-            check_fairness,
-        )
 
         def check_size(size: int) -> Iterator[FairnessDoubt | None]:
             with suppress(*_UNEXPLORED):

@@ -17,11 +17,14 @@ from tlaverify.kernel.verdict import Answer, Cause
 from tlaverify.solvers.minimal import shrink
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.record import is_reproducible
+lazy from tlaverify.language.semantics.printing import show
+lazy from tlaverify.solvers.schedule.portfolio import probing
+lazy from tlaverify.solvers.schedule.result import Result
+lazy from tlaverify.solvers.schedule.run import run_or_raise
+lazy from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 if TYPE_CHECKING:
     from tlaverify.kernel.sequent import Hypothesis, Obligation
-    from tlaverify.solvers.schedule.result import Result
-    from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 CONTRADICTORY: Final = "contradictory"
 VACUOUS: Final = "vacuous"
@@ -97,8 +100,6 @@ def name_facts(facts: Sequence[Hypothesis]) -> str:
 
 def fact_label(fact: Hypothesis) -> str:
     """The fact's name, or its formula on one line."""
-    from tlaverify.language.semantics.printing import show
-
     is_named = fact.name and not fact.name.startswith("line ")
     if is_named or not isinstance(fact.statement, Term):
         return fact.name or "an ASSUME of its own"
@@ -113,9 +114,6 @@ def ask_quickly(
     contexts: Sequence[Obligation], options: Options, pool: WorkerPool | None
 ) -> dict[str, Result]:
     """Try to derive FALSE from each context with a small budget.  Returns the results by id."""
-    from tlaverify.solvers.schedule.portfolio import probing
-    from tlaverify.solvers.schedule.run import run_or_raise
-
     if not contexts:
         return {}
     solvers = probing(options).solvers

@@ -27,20 +27,34 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, is_builtin
 from tlaverify.obligations.step_outline import theorem_id
 from tlaverify.solvers.schedule.record import position_of
+lazy from tlaverify.check.session.caching import Caches
+lazy from tlaverify.check.session.selection.project import SelectedModule, SelectedTheorem
+lazy from tlaverify.check.session.vacuity.check import Vacuity, VacuityCheck
+lazy from tlaverify.check.session.vacuity.satisfiable import satisfiable_theorems
+lazy from tlaverify.explain.vacuity.assumptions import depends_on_choice
+lazy from tlaverify.explain.vacuity.contradiction import (
+    context_of_module,
+    context_of_step,
+    context_of_theorem,
+    list_antecedents,
+    with_false_body,
+)
+lazy from tlaverify.language.semantics.program import with_assumptions
+lazy from tlaverify.language.semantics.scope import FactEntry
+lazy from tlaverify.language.syntax.ast import Steps
+lazy from tlaverify.models.evaluate.evaluate import Interpretation, truth
+lazy from tlaverify.models.modelcheck.machine_closure import may_need_fairness
+lazy from tlaverify.models.systems.read import read_premises
+lazy from tlaverify.obligations.generate import ProofContext
+lazy from tlaverify.solvers.schedule.module_cache import ModuleCache
+lazy from tlaverify.solvers.schedule.options import Options
+lazy from tlaverify.solvers.schedule.result import Result
+lazy from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 if TYPE_CHECKING:
-    from tlaverify.check.session.caching import Caches
-    from tlaverify.check.session.selection.project import SelectedModule, SelectedTheorem
-    from tlaverify.check.session.vacuity.check import Vacuity
     from tlaverify.kernel.sequent import Hypothesis, Obligation
     from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
-    from tlaverify.language.semantics.scope import FactEntry
     from tlaverify.models.systems.system import TransitionSystem
-    from tlaverify.obligations.generate import ProofContext
-    from tlaverify.solvers.schedule.module_cache import ModuleCache
-    from tlaverify.solvers.schedule.options import Options
-    from tlaverify.solvers.schedule.result import Result
-    from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 CODES: Final = (CONTRADICTORY, VACUOUS, UNDECIDED, "idle-action")
 """The codes of the diagnostics that a run adds to the verdicts."""
@@ -74,8 +88,6 @@ def with_consistency(
         asked = [c for c in contexts.values() if c.id not in consistency]
         computed: dict[str, Consistency] = {}
         if asked:  # a context needs no search if an example satisfies it
-            from tlaverify.check.session.vacuity.satisfiable import satisfiable_theorems
-
             unknown = {name: c for name, c in contexts.items() if c.id not in consistency}
             satisfied = satisfiable_theorems(module, unknown, dependencies(), options, pool)
             computed = {unknown[name].id: Consistency() for name in satisfied}
@@ -149,10 +161,6 @@ def _read_premises(
     systems: dict[Term, TransitionSystem],
 ) -> _Premises:
     """systems: those that other theorems have, by their formulas.  Their small instances are cached."""
-    from tlaverify.explain.vacuity.contradiction import context_of_module, list_antecedents
-    from tlaverify.models.modelcheck.machine_closure import may_need_fairness
-    from tlaverify.models.systems.read import read_premises
-
     assumptions = context_of_module(theorem, f"{module.name}!{theorem.id}", assumed)
     stated, goal = list_antecedents(theorem.statement, module.definitions)
     system = None if is_builtin(goal, "FALSE") else read_premises(module, stated, theorem.place)
@@ -184,8 +192,6 @@ def _check_premises(
     }
     if not any(own.assumptions or own.system for own in premises.values()):
         return
-    from tlaverify.check.session.vacuity.check import VacuityCheck
-
     ids = {name for theorem in theorems for name in theorem.ids}
     vacuity = VacuityCheck(
         options, pool, max((r.work for r in results if r.proved and r.id in ids), default=0)
@@ -201,9 +207,6 @@ def _check_premises(
 
 def _proves_falsehood(module: SelectedModule, name: str, results: Sequence[Result]) -> bool:
     """Whether the theorem is proved, and false by itself like ``1 = 2``."""
-    from tlaverify.explain.vacuity.assumptions import depends_on_choice
-    from tlaverify.models.evaluate.evaluate import Interpretation, truth
-
     owner, theorem = _theorems(module)[name]
     statement = theorem.statement
     if not isinstance(statement, Term) or depends_on_choice([statement], owner.definitions):
@@ -252,10 +255,7 @@ def consistency_of_proof(
     The theorem's other steps and the cited proofs are not read, so they count as using all assumptions in
     scope.
     """
-    from tlaverify.check.session.vacuity.check import VacuityCheck
-    from tlaverify.explain.vacuity.contradiction import context_of_theorem
-    from tlaverify.language.semantics.program import TheoremUnit, with_assumptions
-    from tlaverify.language.syntax.ast import Steps
+    from tlaverify.language.semantics.program import TheoremUnit
 
     info, theorem = proved.module, proved.unit
     assert isinstance(theorem, TheoremUnit)
@@ -316,8 +316,6 @@ def contradictory_steps(
 
     Returns a diagnostic that names these facts, keyed by obligation id.
     """
-    from tlaverify.explain.vacuity.contradiction import context_of_step
-
     units = _theorems(module)
     contexts = {}
     for obligation in obligations:
@@ -340,8 +338,6 @@ def proves_anything(
 
     They would if they are contradictory, or if they imply that the goal quantifies over nothing.
     """
-    from tlaverify.explain.vacuity.contradiction import context_of_step, with_false_body
-
     found = _theorems(module).get(theorem_id(obligation.step))
     context = None if found is None else context_of_step(found[1], obligation)
     if context is None:
@@ -359,8 +355,6 @@ def _theorems(module: SelectedModule) -> dict[str, tuple[ModuleInfo, TheoremUnit
 
 def _list_assumptions(module: SelectedModule, assumed: Assumed) -> dict[str, list[FactEntry]]:
     """By a theorem's id, the ASSUMEs and AXIOMs in its scope that it rests on."""
-    from tlaverify.language.semantics.program import with_assumptions
-
     tops = () if module.info is None else module.info.citation_order
     in_scope = {unit: facts for top in tops for unit, facts in with_assumptions(top)}
     digests, used = module.meanings.assumptions, assumed[module.path]
@@ -372,8 +366,6 @@ def _list_assumptions(module: SelectedModule, assumed: Assumed) -> dict[str, lis
 
 def _contexts(module: SelectedModule, assumed: Assumed) -> Iterator[tuple[str, Obligation]]:
     """Each theorem's id with the context of its assumptions, if it has some that need a search."""
-    from tlaverify.explain.vacuity.contradiction import context_of_theorem
-
     units, rests_on = _theorems(module), _list_assumptions(module, assumed)
     for theorem in module.known:
         name = theorem.outline.id

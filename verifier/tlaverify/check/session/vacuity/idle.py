@@ -2,15 +2,14 @@
 
 from collections.abc import Sequence
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import replace
-
-if TYPE_CHECKING:
-    from tlaverify.check.session.selection.project import SelectedModule
-    from tlaverify.kernel.diagnostic import Diagnostic
-    from tlaverify.models.systems.system import TransitionSystem
+lazy from tlaverify.check.session.selection.project import SelectedModule
+lazy from tlaverify.explain.vacuity.dead_actions import idle_actions
+lazy from tlaverify.kernel.diagnostic import Diagnostic
+lazy from tlaverify.models.systems.read import claims, read_system
+lazy from tlaverify.models.systems.system import TransitionSystem
 
 
 def with_idle_actions(batch: Sequence[SelectedModule]) -> list[SelectedModule]:
@@ -22,8 +21,6 @@ def with_idle_actions(batch: Sequence[SelectedModule]) -> list[SelectedModule]:
     known: dict[object, tuple[Diagnostic, ...]] = {}
 
     def notes(system: TransitionSystem) -> tuple[Diagnostic, ...]:
-        from tlaverify.explain.vacuity.dead_actions import idle_actions
-
         key = system.init, system.next, tuple(action.place for action in system.actions)
         if key not in known:
             try:
@@ -43,8 +40,6 @@ def _systems(module: SelectedModule) -> list[TransitionSystem]:
     """The specifications whose invariants the selected theorems claim; none if it is unread or vacuous."""
     if module.info is None or not module.theorems or module.contradictions:
         return []
-    from tlaverify.models.systems.read import claims, read_system
-
     selected = {t.outline.id for t in module.theorems}
     claimed = (c for c in claims(module.info) if f"{module.name}!{c.theorem.id}" in selected)
     out = []

@@ -24,6 +24,8 @@ from tlaverify.report.confirmed import confirmation_lines, tested_lines
 from tlaverify.report.formats import document
 from tlaverify.report.not_proved import not_proved
 from tlaverify.report.tree import rests_on_lines, result_lines, should_fold
+lazy from tlaverify.check.session.second_opinion.tlapm import find_tlapm
+lazy from tlaverify.report.json_report import run_document, summary_json_line
 
 
 def verify_all(selectors: Sequence[str], flags: RunFlags) -> int:
@@ -96,8 +98,6 @@ def run_checks(
         transcript = transcript_of(replace(result, run=run), settings, code)
         transcript = replace(transcript, diagnostics=(*transcript.diagnostics, *diagnoses))
         if settings.output_format == "json":
-            from tlaverify.report.json_report import run_document
-
             reply(run_document(transcript, lambda: sequents_of(project, settings)))
         print_conclusion(run, transcript, settings, console, result.advice)
         for name, file in wanted:
@@ -108,8 +108,6 @@ def run_checks(
 def _make_request(flags: RunFlags, settings: Settings, width: int) -> CheckRequest:
     """Raises UsageProblem."""
     if flags.confirm_tlapm:
-        from tlaverify.check.session.second_opinion.tlapm import find_tlapm
-
         find_tlapm()
     if flags.require_confirmed and not (settings.confirm or flags.confirm_tlapm):
         raise UsageProblem("--require-confirmed needs a second opinion", "add --confirm, or --confirm tlapm")
@@ -131,8 +129,6 @@ def print_conclusion(
     """Print the end of the output: the requested document, the dependencies, the unproved steps, and the
     summary."""
     if settings.output_format == "jsonl":
-        from tlaverify.report.json_report import summary_json_line
-
         console.document(summary_json_line(transcript))
     elif settings.output_format not in ("text", "json"):
         console.document(document(settings.output_format, transcript))

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import AbstractContextManager, nullcontext
-from typing import TYPE_CHECKING
 
 from tlaverify.api.check_observer import CheckObserver
 from tlaverify.api.settings import Settings
@@ -20,11 +19,13 @@ from tlaverify.report.diagnostics import Lines, source_lines
 from tlaverify.report.progress import LiveProgress, Progress, View
 from tlaverify.report.tree import should_fold
 from tlaverify.solvers.schedule.result import Result
-
-if TYPE_CHECKING:
-    from tlaverify.api.exploring import ExploredModel
-    from tlaverify.api.model_cache import ModelReport
-    from tlaverify.models.modelcheck.results import Check, Finding
+lazy from tlaverify.api.exploring import ExploredModel
+lazy from tlaverify.api.model_cache import ModelReport
+lazy from tlaverify.frontends.cli.check.model_output import write_files
+lazy from tlaverify.models.modelcheck.results import Check, Finding
+lazy from tlaverify.report.answers.coverage import coverage_lines
+lazy from tlaverify.report.answers.explored import trace_text
+lazy from tlaverify.report.json_report import result_line
 
 
 class ConsoleObserver(CheckObserver):
@@ -51,8 +52,6 @@ class ConsoleObserver(CheckObserver):
 
     def _stream(self, theorem: StepOutline, result: Result) -> None:
         if self._settings.output_format == "jsonl":
-            from tlaverify.report.json_report import result_line
-
             self._console.document(result_line(checked(theorem, result)))
 
     def on_status(self, line: str) -> None:
@@ -79,8 +78,6 @@ class CheckPrinter(ConsoleObserver):
         asked_for(project.asked)
 
     def on_violation(self, check: Check, finding: Finding) -> None:
-        from tlaverify.report.answers.explored import trace_text
-
         self._print_trace(trace_text(check, finding, self._console.text_width))
 
     def on_model(self, report: ModelReport, explored: ExploredModel | None) -> None:
@@ -93,14 +90,10 @@ class CheckPrinter(ConsoleObserver):
             self._separate()
             console.lines(report.lines)
             if self._flags.verbose and table.coverage:
-                from tlaverify.report.answers.coverage import coverage_lines
-
                 console.lines(["", *coverage_lines(table.coverage)])
         self._has_results = True
         self._traces.clear()
         if explored is not None:
-            from tlaverify.frontends.cli.check.model_output import write_files
-
             write_files(explored, self._flags, self._settings.ledger_folder, console)
 
     def protect_results(self) -> AbstractContextManager[None]:

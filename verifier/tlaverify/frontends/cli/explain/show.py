@@ -10,6 +10,7 @@ from tlaverify.frontends.cli.flags import Flags, option, switch
 from tlaverify.frontends.cli.output.reply import reply
 from tlaverify.frontends.cli.selected import open_selected
 from tlaverify.report.sequent import sequent_lines
+lazy from tlaverify.encodings.encode import STRATEGIES
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,11 +25,9 @@ def verify_show(selectors: Sequence[str], flags: ShowFlags) -> int:
     """Print an obligation: the context above the line, the goal below."""
     example = "a theorem, a step, an obligation or FILE:LINE"
     settings, console, project = open_selected(selectors, flags, example)
-    if flags.encoding or flags.smt2:
-        from tlaverify.encodings.encode import STRATEGIES
-
-        if unknown := [name for name in settings.encoding if name not in STRATEGIES]:
-            raise UsageProblem(f"there is no encoding {unknown[0]}", f"there are {', '.join(STRATEGIES)}")
+    encodings = settings.encoding if flags.encoding or flags.smt2 else ()
+    if unknown := [name for name in encodings if name not in STRATEGIES]:
+        raise UsageProblem(f"there is no encoding {unknown[0]}", f"there are {', '.join(STRATEGIES)}")
     chosen = project.obligations
     if console.machine:
         return reply(show_document(project, flags.smt2, settings.encoding))

@@ -12,6 +12,7 @@ from tlaverify.frontends.cli.output.console import make_console
 from tlaverify.frontends.cli.output.reports import ENDINGS, PICTURE, formats_of
 from tlaverify.frontends.cli.output.traces import check_module_file
 from tlaverify.frontends.cli.signals import reporting
+lazy from tlaverify.frontends.cli.infer.models import answer_models
 
 
 def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
@@ -38,8 +39,6 @@ def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
         raise UsageProblem(f"--write {folder}: proofs are not written into another folder", hint)
     several = len(paths) > 1 or paths[0].suffix != ".tla"
     if several:
-        from tlaverify.frontends.cli.infer.models import answer_models
-
         results = answer_models(paths, flags, settings, console)
     else:
         results = [answer_model(paths[0], flags, settings, console)]

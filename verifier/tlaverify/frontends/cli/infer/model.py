@@ -42,6 +42,7 @@ from tlaverify.report.answers.table import summary, title
 from tlaverify.report.document import Document
 from tlaverify.search.answers.answer import CheckAnswer, InferReport
 from tlaverify.search.answers.options import InferOptions
+lazy from tlaverify.frontends.cli.infer.report import checks_document, write_reports
 
 
 class ModelResult(Struct, frozen=True):
@@ -137,8 +138,6 @@ def answer_model(
     if target is not None and written is None and code is Exit.PROVED and report.proofs:
         code = Exit.INCOMPLETE
     if flags.reports:
-        from tlaverify.frontends.cli.infer.report import write_reports
-
         with reporting():
             final = final_exit(code, _known_exits(table))
             write_reports(flags.reports, report, table, settings, final, console=console)
@@ -209,8 +208,6 @@ def print_document(
     if settings.output_format == "text":
         return code
     if settings.output_format != "json":
-        from tlaverify.frontends.cli.infer.report import checks_document
-
         console.document(checks_document(settings.output_format, [r.table for r in results], settings, code))
         return code
     documents = [result.document for result in results if result.document is not None]

@@ -43,6 +43,7 @@ from tlaverify.models.states.tlc.find import (
     own_configurations,
 )
 from tlaverify.models.states.tlc.project import record_of, settings_above
+lazy from tlaverify.solvers.schedule.cluster import ClusterPool, ClusterProblem
 
 
 class _Task(Struct, frozen=True):
@@ -172,8 +173,6 @@ def _in_parallel(tasks: Sequence[_Task], jobs: int, cluster: str) -> Iterator[tu
     with ExitStack() as stack:
         futures: list[Future[Any]]
         if cluster:
-            from tlaverify.solvers.schedule.cluster import ClusterPool, ClusterProblem
-
             try:
                 client = stack.enter_context(ClusterPool(cluster, None)).client
             except ClusterProblem as problem:

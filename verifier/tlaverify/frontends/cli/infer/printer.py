@@ -18,6 +18,8 @@ from tlaverify.report.answers.table import success_line, summary, table_lines
 from tlaverify.report.answers.violations import violation_lines
 from tlaverify.search.answers.answer import CheckAnswer, Conclusion, InferReport
 from tlaverify.search.answers.options import Listener
+lazy from tlaverify.report.answers.open_checks import open_lines
+lazy from tlaverify.report.answers.property_text import attempt_lines, proved_line
 
 _NO_WRAPPING: Final = 1_000
 _NOTICE_DELAY: Final = SECOND
@@ -75,8 +77,6 @@ class Printer:
         if report.unfinished:
             self._section(f"{name} was interrupted: {reason}" for name, reason in report.unfinished)
         if not self._verbose and any(a.attempt and not a.attempt.proved for a in report.answers):
-            from tlaverify.report.answers.open_checks import open_lines
-
             self._section(open_lines(report, partial(infer_command, self._question)))
         console.conclude([], "--verbose")
 
@@ -112,13 +112,9 @@ class Printer:
         if attempt is None or answer.check.kind not in (CheckKind.INVARIANT, CheckKind.PROPERTY):
             return
         if self._verbose or (answer.violation is not None and not attempt.proved):
-            from tlaverify.report.answers.property_text import attempt_lines
-
             command = infer_command(self._question, name)
             self._section(attempt_lines(answer, command, console.text_width, console.quiet, self._lemmas))
         elif attempt.proved and not console.quiet:
-            from tlaverify.report.answers.property_text import proved_line
-
             but = "" if answer.finding.violation is None else f", but it is {answer.finding.phrase}"
             self._section([proved_line(name, attempt) + but], is_verdict=True)
 

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from itertools import chain
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeGuard
+from typing import TypeGuard
 
 from tlaverify.api.settings import Settings
 from tlaverify.check.proofs.digests import collect_generated, is_proof_file
@@ -27,12 +27,14 @@ from tlaverify.models.modelcheck.results import CheckKind, Status
 from tlaverify.models.states.tlc.find import configurations_of, toolbox_specification
 from tlaverify.models.systems.read import implication, read_claim, read_system
 from tlaverify.search.answers.answer import InferReport, OpenAttempt
-
-if TYPE_CHECKING:
-    from tlaverify.check.ledger.model import QuestionPart
-    from tlaverify.frontends.cli.infer.flags import InferFlags
-    from tlaverify.induction.table.written.target import ProofTarget
-    from tlaverify.search.repair.workbench import Version
+lazy from tlaverify.check.ledger.model import QuestionPart
+lazy from tlaverify.frontends.cli.infer.flags import InferFlags
+lazy from tlaverify.induction.question.record import digest_question, record_question
+lazy from tlaverify.induction.table.written.proof_file import ProofFile, read_proof_file
+lazy from tlaverify.induction.table.written.target import ProofTarget
+lazy from tlaverify.search.repair.generate import generate_module
+lazy from tlaverify.search.repair.workbench import Version, Workbench
+lazy from tlaverify.search.repair.written import describe_written
 
 
 def proof_file(module: Path, flags: InferFlags) -> Path | None:
@@ -72,8 +74,6 @@ def is_generated_file(file: Path) -> bool:
 
 def read_target(file: Path) -> ProofTarget:
     """Raises UsageProblem if the file is somebody else's."""
-    from tlaverify.induction.table.written.target import ProofTarget
-
     if is_from_table((target := ProofTarget.read(file)).text):
         raise UsageProblem(f"{file} is not replaced: it has the proof of a table", "name another file")
     return target
@@ -108,11 +108,6 @@ def prepare_proofs(
     """
     if not report.proofs or (report.interrupted and file.exists()):
         return report, None
-    from tlaverify.induction.question.record import digest_question
-    from tlaverify.search.repair.generate import generate_module
-    from tlaverify.search.repair.workbench import Workbench
-    from tlaverify.search.repair.written import describe_written
-
     bench = Workbench(file, _list_roots(report, settings), Workspace(), prover, status=status)
     failed = (a.check for a in report.answers if a.selected and a.status is not Status.VIOLATED)
     unproved = {c.name for c in failed if c.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY)}
@@ -126,9 +121,6 @@ def prepare_proofs(
 
 def _list_question(report: InferReport, version: Version) -> Iterator[QuestionPart]:
     """What the theorems answer in a module that has just been generated."""
-    from tlaverify.check.ledger.model import QuestionPart
-    from tlaverify.induction.question.record import record_question
-
     module = version.module
     assumed = {fact.statement: "" for fact in module.assumes if isinstance(fact.statement, Term)}
     cited = collect_generated(theorem.node for theorem in module.theorems).cited
@@ -163,9 +155,6 @@ def write_proofs(
     console: Console,
 ) -> str | None:
     """Write the text from ``prepare_proofs``.  Returns the file's path, or None.  Raises UsageProblem."""
-    from tlaverify.induction.table.written.proof_file import ProofFile, read_proof_file
-    from tlaverify.search.repair.workbench import Workbench
-
     proofs, file = report.proofs, target.path
     if not proofs:
         console.text(f"{file} is not written, because the property is not proved")

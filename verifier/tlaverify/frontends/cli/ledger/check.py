@@ -23,6 +23,7 @@ from tlaverify.report.confirmed import tested_lines
 from tlaverify.report.formats import document
 from tlaverify.report.github import workflow_commands
 from tlaverify.report.tree import summary_line
+lazy from tlaverify.api.documents.ledger import comparison_document
 
 _MAX_NAMED: Final = 5
 _MAX_FAILURE_LINES: Final = 7
@@ -70,8 +71,6 @@ def _print_comparison(selectors: Sequence[str], flags: LedgerFlags) -> int:
         for name, file in wanted:
             write_text(file, document(name, reported, lambda: sequents_of(work.project, settings)))
     if console.machine:
-        from tlaverify.api.documents.ledger import comparison_document
-
         return reply(comparison_document(comparison, transcript))
     if settings.output_format == "github" and failures:
         console.document(workflow_commands(failures))

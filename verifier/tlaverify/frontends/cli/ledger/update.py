@@ -20,6 +20,7 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.words import plural
 from tlaverify.report.confirmed import tested_lines
 from tlaverify.report.tree import summary_line
+lazy from tlaverify.api.documents.ledger import update_document
 
 _FILE_LINES: Final = {
     "written": "wrote {path}: {note}",
@@ -48,8 +49,6 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
 
     def update_reply(refusals: Sequence[Diagnostic] = ()) -> None:
         if console.machine:
-            from tlaverify.api.documents.ledger import update_document
-
             reply(update_document(work, transcript, files, refusals))
 
     update_reply()  # the document has the results of the run even if an error follows

@@ -17,9 +17,9 @@ from tlaverify.frontends.cli.signals import check_stop
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.words import plural
 from tlaverify.report.diagnostics import Lines, render_diagnostic, source_lines
+lazy from tlaverify.api.settings import Settings
 
 if TYPE_CHECKING:
-    from tlaverify.api.settings import Settings
     from tlaverify.frontends.cli.output.waiting import Waiting
 
 _TEXT_WIDTH: Final = 96

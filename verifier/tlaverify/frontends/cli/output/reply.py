@@ -5,11 +5,9 @@ document, with the exit code of the process and with any error that followed the
 """
 
 from collections.abc import Iterable
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from tlaverify.check.session.exits import Exit
-    from tlaverify.report.document import Document
+lazy from tlaverify.check.session.exits import Exit
+lazy from tlaverify.report.document import Document
 
 
 class _Pending:

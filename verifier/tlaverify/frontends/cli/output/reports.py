@@ -9,7 +9,6 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from tlaverify.api.settings import Settings
 from tlaverify.check.session.exits import Exit
@@ -21,9 +20,7 @@ from tlaverify.check.session.usage import UsageProblem, writing
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.language.syntax.source import read_source
-
-if TYPE_CHECKING:
-    from tlaverify.api.checking import CheckResult
+lazy from tlaverify.api.checking import CheckResult
 
 ENDINGS = {
     ".html": "html",

@@ -7,6 +7,7 @@ from tlaverify.check.session.module_files import check_module_name, require_gene
 from tlaverify.check.session.usage import writing
 from tlaverify.explain.render.trace_text import trace_itf
 from tlaverify.models.traces.trace import Trace
+lazy from tlaverify.explain.render.trace_tlc import trace_module
 
 
 def check_module_file(path: Path | None, flag: str) -> None:
@@ -24,8 +25,6 @@ def check_module_file(path: Path | None, flag: str) -> None:
 
 def write_trace(trace: Trace, itf: Path | None, tla: Path | None, extended: str = "") -> None:
     """Write the trace to the requested files.  Raises UsageProblem if this is impossible."""
-    from tlaverify.explain.render.trace_tlc import trace_module
-
     if itf is not None:
         write_file(itf, json.dumps(trace_itf(trace), indent=1, ensure_ascii=False) + "\n")
     if tla is not None:

@@ -26,6 +26,7 @@ from tlaverify.induction.table.table import InductionTable, InvarianceClaim
 from tlaverify.induction.table.written.proof_file import list_changed_meanings
 from tlaverify.language.syntax.source import source_of
 from tlaverify.models.systems.read import claims
+lazy from tlaverify.check.ledger.violations import describe_false_lemmas, models_of
 
 _DEFINITION: Final = re.compile(r"^(\w+) ==(.*(?:\n .*)*)", re.MULTILINE)
 _THEOREM: Final = re.compile(r"^THEOREM (\w+) ==(.*(?:\n (?! *(?:BY|OBVIOUS|OMITTED)\b).*)*)", re.MULTILINE)
@@ -97,8 +98,6 @@ class ProofTarget(Struct, frozen=True):
 
     def _has_obsolete_lemmas(self, table: InductionTable) -> bool:
         """Whether a change of the specification has made them unreadable or false, or has led to a repair."""
-        from tlaverify.check.ledger.violations import describe_false_lemmas, models_of
-
         roots = [Path(m.path).parent for m in table.subject.program.modules.values() if not m.library]
         workspace = Workspace()
         if (program := workspace.snapshot(self.path, roots).program) is None:

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator, Sized
 from contextlib import suppress
 from itertools import takewhile
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from msgspec import Struct
 
@@ -32,9 +32,7 @@ from tlaverify.models.states.compile.quantified import range_of_numbers
 from tlaverify.models.states.compile.sieves import sift_domain
 from tlaverify.models.states.compile.views import CodeScope, Var
 from tlaverify.models.states.problems import INFINITE, UNBOUNDED
-
-if TYPE_CHECKING:
-    from tlaverify.models.states.compile.expressions import TermCompiler
+lazy from tlaverify.models.states.compile.expressions import TermCompiler
 
 _MAX_UNCOUNTED_SIZE: Final = 16
 """A loop over a larger set charges each iteration to the step budget (``iterations.py``)."""

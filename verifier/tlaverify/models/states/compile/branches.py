@@ -6,7 +6,7 @@ therefore finds a failing Assert or an undefined value also after a case that is
     \E i \in 1..3 : Assert(stock[i] > 0, "empty")        fails if any of the three stocks is empty
 """
 
-from typing import TYPE_CHECKING, cast
+from typing import cast
 
 from tlaverify.kernel.binders import open_first
 from tlaverify.kernel.rewrite import expand_call
@@ -17,9 +17,7 @@ from tlaverify.models.states.compile.cases import write_case
 from tlaverify.models.states.compile.loop_caches import with_cache
 from tlaverify.models.states.compile.sieves import decide_by_sieve
 from tlaverify.models.states.compile.views import CodeScope
-
-if TYPE_CHECKING:
-    from tlaverify.models.states.compile.expressions import TermCompiler
+lazy from tlaverify.models.states.compile.expressions import TermCompiler
 
 
 def has_branches(w: TermCompiler, term: Term) -> bool:

@@ -1,13 +1,9 @@
 """Translate CASE."""
 
-from typing import TYPE_CHECKING
-
 from tlaverify.kernel.shapes import split_arms
 from tlaverify.kernel.term import Term
 from tlaverify.models.states.compile.views import CodeScope
-
-if TYPE_CHECKING:
-    from tlaverify.models.states.compile.expressions import TermCompiler, Write
+lazy from tlaverify.models.states.compile.expressions import TermCompiler, Write
 
 
 def write_case(w: TermCompiler, args: tuple[Term, ...], here: CodeScope, write: Write) -> str:

@@ -5,8 +5,6 @@ TLC computes only the entry of ``[x \in S |-> e]`` that an application reads, so
     Share == [n \in 0..3 |-> 12 \div n]        Share[2] is 6, although Share[0] is undefined
 """
 
-from typing import TYPE_CHECKING
-
 from tlaverify.kernel.binders import open_first
 from tlaverify.kernel.rewrite import expand_call
 from tlaverify.kernel.shapes import is_function, split_arms
@@ -15,9 +13,7 @@ from tlaverify.models.states.compile import binders, lets
 from tlaverify.models.states.compile.cases import write_case
 from tlaverify.models.states.compile.views import CodeScope
 from tlaverify.models.systems.unfold import unfold_call
-
-if TYPE_CHECKING:
-    from tlaverify.models.states.compile.expressions import TermCompiler
+lazy from tlaverify.models.states.compile.expressions import TermCompiler
 
 
 def has_lazy_entries(w: TermCompiler, term: Term, here: CodeScope) -> bool:

@@ -1,7 +1,7 @@
 """Translate LET: its definitions become parameters of a lambda expression that is called at once."""
 
 from functools import lru_cache
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.kernel.binders import fresh_like, lambda_, open_first
 from tlaverify.kernel.binders import let as let_term
@@ -12,9 +12,7 @@ from tlaverify.kernel.term import Apply, Kind, Lambda, Let, LetDef, Symbol, Term
 from tlaverify.language.semantics.readings import name_in_tlc
 from tlaverify.models.states.compile.tracked import is_alias
 from tlaverify.models.states.compile.views import CodeScope, Var
-
-if TYPE_CHECKING:
-    from tlaverify.models.states.compile.expressions import TermCompiler, Write
+lazy from tlaverify.models.states.compile.expressions import TermCompiler, Write
 
 ON_STEPS: Final = ("'", "UNCHANGED", "ENABLED", "\\cdot", "[]_", "<<>>_")
 

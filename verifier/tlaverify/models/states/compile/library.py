@@ -1,7 +1,6 @@
 """Translate the calls of the operators in ``overrides/table.py``."""
 
 from functools import partial
-from typing import TYPE_CHECKING
 
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Lambda, Term, is_builtin
@@ -11,9 +10,7 @@ from tlaverify.models.states.overrides.table import CHECKS, Effect, Override
 from tlaverify.models.states.overrides.texts import TEXTS
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import unfold_head
-
-if TYPE_CHECKING:
-    from tlaverify.models.states.compile.expressions import TermCompiler
+lazy from tlaverify.models.states.compile.expressions import TermCompiler
 
 
 def call_override(w: TermCompiler, row: Override, call: Apply, here: CodeScope) -> str:

@@ -13,7 +13,7 @@ The functions of some definitions keep their results, too (``remembering``).
 from collections.abc import Callable, Sequence
 from functools import lru_cache
 from operator import itemgetter
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 from tlaverify.kernel.rewrite import children, subterms
 from tlaverify.kernel.shapes import is_variable
@@ -24,9 +24,7 @@ from tlaverify.models.states.compile.lets import ON_STEPS
 from tlaverify.models.states.compile.updates import bound_by, new_entry
 from tlaverify.models.states.compile.views import CodeScope, Var
 from tlaverify.models.states.problems import FAILURES
-
-if TYPE_CHECKING:
-    from tlaverify.models.states.compile.expressions import TermCompiler
+lazy from tlaverify.models.states.compile.expressions import TermCompiler
 
 _MISSES_PER_REVIEW: Final = 2_000
 _MIN_HITS_PER_MISS: Final = 0.5

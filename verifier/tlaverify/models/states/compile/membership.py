@@ -14,7 +14,7 @@ import re
 from collections.abc import Callable
 from functools import lru_cache
 from operator import call
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 from tlaverify.kernel.term import Apply, Term, is_builtin
 from tlaverify.kernel.term import Kind as Role
@@ -32,9 +32,7 @@ from tlaverify.models.evaluate.lazy import (
 from tlaverify.models.evaluate.values import Function, LazySet, Value
 from tlaverify.models.states.compile.views import CodeScope, Var, kind_name
 from tlaverify.models.states.equality import member
-
-if TYPE_CHECKING:
-    from tlaverify.models.states.compile.expressions import TermCompiler
+lazy from tlaverify.models.states.compile.expressions import TermCompiler
 
 _MAX_CACHED: Final = 1024
 _NAME: Final = re.compile(r"\bplain\d+\b")

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable
 from functools import lru_cache
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.kernel.shapes import is_image, is_variable
 from tlaverify.kernel.term import Apply, Kind, Num, Str, Term, builtin, is_builtin, is_builtin_of
@@ -18,9 +18,7 @@ from tlaverify.models.states.compile.updates import update
 from tlaverify.models.states.compile.views import SIMPLE, CodeScope
 from tlaverify.models.states.memo import Memo
 from tlaverify.models.systems.unfold import components
-
-if TYPE_CHECKING:
-    from tlaverify.models.states.compile.expressions import TermCompiler
+lazy from tlaverify.models.states.compile.expressions import TermCompiler
 
 _MAX_DUPLICATED_CHARS: Final = 40
 """Maximum length of source text that may be duplicated in an expression."""

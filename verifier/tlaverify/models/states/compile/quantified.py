@@ -8,15 +8,13 @@ the order of the integers, a formula with ``d`` nested infinite quantifiers cann
 
 from collections.abc import Callable
 from functools import lru_cache
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Num, Str, Term, is_builtin_of
 from tlaverify.models.evaluate.values import Function, Undecided, Value
-
-if TYPE_CHECKING:
-    from tlaverify.models.states.compile.expressions import TermCompiler
-    from tlaverify.models.states.compile.views import CodeScope
+lazy from tlaverify.models.states.compile.expressions import TermCompiler
+lazy from tlaverify.models.states.compile.views import CodeScope
 
 _COMPARING: Final = frozenset({
     "TRUE", "FALSE", "BOOLEAN", "Nat", "Int", "STRING", "/\\", "\\/", "~", "=>", "<=>", "=", "\\in",

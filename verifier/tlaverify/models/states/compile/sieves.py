@@ -13,7 +13,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 from itertools import islice, takewhile
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 from tlaverify.kernel.binders import open_first
 from tlaverify.kernel.rewrite import subterms
@@ -34,9 +34,7 @@ from tlaverify.models.states.compile.facts import NOTHING
 from tlaverify.models.states.compile.views import CodeScope, StateView, Var
 from tlaverify.models.states.problems import FAILURES
 from tlaverify.models.systems.unfold import unfold_call
-
-if TYPE_CHECKING:
-    from tlaverify.models.states.compile.expressions import TermCompiler
+lazy from tlaverify.models.states.compile.expressions import TermCompiler
 
 type _Inputs = tuple[Value, ...]
 

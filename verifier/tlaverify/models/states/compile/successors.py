@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from functools import partial
 from itertools import islice, takewhile
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from msgspec import Struct, field
 
@@ -29,9 +29,7 @@ from tlaverify.models.states.compile.pointwise import find_only_value
 from tlaverify.models.states.compile.views import CodeScope, StateView, Var
 from tlaverify.models.states.problems import INFINITE, LEVEL_DOMAIN, REORDERED, NotExplored
 from tlaverify.models.systems.unfold import components, unfold_head
-
-if TYPE_CHECKING:
-    from tlaverify.models.states.compile.expressions import TermCompiler
+lazy from tlaverify.models.states.compile.expressions import TermCompiler
 
 _MAX_COPIED_TERMS: Final = 25
 """Conjuncts after a disjunction are copied into each disjunct if they have at most this many subterms."""

@@ -8,15 +8,11 @@ Each function returns None for a term of another form, or if the compiler is not
 translation then reads the whole variable, which is always correct.
 """
 
-from typing import TYPE_CHECKING
-
 from tlaverify.kernel.shapes import is_variable, without_prime
 from tlaverify.kernel.term import Apply, Kind, Num, Str, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.states.compile.updates import new_entry
 from tlaverify.models.states.compile.views import CodeScope
-
-if TYPE_CHECKING:
-    from tlaverify.models.states.compile.expressions import TermCompiler
+lazy from tlaverify.models.states.compile.expressions import TermCompiler
 
 type _Update = tuple[tuple[Term, ...], Term, Term]
 """The arguments after ``!``, the term for ``@``, and the new value."""

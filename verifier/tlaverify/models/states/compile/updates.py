@@ -6,15 +6,12 @@ generated text computes each old value once.
 """
 
 from functools import cache
-from typing import TYPE_CHECKING
 
 from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.rewrite import map_children
 from tlaverify.kernel.term import Apply, Bind, Lambda, Let, Symbol, Term, builtin, ref
 from tlaverify.models.states.compile.views import CodeScope, Var
-
-if TYPE_CHECKING:
-    from tlaverify.models.states.compile.expressions import TermCompiler
+lazy from tlaverify.models.states.compile.expressions import TermCompiler
 
 
 def update(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:

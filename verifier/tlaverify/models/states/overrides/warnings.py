@@ -10,6 +10,7 @@ from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.places import Places
 from tlaverify.language.semantics.program import Program
 from tlaverify.language.semantics.readings import FREE_CHOICE, name_in_tlc
+lazy from tlaverify.models.states.overrides.table import Effect, override_of
 
 _COMMUTATIVE: Final = ("+", "*", "\\cup", "\\cap", "/\\", "\\/")
 _NEUTRAL: Final = (("+", Num(0)), ("*", Num(1)))
@@ -51,9 +52,6 @@ def _difference(call: Apply) -> tuple[str, str] | None:
     name = name_in_tlc(call.op)
     if name[0] not in library_modules() or name[0] == "FiniteSets":
         return None
-    # Most proofs never get here, and the table's imports take a twentieth of the check after an edit.
-    from tlaverify.models.states.overrides.table import Effect, override_of
-
     row = override_of(call.op)
     if name == ("FiniteSetsExt", "ReduceSet") and len(call.args) >= 3:  # it is defined by FoldSet
         return None if _combines(call.args[-3]) else _ANY_ORDER

@@ -5,16 +5,14 @@ import re
 from collections.abc import Iterator, Sequence
 from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.reachable import reachable
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.files import named_path, project_folder
 from tlaverify.models.states.tlc.project import declared_configurations, record_of
-
-if TYPE_CHECKING:
-    from tlaverify.models.states.tlc.configuration import Configuration
+lazy from tlaverify.models.states.tlc.configuration import Configuration, read_configuration
 
 _EXTENDS: Final = re.compile(r"^\s*EXTENDS\s+(\w+(?:\s*,\s*\w+)*)", re.MULTILINE)
 _INSTANCE: Final = re.compile(r"\bINSTANCE\s+(\w+)")
@@ -244,8 +242,6 @@ def module_of(configuration: Path, file: Path) -> Path:
 
 def load_configuration(path: Path) -> tuple[Configuration, Place]:
     """Read a ``.cfg`` file, or the CONFIG part of a module's file.  Raises DiagnosticError."""
-    from tlaverify.models.states.tlc.configuration import read_configuration  # proofs do not need it
-
     try:
         text = _embedded(path) if path.suffix == ".tla" else _text(path)
     except OSError as error:
