@@ -9,7 +9,6 @@ import sys
 import sysconfig
 from collections import Counter
 from collections.abc import Callable, Iterator
-from functools import partial
 from importlib import resources
 from multiprocessing import forkserver
 from pathlib import Path
@@ -23,7 +22,6 @@ import sampling
 import shared_work
 from hypothesis import HealthCheck, settings
 
-from tlaverify.kernel.deep import with_room_for_frames
 from tlaverify.solvers.pool import _interrupts_blocked
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
@@ -78,12 +76,6 @@ def _mark_all_but_samples(items: list[pytest.Item]) -> None:
         if seen[id(mark)] % mark.args[0]:
             item.add_marker(pytest.mark.slow)
         seen[id(mark)] += 1
-
-
-@pytest.hookimpl(tryfirst=True)
-def pytest_runtest_call(item: pytest.Item) -> None:
-    """Run the test as the installed command runs, or deep recursion would keep mapping memory."""
-    item.runtest = partial(with_room_for_frames, item.runtest)  # type: ignore[method-assign]
 
 
 def pytest_sessionfinish() -> None:

@@ -27,21 +27,6 @@ def more_recursion() -> None:
     sys.setrecursionlimit(max(sys.getrecursionlimit(), _RECURSION_HERE))
 
 
-def with_room_for_frames[T](work: Callable[[], T]) -> T:
-    """Call ``work``, so that its recursion needs no system calls.
-
-    CPython keeps frames in chunks of 16 KiB, and unmaps a chunk as soon as it is empty.  A recursion that
-    goes up and down across a border thus maps memory again and again.  This function's frame is made so large
-    that it gets a chunk of 512 KiB, and the frames of ``work`` use the other half.
-
-    Measured: a call at such a border takes 17 µs instead of 0.3.  The proofs of Paxos cross one 3,000 times.
-    """
-    return work()
-
-
-with_room_for_frames.__code__ = with_room_for_frames.__code__.replace(co_stacksize=1 << 15)
-
-
 class _Limit:
     """Python has one recursion limit for all threads.  The last thread that needs a high limit resets it."""
 
@@ -83,7 +68,7 @@ def deeply[T](work: Callable[[], T]) -> T:
 
     def run() -> None:
         try:
-            done.append(with_room_for_frames(work))
+            done.append(work())
         except BaseException as error:
             failed.append(error)
 

@@ -30,7 +30,7 @@ def uncollected() -> Iterator[None]:
 def rarely_collected() -> Iterator[None]:
     """Collect cycles rarely, and not at all when the process ends afterwards; for a whole command.
 
-    Python looks for cycles after 700 new objects.  Imports alone create a hundred times as many, and
+    Python looks for cycles after 2,000 new objects.  Imports alone create thirty times as many, and
     they all stay alive.
 
     Measured: it saves 0.10 s in checking the proofs of Paxos, and 0.22 s in reading a large module.

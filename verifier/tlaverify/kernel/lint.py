@@ -18,9 +18,6 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Let, Level,
 
 ENABLED: Final = os.environ.get("TLAVERIFY_LINT") == "1"
 
-# In Python 3.11, reading a member of an enum takes ten times as long as reading a global.
-_BUILTIN: Final = Kind.BUILTIN
-_CONSTANT: Final = Level.CONSTANT
 
 _MAX_CACHED_TERMS: Final = 50_000
 _checked: Final[dict[int, tuple[Term, Level, bool]]] = {}
@@ -87,7 +84,7 @@ def _check_node(term: Term, parts: tuple[Term, ...]) -> tuple[Term, Level, bool]
     """The entry of ``_checked`` for a term whose parts are checked."""
     if problem := _problem(term, parts):
         raise IllFormed(f"{problem}: {term!r}")
-    highest, first_order = _CONSTANT, _is_first_order(term)
+    highest, first_order = Level.CONSTANT, _is_first_order(term)
     for part in parts:
         _, level, plain = _checked[id(part)]
         if level > highest:
@@ -99,7 +96,7 @@ def _check_node(term: Term, parts: tuple[Term, ...]) -> tuple[Term, Level, bool]
 def _level(term: Term, inner: Level) -> Level:
     if isinstance(term, Apply):
         op = term.op
-        return OPERATOR_LEVEL.get(op.name, inner) if op.kind is _BUILTIN else max(op.level, inner)
+        return OPERATOR_LEVEL.get(op.name, inner) if op.kind is Kind.BUILTIN else max(op.level, inner)
     return Level.TEMPORAL if isinstance(term, Bind) and term.binder.temporal else inner
 
 
@@ -111,7 +108,7 @@ def _is_first_order(term: Term) -> bool:
 
 def _problem(term: Term, parts: tuple[Term, ...]) -> str | None:
     """What is wrong with the outermost node of a term."""
-    takes_operators = isinstance(term, Apply) and term.op.kind is not _BUILTIN
+    takes_operators = isinstance(term, Apply) and term.op.kind is not Kind.BUILTIN
     if not takes_operators and any(map(is_operator, parts)):
         return "an operator is used as a value"
     if isinstance(term, Apply):

@@ -41,11 +41,6 @@ class Kind(Enum):
     BOUND = "bound"  # bound by a Bind or a Lambda, or a formal parameter
 
 
-# In Python 3.11, reading a member of an enum takes ten times as long as reading a global.
-_BOUND: Final = Kind.BOUND
-_BUILTIN: Final = Kind.BUILTIN
-
-
 class Symbol:
     """A name together with the kind of its meaning.
 
@@ -82,7 +77,7 @@ class Symbol:
     @property
     def is_fresh(self) -> bool:
         """Whether ``binders.fresh`` made this variable.  No binder binds a fresh variable."""
-        return self.kind is _BOUND and bool(self.scope)
+        return self.kind is Kind.BOUND and bool(self.scope)
 
     def __hash__(self) -> int:
         return self._hash
@@ -230,7 +225,7 @@ class Apply(Term):
     def __init__(self, op: Symbol, args: tuple[Term, ...] = ()) -> None:
         self.op: Final = op
         self.args: Final = args
-        free = frozenset((op,)) if op.kind is _BOUND else _NONE
+        free = frozenset((op,)) if op.kind is Kind.BOUND else _NONE
         hashes = [op._hash]
         for arg in args:
             hashes.append(arg._hash)
@@ -363,12 +358,12 @@ def builtin(name: str, *args: Term) -> Apply:
 
 def is_builtin(term: object, name: str) -> TypeGuard[Apply]:
     """Whether ``term`` applies the built-in operator ``name``, with any number of arguments."""
-    return isinstance(term, Apply) and term.op.name == name and term.op.kind is _BUILTIN
+    return isinstance(term, Apply) and term.op.name == name and term.op.kind is Kind.BUILTIN
 
 
 def is_builtin_of(term: object, names: Container[str]) -> TypeGuard[Apply]:
     """Whether ``term`` applies a built-in operator that is in ``names``."""
-    return isinstance(term, Apply) and term.op.name in names and term.op.kind is _BUILTIN
+    return isinstance(term, Apply) and term.op.name in names and term.op.kind is Kind.BUILTIN
 
 
 def conjunction(terms: Sequence[Term]) -> Term:

@@ -23,7 +23,6 @@ from typing import Final
 
 from msgspec import Struct
 
-from tlaverify.kernel.deep import with_room_for_frames
 from tlaverify.kernel.memory import limit_address_space, resident
 
 Progress = Callable[[object, float], None]
@@ -96,7 +95,7 @@ def serve(
     sys.setrecursionlimit(_RECURSION_LIMIT)
     threading.stack_size(_STACK_BYTES)
     loop = partial(_loop, connection, factory, settings, memory)
-    thread = threading.Thread(target=with_room_for_frames, args=(loop,))
+    thread = threading.Thread(target=loop)
     thread.start()
     thread.join()
 

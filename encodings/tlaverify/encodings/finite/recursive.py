@@ -164,7 +164,7 @@ def _list_accumulators(grounder: Grounder, term: Term, env: Env, total: Symbolic
     if term is total.term:
         return set()
     if is_builtin(term, "IF") and not reads(term.args[0], env):
-        return set().union(*(_list_accumulators(grounder, arm, env, total) for arm in term.args[1:]))
+        return {*_list_accumulators(grounder, arm, env, total) for arm in term.args[1:]}
     if is_builtin_of(term, _COMMUTATIVE):
         reading = [operand for operand in term.args if reads(operand, env)]
         if len(reading) == 1:

@@ -7,6 +7,7 @@ The result is only a suggestion; the step's verdict does not change.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from itertools import batched
 from typing import Final
 
 from msgspec import Struct
@@ -234,9 +235,7 @@ def _first_sufficient(
     obligation: Obligation, pool: Sequence[Addition], proved: Prover
 ) -> list[Addition] | None:
     """The first addition that suffices alone; a few are tried at a time."""
-    groups = _by_name(pool)
-    for start in range(0, len(groups), _CHUNK):
-        some = groups[start : start + _CHUNK]
+    for some in batched(_by_name(pool), _CHUNK, strict=False):
         for lot, ok in zip(some, proved([with_additions(obligation, lot) for lot in some]), strict=True):
             if ok:
                 return lot

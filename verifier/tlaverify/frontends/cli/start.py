@@ -9,7 +9,7 @@ from pathlib import Path
 
 from tlaverify.frontends.cli.guard import run_guarded
 from tlaverify.frontends.cli.modes import resolve_mode
-from tlaverify.kernel.deep import more_recursion, with_room_for_frames
+from tlaverify.kernel.deep import more_recursion
 from tlaverify.kernel.garbage import rarely_collected
 lazy from tlaverify.check.session.usage import UsageProblem
 lazy from tlaverify.frontends.cli.config import read_settings
@@ -23,7 +23,7 @@ def main() -> None:
     more_recursion()
     _open_streams()
     with rarely_collected():
-        sys.exit(with_room_for_frames(lambda: run(sys.argv[1:])))
+        sys.exit(run(sys.argv[1:]))
 
 
 def run(arguments: Sequence[str]) -> int:

@@ -18,7 +18,6 @@ from typing import Final, cast
 from greenlet import getcurrent, greenlet
 from msgspec import Struct
 
-from tlaverify.kernel.deep import with_room_for_frames
 from tlaverify.kernel.meter import METER, SECOND
 
 BUDGET: Final = 60.0
@@ -87,7 +86,7 @@ class _Coroutine(greenlet):
     """
 
     def __init__(self, job: ScheduledJob, scheduler: Scheduler, queued: int) -> None:
-        super().__init__(lambda: with_room_for_frames(job.run), scheduler.home)
+        super().__init__(job.run, scheduler.home)
         self.job: Final = job
         self.scheduler: Final = scheduler
         self.queued = queued

@@ -5,7 +5,6 @@ checker, but applied to terms instead of parse trees.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from types import MappingProxyType
 from typing import Final, NamedTuple
 
 from tlaverify.kernel.binders import let, open_let
@@ -28,7 +27,7 @@ TEMPORAL_ARGUMENTS: Final = frozenset(o.name for o in OPERATORS.values() if "for
 """Operators that take temporal formulas as arguments."""
 
 _NONE: Final[frozenset[Symbol]] = frozenset()
-_FREE: Final[Mapping[Symbol, Level]] = MappingProxyType({})
+_FREE: Final[Mapping[Symbol, Level]] = frozendict()
 
 
 class Info(NamedTuple):

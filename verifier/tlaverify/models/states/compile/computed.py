@@ -203,7 +203,7 @@ def _interval(low: int, high: int) -> frozenset[Value]:
 
 
 _EMPTY: Final[frozenset[Value]] = frozenset()
-_EXHAUSTED: Final = object()
+_EXHAUSTED = sentinel("_EXHAUSTED")
 _MAX_PRODUCT_BITS: Final = 10_000
 
 
