@@ -1,7 +1,7 @@
 """Find out whether the theorems that a proof cites are proved themselves."""
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from msgspec import Struct
 
@@ -9,15 +9,13 @@ from tlaverify.check.audit.citations import CitationAudit
 from tlaverify.check.audit.dependencies import MISREAD
 from tlaverify.check.session.selection.cited import add_cited, list_assumed, module_at
 from tlaverify.check.session.selection.project import Project, SelectedModule, SelectedTheorem
+from tlaverify.kernel.sequent import Cited, Obligation, Place
 from tlaverify.kernel.structs import replace
+from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.solvers.schedule.options import REFUTER
 lazy from tlaverify.check.session.run import run_project
 lazy from tlaverify.solvers.schedule.options import Options
 lazy from tlaverify.solvers.schedule.worker_pool import WorkerPool
-
-if TYPE_CHECKING:
-    from tlaverify.kernel.sequent import Cited, Obligation, Place
-    from tlaverify.obligations.step_outline import StepOutline
 
 
 class Stated(Struct, frozen=True):

@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, field
 
@@ -15,9 +14,7 @@ from tlaverify.kernel.term import Level, Symbol, Term
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.scope import Defined, Entry, FactEntry, InstanceEntry, Scope
 from tlaverify.language.syntax import ast
-
-if TYPE_CHECKING:
-    from tlaverify.language.syntax.source import Source
+from tlaverify.language.syntax.source import Source
 
 
 class DeclaredUnit(Struct, frozen=True, eq=False):

@@ -16,10 +16,10 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Lambda, Level, Symbol, Term
 from tlaverify.language.semantics.table import Table
 from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.source import Source
 
 if TYPE_CHECKING:
     from tlaverify.language.semantics.program import ModuleInfo
-    from tlaverify.language.syntax.source import Source
 
 Statement = Term | Sequent
 

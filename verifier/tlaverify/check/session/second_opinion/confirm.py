@@ -5,13 +5,14 @@ changes: a failure of the second proof does not contradict the first.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from msgspec import Struct
 
 from tlaverify.check.audit.citations import LINK
 from tlaverify.check.session.outcome.results import reason
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.sequent import Obligation, Place
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Answer, Proved, is_temporal_encoding
 from tlaverify.solvers.schedule.result import Confirmation, Result
@@ -20,9 +21,6 @@ lazy from tlaverify.solvers.schedule.options import Options
 lazy from tlaverify.solvers.schedule.run import run_or_raise
 lazy from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 lazy from tlaverify.solvers.schedule.worker_pool import WorkerPool
-
-if TYPE_CHECKING:
-    from tlaverify.kernel.sequent import Obligation, Place
 
 DISAGREE: Final = "solvers-disagree"
 

@@ -32,15 +32,15 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Cited, Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Omitted
+from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.solvers.schedule.record import Meanings, ModuleRecord
+from tlaverify.solvers.schedule.result import Result
 lazy from tlaverify.check.session.modules.unchanged import theorem_keys
 lazy from tlaverify.language.semantics.program import ModuleInfo, Program
 
 if TYPE_CHECKING:
     from tlaverify.check.session.modules.snapshot import Snapshot
     from tlaverify.check.session.modules.workspace import Workspace
-    from tlaverify.obligations.step_outline import StepOutline
-    from tlaverify.solvers.schedule.result import Result
 
 
 class SelectedTheorem(Struct, frozen=True):

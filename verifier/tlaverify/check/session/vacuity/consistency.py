@@ -5,11 +5,12 @@ include the theorem's own ASSUMEs and its lemmas.  ``session.vacuity`` examines 
 """
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from msgspec import Struct
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.sequent import Hypothesis, Obligation
 from tlaverify.kernel.statement import obligation_digest
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
@@ -22,9 +23,6 @@ lazy from tlaverify.solvers.schedule.portfolio import probing
 lazy from tlaverify.solvers.schedule.result import Result
 lazy from tlaverify.solvers.schedule.run import run_or_raise
 lazy from tlaverify.solvers.schedule.worker_pool import WorkerPool
-
-if TYPE_CHECKING:
-    from tlaverify.kernel.sequent import Hypothesis, Obligation
 
 CONTRADICTORY: Final = "contradictory"
 VACUOUS: Final = "vacuous"

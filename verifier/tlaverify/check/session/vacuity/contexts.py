@@ -22,7 +22,7 @@ from tlaverify.check.session.vacuity.consistency import (
     fact_label,
 )
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
-from tlaverify.kernel.sequent import Cited
+from tlaverify.kernel.sequent import Cited, Hypothesis, Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, is_builtin
 from tlaverify.obligations.step_outline import theorem_id
@@ -52,7 +52,6 @@ lazy from tlaverify.solvers.schedule.result import Result
 lazy from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 if TYPE_CHECKING:
-    from tlaverify.kernel.sequent import Hypothesis, Obligation
     from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
     from tlaverify.models.systems.system import TransitionSystem
 
