@@ -22,4 +22,7 @@ THEOREM Paid == count \in Nat /\ bill' = Charge(count) => bill' = "paid"
 THEOREM Later == Inv => \A b \in Ballot, v \in Value : <<b, v>> \in proposed => \A c \in 0..b : <<c, v>> \in chosen
 THEOREM Lost == ASSUME NEW n \in Nat, NEW a \in Nat PROVE Add(n, a) = 2 * n
 THEOREM Owed == count \in Nat /\ bill' = (IF count < 9 THEN "paid" ELSE "owed") => bill' = "paid"
+RECURSIVE Flip(_, _)
+Flip(n, a) == IF n = 0 THEN a ELSE Flip(n - 1, 1 - a)
+THEOREM Flipped == ASSUME NEW n \in Nat, NEW a \in Int PROVE Flip(n, a) \in {a, 1 - a}
 ====

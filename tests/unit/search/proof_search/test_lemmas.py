@@ -27,7 +27,7 @@ def alone(module: str, name: str, folder: Path) -> Path:
     sample(
         [
             ("Ballots", "Safe", "GeneralNatInduction"),
-            ("Ballots", "Added", r"P(k) == \A a1 \in Nat : Add(k, a1) = a1 + 2 * k"),
+            ("Ballots", "Flipped", r"P(k) == \A a1 \in Int : Flip(k, a1) \in {a1, 1 - a1}"),
             ("Ballots", "Paid", "DEF Charge, Fee"),
             ("Lamp", "Hot", "BY <1>1, <1>2, Step, PTL"),
             ("Lamp", "Shines", r"<1>1. heat = 3 => heat \in 3..4"),
@@ -43,6 +43,7 @@ def alone(module: str, name: str, folder: Path) -> Path:
             ("Seats", "Outside", r"{x \in S : x \notin x}"),
             ("Images", "Image", "DEFINE h =="),
             ("Lengths", "Length", "SequencesInduction"),
+            ("Ballots", "Added", "BY DEF Add"),
         ],
         every=4,
     ),
