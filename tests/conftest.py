@@ -89,9 +89,7 @@ def preloaded_workers() -> None:
     if sys.platform == "linux":
         forkserver.set_forkserver_preload([shared_work.__name__])
         # As in the program, workers inherit the server's signal mask.
-        with pytest.MonkeyPatch.context() as patch, _interrupts_blocked(tracked=True):
-            # Python 3.11 does not give the server this process's search path.
-            patch.setenv("PYTHONPATH", str(Path(shared_work.__file__).parent), prepend=os.pathsep)
+        with _interrupts_blocked(tracked=True):
             forkserver.ensure_running()
 
 

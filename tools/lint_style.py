@@ -11,7 +11,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parent.parent
 SOURCES = ("verifier", "encodings", "obligations")
 MAX_POSITIONAL = 5
-VARIADIC = ("chain", "tag", "TypeVar", "_laid_out")
+VARIADIC = ("chain", "tag", "_laid_out")
 """Functions that take any number of arguments of one kind, so that these have no names."""
 PREDICATES = ("bool", "isinstance", "any", "all", "startswith", "endswith")
 
