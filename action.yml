@@ -5,7 +5,7 @@ runs:
   using: composite
   steps:
     - id: python
-      uses: actions/setup-python@v5
+      uses: actions/setup-python@v7
       with:
         python-version: "3.15"
         update-environment: false  # later steps keep their own Python
@@ -32,7 +32,7 @@ runs:
       if: ${{ !cancelled() }}
       shell: bash
       run: cat "$RUNNER_TEMP/proofs.md" >> "$GITHUB_STEP_SUMMARY"
-    - uses: actions/upload-artifact@v4
+    - uses: actions/upload-artifact@v7
       if: ${{ !cancelled() }}
       with:
         name: proofs

@@ -4,11 +4,11 @@
 # "n is neither even nor odd" is unsatisfiable.  cvc5 shows it by quantifier elimination, at once.  With a pattern on the same formula, the answer
 # is "unknown (INCOMPLETE)".  One would expect that user-pat=ignore gives the first answer again.  It does not: the pattern has to be removed
 # from the text.
-# Seen with cvc5 1.4.2, in December 2026.  Source: the options in cvc5's documentation (user-pat: "ignore user-provided patterns").
+# Seen with cvc5 1.5.0, in January 2027.  Source: the options in cvc5's documentation (user-pat: "ignore user-provided patterns").
 set -euo pipefail
 tmp=$(mktemp -d); trap 'rm -rf "$tmp"' EXIT
 python3 -m venv "$tmp/venv"
-"$tmp/venv/bin/pip" install --quiet --disable-pip-version-check cvc5==1.4.2
+"$tmp/venv/bin/pip" install --quiet --disable-pip-version-check cvc5==1.5.0
 "$tmp/venv/bin/python" - <<'EOF'
 import cvc5
 
@@ -18,7 +18,7 @@ WITH_PATTERN = f"(forall ((k Int)) (! {BODY} :pattern ((* 2 k))))"
 
 
 def ask(formula: str, **options: str) -> str:
-    solver = cvc5.Solver()
+    solver = cvc5.Solver(cvc5.TermManager())
     for name, value in options.items():
         solver.setOption(name.replace("_", "-"), value)
     parser = cvc5.InputParser(solver)

@@ -4,11 +4,11 @@
 # Every sort of SMT-LIB has an element, so that the two assertions are unsatisfiable, and one instance at any term shows it.
 # By default cvc5 instantiates only with terms that match a pattern: there is none, not even for Int, and a constant that is declared and used
 # elsewhere changes nothing.  The answer is "unknown (INCOMPLETE)" at once; with enum-inst it is unsat.  Z3 says unsat.
-# Seen with cvc5 1.4.2 and z3-solver 5.4.0.0, in December 2026.  Source: the options in cvc5's documentation (enum-inst).
+# Seen with cvc5 1.5.0 and z3-solver 5.4.0.0, in January 2027.  Source: the options in cvc5's documentation (enum-inst).
 set -euo pipefail
 tmp=$(mktemp -d); trap 'rm -rf "$tmp"' EXIT
 python3 -m venv "$tmp/venv"
-"$tmp/venv/bin/pip" install --quiet --disable-pip-version-check cvc5==1.4.2 z3-solver==5.4.0.0
+"$tmp/venv/bin/pip" install --quiet --disable-pip-version-check cvc5==1.5.0 z3-solver==5.4.0.0
 "$tmp/venv/bin/python" - <<'EOF'
 import cvc5
 import z3
@@ -22,7 +22,7 @@ TEXTS = {
 
 
 def ask(text: str, **options: str) -> str:
-    solver = cvc5.Solver()
+    solver = cvc5.Solver(cvc5.TermManager())
     for name, value in options.items():
         solver.setOption(name.replace("_", "-"), value)
     parser = cvc5.InputParser(solver)

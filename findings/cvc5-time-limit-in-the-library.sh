@@ -4,11 +4,11 @@
 # One would guess that "tlimit" (milliseconds) bounds a call of checkSat as it bounds the program of that name, or else that a watching thread could
 # interrupt.  The library accepts the option and works on; only "tlimit-per" counts there.  The wheel keeps Python's global interpreter lock while it
 # works, so that a thread that should tick every 10 ms stands still.  Z3's wheel lets it run.
-# Seen with cvc5 1.4.2 and z3-solver 5.4.0.0, in December 2026.  Source: the options in cvc5's documentation (tlimit, tlimit-per).
+# Seen with cvc5 1.5.0 and z3-solver 5.4.0.0, in January 2027.  Source: the options in cvc5's documentation (tlimit, tlimit-per).
 set -euo pipefail
 tmp=$(mktemp -d); trap 'rm -rf "$tmp"' EXIT
 python3 -m venv "$tmp/venv"
-"$tmp/venv/bin/pip" install --quiet --disable-pip-version-check cvc5==1.4.2 z3-solver==5.4.0.0
+"$tmp/venv/bin/pip" install --quiet --disable-pip-version-check cvc5==1.5.0 z3-solver==5.4.0.0
 "$tmp/venv/bin/python" - <<'EOF'
 import threading
 import time
@@ -27,7 +27,7 @@ TEXT += "".join(
 
 
 def with_cvc5(option: str) -> str:
-    solver = cvc5.Solver()
+    solver = cvc5.Solver(cvc5.TermManager())
     solver.setOption(option, "200")
     parser = cvc5.InputParser(solver)
     parser.setStringInput(cvc5.InputLanguage.SMT_LIB_2_6, "(set-logic ALL)" + TEXT, "text")

@@ -3,11 +3,11 @@
 #
 # conf_budget(n) limits the conflicts of the next solve_limited.  MiniSat tests the budget before each decision.  Glucose tests it only between
 # two restarts, and it restarts only when its recent clauses are poor.  So with a budget of 100, a call takes up to 361 conflicts here.
-# Seen with python-sat 1.9.dev27 (Glucose 4.1), in January 2027.  Source: https://pysathq.github.io/docs/html/api/solvers.html, on conf_budget
+# Seen with python-sat 1.9.dev29 (Glucose 4.1), in January 2027.  Source: https://pysathq.github.io/docs/html/api/solvers.html, on conf_budget
 set -euo pipefail
 tmp=$(mktemp -d); trap 'rm -rf "$tmp"' EXIT
 python3 -m venv "$tmp/venv"
-"$tmp/venv/bin/pip" install --quiet --disable-pip-version-check python-sat==1.9.dev27
+"$tmp/venv/bin/pip" install --quiet --disable-pip-version-check python-sat==1.9.dev29
 "$tmp/venv/bin/python" - <<'EOF'
 from pysat.examples.genhard import PHP
 from pysat.solvers import Solver

@@ -3,11 +3,11 @@
 #
 # ((_ divisible 3) x) belongs to the theory Ints of SMT-LIB 2.6, and cvc5 knows it.  Z3 prints "unknown constant divisible (Int)" and goes on: what is
 # then unsatisfiable is "sat", since the assertion is missing.  A caller that reads only the last line takes it for an answer.
-# Seen with z3-solver 5.4.0.0 and cvc5 1.4.2, in December 2026.  Source: https://smt-lib.org/theories-Ints.shtml
+# Seen with z3-solver 5.4.0.0 and cvc5 1.5.0, in January 2027.  Source: https://smt-lib.org/theories-Ints.shtml
 set -euo pipefail
 tmp=$(mktemp -d); trap 'rm -rf "$tmp"' EXIT
 python3 -m venv "$tmp/venv"
-"$tmp/venv/bin/pip" install --quiet --disable-pip-version-check cvc5==1.4.2 z3-solver==5.4.0.0
+"$tmp/venv/bin/pip" install --quiet --disable-pip-version-check cvc5==1.5.0 z3-solver==5.4.0.0
 cat >"$tmp/four.smt2" <<'EOF'
 (set-logic QF_LIA)
 (declare-const x Int)
@@ -24,7 +24,7 @@ from pathlib import Path
 
 import cvc5
 
-solver = cvc5.Solver()
+solver = cvc5.Solver(cvc5.TermManager())
 parser = cvc5.InputParser(solver)
 parser.setStringInput(cvc5.InputLanguage.SMT_LIB_2_6, Path(sys.argv[1]).read_text(), "text")
 said = ""

@@ -116,7 +116,6 @@ def _definition_with_equals(text: str, offset: int) -> re.Match[str] | None:
 def _stop(text: str, parsed: str, root: Node) -> tuple[int, list[str]]:
     """The offset of the token at which the parser stops, and the tokens that it expected there."""
     stop = _Stop()
-    # Reading the text through a callback would allow an early stop, but the binding leaks its results.
     parse_tree(_window(text, parsed), stop.log)
     if not stop.done:
         # There was no recovery, so the error is a missing token that the grammar inserted.

@@ -341,7 +341,7 @@ class Order:
         return found
 
 
-ORDER: Final = Order()
+ORDER: Final[Order] = Order()
 """The default order, with no ranked names."""
 
 

@@ -6,5 +6,5 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - uses: PATH/tlaverify@COMMIT  # PATH: the owner of tlaverify's repository on GitHub; COMMIT: the commit to use
