@@ -7,6 +7,8 @@ from collections.abc import Callable, Iterable
 from functools import cache
 from typing import Final
 
+lazy import z3
+
 from tlaverify.encodings import smt
 from tlaverify.encodings.names import symbol_text
 from tlaverify.encodings.polynomials import multiplies, normal_form
@@ -69,8 +71,6 @@ def _is_polynomial(e: Expr) -> bool:
 @cache
 def _equal(before: str, after: str, variables: int) -> bool:
     """Whether Z3 proves that the two SMT-LIB terms over ``x0``, ``x1``, ... are equal, in a new context."""
-    import z3
-
     declared = "".join(f"(declare-const {symbol_text(f'x{i}')} Int)" for i in range(variables))
     script = f"{declared}(assert (not (= {before} {after})))"
     z3.reset_params()  # a script that ran earlier in this process may have set global parameters

@@ -7,7 +7,6 @@ from math import inf
 from pathlib import Path
 
 lazy import psutil
-lazy from psutil import Process
 
 _CONTROL_GROUPS = (
     ("/sys/fs/cgroup", "memory.max", "anon"),
@@ -34,7 +33,7 @@ def cpu_seconds(pid: int) -> float:
 
 
 @lru_cache(64)
-def _process(pid: int) -> Process:
+def _process(pid: int) -> psutil.Process:
     """A worker asks after each obligation, and creating this object takes longer than reading the size."""
     return psutil.Process(pid)
 

@@ -10,19 +10,12 @@ The hash of a Struct depends on the address of its class, so it differs between 
 import dataclasses
 from typing import TYPE_CHECKING, Any
 
-from msgspec import Struct, structs
-
 __all__ = ["is_record", "list_fields", "replace"]
 
 if TYPE_CHECKING:
     from dataclasses import replace  # mypy checks the keywords of only this function
 else:
-
-    def replace(record, /, **changes):
-        """A copy with other values in these fields.  Raises TypeError if there is no such field."""
-        if isinstance(record, Struct):
-            return structs.replace(record, **changes)
-        return dataclasses.replace(record, **changes)
+    from copy import replace
 
 
 def is_record(record: object) -> bool:

@@ -3,6 +3,8 @@
 import time
 from typing import Any
 
+lazy import cvc5
+
 from tlaverify.kernel.verdict import Answer, Cause, Outcome
 from tlaverify.solvers.driver import Driver
 from tlaverify.solvers.request import Engine, Request, names_of, reason_text
@@ -36,10 +38,8 @@ class Cvc5Engine(Engine):
     """
 
     def __init__(self, driver: Driver) -> None:
-        import cvc5
-
         super().__init__(driver)
-        self._cvc5, self.version = cvc5, str(cvc5.__version__)
+        self.version = str(cvc5.__version__)
 
     def _solve(self, request: Request) -> Outcome:
         started = time.perf_counter()
@@ -51,11 +51,11 @@ class Cvc5Engine(Engine):
             return self._refused(str(problem), time.perf_counter() - started)
 
     def _ask(self, request: Request, started: float) -> Outcome:
-        solver = self._cvc5.Solver(self._cvc5.TermManager())
+        solver = cvc5.Solver(cvc5.TermManager())
         self._configure(solver, request)
         text = request.text if "(set-logic" in request.text else f"(set-logic ALL)\n{request.text}"
-        parser = self._cvc5.InputParser(solver)
-        parser.setStringInput(self._cvc5.InputLanguage.SMT_LIB_2_6, text, "query")
+        parser = cvc5.InputParser(solver)
+        parser.setStringInput(cvc5.InputLanguage.SMT_LIB_2_6, text, "query")
         names = parser.getSymbolManager()
         while not (command := parser.nextCommand()).isNull():
             name = str(command.getCommandName())
@@ -70,7 +70,7 @@ class Cvc5Engine(Engine):
         answer, cause, reason = self._read(answered)
         core: tuple[str, ...] = ()
         if answer is Answer.UNSAT and request.core:
-            parser.setStringInput(self._cvc5.InputLanguage.SMT_LIB_2_6, "(get-unsat-core)", "command")
+            parser.setStringInput(cvc5.InputLanguage.SMT_LIB_2_6, "(get-unsat-core)", "command")
             core = names_of(str(parser.nextCommand().invoke(solver, parser.getSymbolManager())))
         return self._outcome(
             answer, reason=reason, resources=resources, seconds=seconds, core=core, cause=cause

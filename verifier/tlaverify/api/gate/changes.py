@@ -31,7 +31,7 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.words import plural
-from tlaverify.language.semantics.files import named_path
+from tlaverify.language.semantics.files import may_be_file, named_path
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.models.modelcheck.decision import contradiction
 from tlaverify.obligations.step_outline import theorem_id
@@ -105,7 +105,7 @@ def _compare_modules(work: GateRun) -> list[Change]:
 
 
 def _describe_missing(one: Listed, diagnostics: Sequence[Diagnostic]) -> Change:
-    path, how = shown_path(one.module), "cannot be read" if one.module.exists() else "is gone"
+    path, how = shown_path(one.module), "cannot be read" if may_be_file(one.module) else "is gone"
     message = f"module {one.ledger.module} {how}: {path}"
     notes = (f"{shown_path(one.file)} lists {plural(len(one.ledger.theorems), 'theorem')} of it",)
     name_errors = (d for d in diagnostics if d.code in ("unknown-identifier", "redefinition"))

@@ -27,7 +27,7 @@ from tlaverify.check.session.selection.folders import is_inside
 from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.words import plural
-from tlaverify.language.semantics.files import named_path
+from tlaverify.language.semantics.files import may_be_file, named_path
 from tlaverify.models.states.tlc.find import module_for
 
 SKIP: Final = "if this model is not meant to be checked, add it to the skip_models setting"
@@ -132,7 +132,7 @@ def select_models(texts: Sequence[str], settings: Settings) -> ModelSelection:
         is_selected = real in selection.files or is_inside(real, paths) or is_inside(module_for(real), paths)
         if not texts or is_selected:
             selection.listed[real] = file, ledger
-            if real.is_file() and not is_inside(real, settings.skip_models):
+            if may_be_file(real) and not is_inside(real, settings.skip_models):
                 selection.files.setdefault(real, real)
     selection.left_out = left_out_models(texts, settings.folders, selection.files)
     return selection

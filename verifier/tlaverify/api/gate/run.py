@@ -27,6 +27,7 @@ from tlaverify.check.session.selection.project import Project, open_project
 from tlaverify.check.session.selection.selectors import PathSelector, parse_selector
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.structs import replace
+from tlaverify.language.semantics.files import may_be_file
 from tlaverify.models.states.tlc.find import module_for
 
 
@@ -159,7 +160,7 @@ def _module_paths(
         return _all_paths(listed, folders)
     selected = [str(module_for(Path(t))) if t.endswith(".cfg") else t for t in texts]
     covering = (one.module for one in listed if one.ledger.module in models.provers)
-    return [*selected, *(shown_path(file) for file in covering if file.is_file())]
+    return [*selected, *(shown_path(file) for file in covering if may_be_file(file))]
 
 
 def _is_selected(module: Path, texts: Sequence[str], folders: Folders) -> bool:
@@ -172,8 +173,8 @@ def _is_selected(module: Path, texts: Sequence[str], folders: Folders) -> bool:
 
 def _all_paths(listed: Sequence[Listed], folders: Folders) -> list[str]:
     """The configured paths, and the modules outside them that the ledgers list."""
-    words = [str(p) for p in folders.paths or (Path(),) if p.exists()]
+    words = [str(p) for p in folders.paths or (Path(),) if p.is_dir() or may_be_file(p)]
     tops = [Path(w).resolve() for w in words]
-    modules = (one.module for one in listed if one.module.exists())
+    modules = (one.module for one in listed if may_be_file(one.module))
     words += (str(module) for module in modules if not any(map(module.is_relative_to, tops)))
     return words

@@ -18,6 +18,7 @@ from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.words import plural
+from tlaverify.language.semantics.files import may_be_file
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.run import run_or_raise
 
@@ -148,7 +149,7 @@ def _write_module(folder: Path, ledger: Ledger, hints: Hints | None) -> LedgerFi
 def _remove_gone_modules(work: GateRun, written: set[str]) -> Iterator[LedgerFile]:
     """Remove the ledgers of modules whose files no longer exist, unless a moved module reuses them."""
     for one in work.missing:
-        if not one.module.exists() and one.file.name not in written:
+        if not may_be_file(one.module) and one.file.name not in written:
             one.file.unlink()
             one.file.with_suffix(".hints").unlink(missing_ok=True)
             yield LedgerFile(one.file, "removed", "its module is gone")

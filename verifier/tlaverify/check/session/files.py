@@ -43,7 +43,7 @@ def shown_path(path: str | Path) -> str:
     """``path`` relative to the working directory, if it is inside."""
     try:
         return named_path(Path(path)).relative_to(Path.cwd().resolve()).as_posix()
-    except ValueError, OSError, RuntimeError:  # a symbolic link that points to itself raises RuntimeError
+    except ValueError, OSError:
         return str(path)
 
 

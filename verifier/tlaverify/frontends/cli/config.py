@@ -11,6 +11,7 @@ from tlaverify.api.settings import Settings
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import list_fields, replace
+from tlaverify.language.semantics.files import may_be_file
 from tlaverify.models.states.tlc.project import KEYS, settings_above
 
 FORMATS = ("text", "json", "jsonl", "github", "junit", "sarif", "markdown")
@@ -30,7 +31,8 @@ def find_configuration(folder: Path, confined: bool = False) -> tuple[Path, Mapp
     """
 
     def counts(file: Path) -> bool:
-        return file.is_file() and (not confined or file.resolve().is_relative_to(folder))
+        is_listed = os.path.lexists(file) and may_be_file(file)  # a folder above may be closed
+        return is_listed and (not confined or file.resolve().is_relative_to(folder))
 
     for place in (folder,) if confined else (folder, *folder.parents):
         own = place / "tlaverify.toml"

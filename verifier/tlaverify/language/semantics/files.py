@@ -4,6 +4,7 @@ import hashlib
 import os
 from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
+from stat import S_ISREG
 from typing import Final
 
 from tlaverify.language.syntax.source import Source, read_source, source_of
@@ -17,6 +18,17 @@ def file_state(digest: str, resolved: Path) -> str:
 def state_of(path: Path) -> str:
     """The state of ``path`` on the disk: its content and the target of links; "" if it is not readable."""
     return DISK.state(path)
+
+
+def may_be_file(path: Path) -> bool:
+    """Whether ``path`` is a file, or a closed folder hides what it is.  Reading it then reports the error.
+
+    ``Path.is_file`` is false in that case, so a run would skip the file, or use a namesake, and pass.
+    """
+    try:
+        return S_ISREG(path.stat().st_mode)
+    except (OSError, ValueError) as error:
+        return isinstance(error, PermissionError)
 
 
 def named_path(path: Path) -> Path:
@@ -56,7 +68,7 @@ class Files:
 
     def is_file(self, path: Path) -> bool:
         """Whether the file exists, readable or not."""
-        return self._text(path) is not None or path.is_file()
+        return self._text(path) is not None or may_be_file(path)
 
     def state(self, path: Path) -> str:
         """A string that changes with the file's content and the target of links; "" if it is not readable."""

@@ -1,21 +1,14 @@
 """Iterate over the nodes of a syntax tree."""
 
 from collections.abc import Callable, Iterator
-from inspect import get_annotations
-from typing import Any, Final
+from typing import Any, Final, get_type_hints
 
 from tlaverify.kernel.structs import list_fields, replace
 from tlaverify.language.syntax import ast
 
-
-def _find_annotation(kind: type, name: str) -> str:
-    """The text of a field's type.  It would take long to evaluate the types of all nodes."""
-    return str(next(own[name] for own in map(get_annotations, kind.__mro__) if name in own))
-
-
-_LEAVES: Final = ("Span", "str", "str | None", "int", "bool")
+_LEAVES: Final = (ast.Span, str, str | None, int, bool)
 _PARTS: Final[dict[type, tuple[str, ...]]] = {
-    kind: tuple(name for name in list_fields(kind) if _find_annotation(kind, name) not in _LEAVES)
+    kind: tuple(name for name, type_ in get_type_hints(kind).items() if type_ not in _LEAVES)
     for kind in vars(ast).values()
     if isinstance(kind, type) and issubclass(kind, ast.Node)
 }

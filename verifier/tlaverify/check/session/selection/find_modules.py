@@ -105,7 +105,12 @@ class _Finder:
 
     def below(self, folder: Path) -> Iterator[Path]:
         """The module files below a folder, without hidden folders and links that leave the project."""
-        for place, folders, names in os.walk(folder):
+
+        def warn(error: OSError) -> None:
+            message = f"the folder {error.filename} is not searched: {error.strerror}"
+            self.found.diagnostics.append(warn_of("unreadable-file", message))
+
+        for place, folders, names in os.walk(folder, onerror=warn):
             folders[:] = sorted(f for f in folders if not f.startswith("."))
             for name in sorted(names):
                 file = Path(place) / name

@@ -10,7 +10,7 @@ from typing import Final
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.reachable import reachable
 from tlaverify.kernel.sequent import Place
-from tlaverify.language.semantics.files import named_path, project_folder
+from tlaverify.language.semantics.files import may_be_file, named_path, project_folder
 from tlaverify.models.states.tlc.project import declared_configurations, record_of
 lazy from tlaverify.models.states.tlc.configuration import Configuration, read_configuration
 
@@ -60,11 +60,11 @@ def own_configurations(file: Path) -> list[Path]:
 
 def _configurations_near(file: Path) -> Iterator[Path]:
     own = file.with_suffix(".cfg")
-    if own.is_file():
+    if may_be_file(own):
         yield own
     if file.is_file() and _embedded(file) is not None:
         yield file
-    others = [c for c in sorted(file.parent.glob("*.cfg")) if c != own and c.with_suffix(".tla").is_file()]
+    others = [c for c in sorted(file.parent.glob("*.cfg")) if c != own and may_be_file(c.with_suffix(".tla"))]
     others.sort(key=lambda c: (c.stem != f"MC{file.stem}", not c.stem.startswith("MC")))
     yield from (c for c in others if _extends(c.with_suffix(".tla"), file.stem))
     below = (c for c in sorted(file.parent.glob("*/*.cfg")) if not c.parent.name.startswith("."))
@@ -155,7 +155,7 @@ def _code(module: Path) -> str:
 
 def configurations_in(folder: Path) -> list[Path]:
     """Find the configurations below the folder. Skip hidden folders and the files of other tools."""
-    files = (p for p in sorted(folder.rglob("*")) if p.suffix in (".cfg", ".tla") and p.is_file())
+    files = (p for p in sorted(folder.rglob("*")) if p.suffix in (".cfg", ".tla") and may_be_file(p))
     shown = (p for p in files if not any(part.startswith(".") for part in p.relative_to(folder).parts))
     return [p for p in shown if (is_model(p) if p.suffix == ".cfg" else _embedded(p) is not None)]
 
@@ -169,7 +169,7 @@ def is_model(file: Path) -> bool:
     try:
         text = _text(file)
     except OSError:
-        return file.is_file()  # the caller reports that it cannot be read
+        return may_be_file(file)  # the caller reports that it cannot be read
     specifies = _SPECIFIES.search(_COMMENT.sub(" ", text)) is not None
     return not _INI.match(text) and (specifies or any(file.parent.glob("*.tla")))
 
@@ -202,7 +202,7 @@ def is_guessed(configuration: Path) -> bool:
 
 def _known_module(configuration: Path) -> Path | None:
     namesake = configuration.with_suffix(".tla")
-    return record_of(configuration).module or (namesake if namesake.is_file() else None)
+    return record_of(configuration).module or (namesake if may_be_file(namesake) else None)
 
 
 def _modules_around(configuration: Path) -> list[Path]:
@@ -245,7 +245,8 @@ def load_configuration(path: Path) -> tuple[Configuration, Place]:
     try:
         text = _embedded(path) if path.suffix == ".tla" else _text(path)
     except OSError as error:
-        message = f"cannot read {path}: {error.strerror}" if path.exists() else f"there is no file {path}"
+        is_absent = isinstance(error, FileNotFoundError | NotADirectoryError)
+        message = f"there is no file {path}" if is_absent else f"cannot read {path}: {error.strerror}"
         raise error_at("configuration", message) from None
     if text is None:
         raise error_at("configuration", f"{path} has no part ---- CONFIG {path.stem} ----")

@@ -15,7 +15,7 @@ from typing import Any, Final
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
-from tlaverify.language.semantics.files import named_path
+from tlaverify.language.semantics.files import may_be_file, named_path
 from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.models.states.tlc.record import InductiveRecord, ModelRecord
 
@@ -180,11 +180,14 @@ class ProjectSettings:
 def settings_above(file: Path) -> Iterator[ProjectSettings]:
     """The settings in the file's folder and above it, up to the root of its repository; the nearest first."""
     for folder in named_path(file).parents:
-        own = next((f for n in ("tlaverify.toml", "pyproject.toml") if (f := folder / n).is_file()), None)
+        listed = filter(os.path.lexists, (folder / "tlaverify.toml", folder / "pyproject.toml"))
+        own = next(filter(may_be_file, listed), None)
         try:
             text = own.read_text(encoding="utf-8", errors="replace") if own else ""
-        except PermissionError:  # as above the folders of the MCP server
-            return
+        except PermissionError as error:
+            if own and not os.access(own, os.R_OK):
+                raise error_at("unreadable-file", f"cannot read {own}: {error.strerror}") from None
+            return  # it is above the folders of the MCP server
         if own and "tlaverify" in own.name + text:
             if (own, text) not in _READ:
                 _READ[own, text] = ProjectSettings(own, text)

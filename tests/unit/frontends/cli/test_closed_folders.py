@@ -1,0 +1,105 @@
+"""A file that a closed folder hides must not count as absent.
+
+Since Python 3.14, ``Path.is_file`` is false for such a file instead of raising PermissionError.
+Source: https://docs.python.org/3/library/pathlib.html#querying-file-type-and-status
+"""
+
+import os
+import shutil
+import subprocess
+import sys
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+import pytest
+
+pytestmark = pytest.mark.skipif(sys.platform == "win32", reason="it needs the permissions of POSIX")
+
+COUNTER = """---- MODULE Counter ----
+EXTENDS Naturals
+VARIABLE x
+Init == x = 0
+Next == x' = (x + 1) % 3
+Small == x < 2
+THEOREM Sum == 1 + 1 = 2 OBVIOUS
+====
+"""
+FALSE_MODEL = "INIT Init NEXT Next INVARIANT Small"
+Verify = Callable[..., tuple[int, str]]
+
+
+@pytest.fixture
+def verify(installed: str, tmp_path: Path) -> Iterator[Verify]:
+    """Run the command in a project whose folder ``closed`` is closed to it.  Returns its code and output."""
+    limits: tuple[str, ...] = ()
+    if os.geteuid() == 0:  # root may enter every folder, unless it drops these capabilities
+        limits = ("setpriv", "--bounding-set=-dac_override,-dac_read_search", "--inh-caps=-all")
+        if not shutil.which("setpriv") or subprocess.run([*limits, "true"], check=False).returncode:
+            pytest.skip("root cannot drop its capabilities here")
+    (closed := tmp_path / "closed").mkdir()
+    (tmp_path / "Counter.tla").write_text(COUNTER, encoding="utf-8")
+
+    def run(*words: str) -> tuple[int, str]:
+        closed.chmod(0)
+        command = [*limits, installed, *words]
+        done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
+        closed.chmod(0o700)
+        return done.returncode, done.stdout + done.stderr
+
+    yield run
+    closed.chmod(0o700)
+
+
+def hide(link: Path, text: str, project: Path) -> None:
+    """Make ``link`` a link to a file in the closed folder."""
+    (target := project / "closed" / link.name).write_text(text, encoding="utf-8")
+    link.symlink_to(target)
+
+
+@pytest.mark.parametrize("selector", ["Counter.tla", "."])
+def test_a_hidden_model_is_not_skipped(selector: str, verify: Verify, tmp_path: Path) -> None:
+    hide(tmp_path / "Counter.cfg", FALSE_MODEL, tmp_path)
+    code, output = verify("check", selector)
+    assert code != 0 and "cannot read" in output and "Counter.cfg" in output and "internal" not in output
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("folder", [".", "below"])
+def test_hidden_settings_are_not_ignored(folder: str, verify: Verify, tmp_path: Path) -> None:
+    (tmp_path / folder).mkdir(exist_ok=True)
+    module = (tmp_path / "Counter.tla").rename(tmp_path / folder / "Counter.tla")
+    hide(tmp_path / folder / "tlaverify.toml", "", tmp_path)
+    code, output = verify("check", str(module))
+    assert code != 0 and "tlaverify.toml" in output and "internal" not in output
+
+
+@pytest.mark.slow
+def test_a_hidden_module_is_not_replaced_by_its_namesake(verify: Verify, tmp_path: Path) -> None:
+    (tmp_path / "open").mkdir()
+    for folder, limit in ("closed", 1), ("open", 2):
+        text = f"---- MODULE Limits ----\nLimit == {limit}\n====\n"
+        (tmp_path / folder / "Limits.tla").write_text(text, encoding="utf-8")
+    text = "---- MODULE Uses ----\nEXTENDS Limits\nTHEOREM Limit = 2 BY DEF Limit\n====\n"
+    (tmp_path / "Uses.tla").write_text(text, encoding="utf-8")
+    assert verify("check", "Uses.tla", "-I", "open")[0] == 0
+    code, output = verify("check", "Uses.tla", "-I", "closed", "-I", "open")
+    assert code != 0 and "Limits.tla" in output and "internal" not in output
+
+
+@pytest.mark.slow
+def test_a_closed_folder_is_reported(verify: Verify) -> None:
+    code, output = verify("check", ".")
+    assert code == 0 and "closed is not searched" in output
+
+
+@pytest.mark.slow
+def test_the_ledger_of_a_hidden_module_stays(verify: Verify, tmp_path: Path) -> None:
+    (tmp_path / "closed/Other.tla").write_text(COUNTER.replace("Counter", "Other"), encoding="utf-8")
+    (tmp_path / "tlaverify.toml").write_text("", encoding="utf-8")
+    subprocess.run([sys.executable, "-m", "tlaverify", "ledger", "update"], cwd=tmp_path, check=True)
+    ledgers = sorted(tmp_path.glob("ledgers/*.json"))
+    assert len(ledgers) == 2
+    code, output = verify("ledger", "check")
+    assert code != 0 and "is gone" not in output and "internal" not in output
+    code, output = verify("ledger", "update", "--accept-regressions")
+    assert sorted(tmp_path.glob("ledgers/*.json")) == ledgers, output
