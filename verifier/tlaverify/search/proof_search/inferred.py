@@ -13,18 +13,26 @@ from typing import Final, NamedTuple
 from tlaverify.induction.engine.turns import get_seconds_spent
 from tlaverify.induction.evidence.instances import gather_evidence
 from tlaverify.induction.finite.problem import TOO_LARGE
-from tlaverify.induction.problem.problem import make_problem
+from tlaverify.induction.problem.problem import Problem, SafetyGoal, make_problem
 from tlaverify.induction.problem.types import Typing
 from tlaverify.induction.question.context import NO_GOAL
 from tlaverify.induction.question.types import TypeCandidates, TypeChoice, TypeFact, choose_typing
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.kernel.mentions import symbols_in, variables_in
+from tlaverify.kernel.mentions import mentions_next, symbols_in, variables_in
 from tlaverify.kernel.term import Kind, Symbol, Term, builtin, conjunction, ref
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.models.systems.read import read_system
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.models.systems.unread import list_slices
+from tlaverify.models.traces.trace import Violated
 from tlaverify.obligations.generate import ProofContext
+from tlaverify.search.infer.clauses.lemma import Lemma
+from tlaverify.search.infer.learn.proof_graph import LemmaProposal, has_cti
+from tlaverify.search.infer.learn.space import SynthesisSpace
+from tlaverify.search.infer.learn.strategy import STRATEGIES
+from tlaverify.search.infer.learn.synthesis import Synthesis
+from tlaverify.search.infer.learn.written import list_true_definitions
 from tlaverify.search.infer.mining.mine import WALK_SHARE, Mine
 from tlaverify.search.infer.mining.oracles import CircuitOracle, RowOracle, SplicingOracle
 from tlaverify.search.infer.mining.support import OutOfTime, Supply, SupportSearch
@@ -122,6 +130,17 @@ class InferredInvariants:
                 if walks := gather_evidence(problem, WALK_SHARE):
                     yield Mine(walks, [observed], ())
 
+    def select_written(self, always: Sequence[Term]) -> tuple[Term, ...]:
+        """Return types and module predicates that make ``always`` inductive in small instances."""
+        system, typing = self.system, self._typing
+        if system is None or typing is None or typing.missing or not self._can_evaluate(always):
+            return ()
+        actions = [formula for formula in always if mentions_next(formula, system.definitions)]
+        goal = SafetyGoal(conjunction([p for p in always if p not in actions]), "", tuple(actions))
+        with suppress(DiagnosticError, Violated):
+            return _select_definitions(make_problem(system, goal, typing))
+        return ()
+
     def _can_evaluate(self, formulas: Sequence[Term]) -> bool:
         """False without a specification, or if a formula mentions a symbol that a proof declares."""
         if (system := self.system) is None:
@@ -158,3 +177,27 @@ def _choose_oracle(mine: Mine) -> RowOracle:
         if len(types) == len(mine.system.variables) and circuits.add_instance():
             return circuits
     return SplicingOracle(mine)
+
+
+def _select_definitions(problem: Problem) -> tuple[Term, ...]:
+    system, strategy = problem.system, STRATEGIES["own-predicates"]
+    space = SynthesisSpace(problem, strategy)
+    defined = list_true_definitions(space.get_instances(problem))
+    synthesis = Synthesis(problem, strategy, space=space)
+    inductive = {_extract_formula(x): x for x in synthesis.state.lemmas}
+    if not isinstance(found := synthesis.find_candidate(), LemmaProposal):
+        return ()
+    lost = {_extract_formula(x) for x in synthesis.state.written} - inductive.keys()
+    parts = {d: {d, *all_conjuncts(d, system.definitions)} for d in defined}
+    every = [d for d in defined if lost.isdisjoint(parts[d])]
+    needed = [d for d in every if not parts[d].isdisjoint(map(_extract_formula, found.lemmas))]
+    types = next((ref(s) for s in system.own if s.name == problem.typing.name), problem.typing.formula)
+    for chosen in (needed, every):
+        lemmas = [x for term, x in inductive.items() if any(term in parts[d] for d in chosen)]
+        if not any(has_cti(synthesis.oracles, lemmas, x) for x in (None, *lemmas)):
+            return types, *chosen
+    return ()
+
+
+def _extract_formula(written: Lemma) -> Term:
+    return written.literals[0].atom.term

@@ -41,6 +41,7 @@ from tlaverify.search.proof_search.strategies.strengthen import (
     add_primed,
     close_under_steps,
     find_support,
+    list_predicates_in_scope,
     select_inductive_predicates,
 )
 
@@ -89,6 +90,8 @@ def prove_invariance(problem: Subgoal) -> Iterator[StepsProof]:
         stronger: list[DraftStep] = []
         if number == 1 and len(states) == len(claim.always):
             yield from _prove_from_guesses(problem)
+        if number == 1 and (written := _prove_from_tested_predicates(problem)):
+            yield number_steps(written)
         with problem.prover.limit_share(share), suppress(OutOfBudget):
             if own := select_inductive_predicates(problem, more, quickly=number == 0):
                 stronger = _prove_from_module_predicates(problem, own, most=_count_failed(best))
@@ -127,6 +130,27 @@ def _list_guesses(problem: Subgoal) -> Iterator[GuessedInvariant]:
         types = inferred.choose_types([*states, conserved])
         yield GuessedInvariant(types, [*_guess_shrinking(types.formulas, starts), conserved])
     yield from inferred.guess_in_slices(problem.claim.always)
+
+
+def _prove_from_tested_predicates(problem: Subgoal) -> list[DraftStep]:
+    """Build a proof from module predicates that are inductive in small instances; empty if there are none.
+
+    The steps are likely to hold, so they may stay open for other strategies.
+    """
+    known, states, definitions = problem.invariants, problem.states, problem.definitions
+    if not (written := problem.inferred.select_written(problem.claim.always)):
+        return []
+    own = [p for p in written[1:] if p not in known and p in list_predicates_in_scope(problem)]
+    typed = (t for p in (*known, *own, *states) for t in all_conjuncts(p, definitions))
+    mentioned = {t.args[0] for t in typed if is_builtin_of(t, ("\\in", "\\subseteq"))}
+    if any(ref(v) not in mentioned for v in variables_in(written[0], definitions)):
+        own.insert(0, written[0])
+    implied = bool(own and states) and all(problem.hold((*known, *own), [conjunction(states)]))
+    whole = own if implied else [*own, *states]
+    steps = [*_write_induction(problem, whole)]
+    steps += [problem.prove_implication(whole, known, conjunction(states))] if implied else []
+    steps += _write_other_conclusions(problem, (*known, conjunction(whole)))
+    return name_invariant(problem, steps, whole)
 
 
 def _list_extra_predicates(problem: Subgoal) -> Iterator[tuple[float, tuple[Term, ...]]]:
