@@ -11,6 +11,7 @@ from tlaverify.encodings.names import symbol_text
 from tlaverify.encodings.polynomials import multiplies
 from tlaverify.encodings.quantifiers import add_triggers
 from tlaverify.encodings.smt import Expr
+from tlaverify.kernel.reachable import reachable
 
 MAX_TEXT: Final = 8_000_000
 """The largest number of characters for the axioms of a script, and also for its other assertions.
@@ -82,13 +83,7 @@ def stated(statements: Iterable[SmtAssertion]) -> list[SmtAssertion]:
 
 def list_subterms(*expressions: Expr) -> list[Expr]:
     """The distinct subexpressions, outer ones first."""
-    found = list(seen := dict.fromkeys(expressions))
-    for e in found:  # it grows during the iteration
-        for argument in e.args:
-            if argument not in seen:
-                seen[argument] = None
-                found.append(argument)
-    return found
+    return list(reachable(expressions, lambda e: e.args))
 
 
 def text(e: Expr) -> str:

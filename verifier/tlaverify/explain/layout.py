@@ -25,10 +25,8 @@ def wrap_text(text: str, width: int, indent: int = 4, further: int = 0) -> list[
 
 def wrapped_formula(text: str, width: int) -> list[str]:
     """Like ``wrap_text``, but each line of the formula keeps its own indentation."""
-    out = []
-    for line in text.split("\n"):
-        out += wrap_text(line.strip(), width, 7 + len(line) - len(line.lstrip()), 4)
-    return out
+    lines = text.split("\n")
+    return [*wrap_text(line.strip(), width, 7 + len(line) - len(line.lstrip()), 4) for line in lines]
 
 
 def enumerated(words: Sequence[str], last: str = "and") -> str:

@@ -45,10 +45,7 @@ def symbols_in(term: Term, definitions: Definitions | None = None) -> dict[Symbo
     """
     if not definitions:
         return dict.fromkeys(t.op for t in subterms(term) if isinstance(t, Apply))
-    found: dict[Symbol, None] = {}
-    for whole in reached([term], definitions):
-        found.update(_list_applied(whole, id(whole)))
-    return found
+    return {**_list_applied(whole, id(whole)) for whole in reached([term], definitions)}
 
 
 def symbols_under(terms: Iterable[Term], definitions: Definitions) -> dict[Symbol, None]:

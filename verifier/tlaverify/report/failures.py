@@ -12,9 +12,7 @@ from tlaverify.report.diagnostics import cut_text
 
 def failures(transcript: Transcript) -> list[Diagnostic]:
     """A diagnostic for each unproved obligation, and for each theorem that depends on one, in order."""
-    diagnostics = [
-        d for t in transcript.theorems for d in (*map(failure, t.obligations), conditional_diagnostic(t))
-    ]
+    diagnostics = [*(*map(failure, t.obligations), conditional_diagnostic(t)) for t in transcript.theorems]
     return [d for d in diagnostics if d is not None]
 
 

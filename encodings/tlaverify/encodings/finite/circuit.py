@@ -209,9 +209,7 @@ class Circuit:
         if count == 1:
             return [TRUE]
         bits = [self.new_input() for _ in range((count - 1).bit_length())]
-        out: list[Lit] = []
-        for n in range(count - 1):
-            out.append(self.and_([b if n >> i & 1 else -b for i, b in enumerate(bits)]))
+        out = [self.and_([b if n >> i & 1 else -b for i, b in enumerate(bits)]) for n in range(count - 1)]
         # the last literal represents all remaining codes
         out.append(self.and_([-lit for lit in out]))
         self.note_cover(out)

@@ -27,5 +27,5 @@ def trusted_below(theorem: str) -> tuple[str, ...]:
     ('NaturalsInduction!NatInduction',)
     """
     proved = proved_theorems()
-    below = set(reachable(theorem, lambda name: proved.get(name, ())))
+    below = set(reachable([theorem], lambda name: proved.get(name, ())))
     return tuple(sorted(below - proved.keys()))

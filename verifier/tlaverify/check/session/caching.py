@@ -92,11 +92,7 @@ class Caches(Struct, frozen=True):
 
     def expected(self, modules: Sequence[SelectedModule]) -> dict[str, float]:
         """The seconds that each obligation took in its last run, by id."""
-        out: dict[str, float] = {}
-        for module in modules:
-            if module.record is None:
-                out |= self.modules.seconds(module.path)
-        return out
+        return {**self.modules.seconds(module.path) for module in modules if module.record is None}
 
     def _keep_figures(self, module: SelectedModule, results: Mapping[str, Result]) -> None:
         names = [name for theorem in module.known for name in theorem.ids]

@@ -17,6 +17,7 @@ from tlaverify.frontends.lsp.lsp import Server
 from tlaverify.frontends.lsp.names import Word, occurrences, replace_words, step_list, word_at, words
 from tlaverify.frontends.lsp.state import ModuleState
 from tlaverify.frontends.lsp.text import TextLines, text_of
+from tlaverify.kernel.reachable import reachable
 from tlaverify.language.semantics.scope import Declared, Defined, FactEntry, place_of
 
 _NAME: Final = re.compile(r"[A-Za-z0-9_]*[A-Za-z][A-Za-z0-9_]*")
@@ -111,10 +112,7 @@ def _extending(texts: Mapping[Path, str], module: str) -> list[str]:
     """The module and all modules that import it, directly or not, by EXTENDS or an unnamed INSTANCE."""
     clauses = {path: " ".join(chain(*_EXTENDS.findall(said))) for path, said in texts.items()}
     imports = {path: re.findall(r"\w+", text) for path, text in clauses.items()}
-    found = [module]
-    for used in found:  # grows during the iteration
-        found += [path.stem for path, names in imports.items() if used in names and path.stem not in found]
-    return found
+    return list(reachable([module], lambda used: (p.stem for p, names in imports.items() if used in names)))
 
 
 _EXTENDS: Final = re.compile(

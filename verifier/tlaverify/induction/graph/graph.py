@@ -14,6 +14,7 @@ from msgspec import Struct
 from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.induction.graph.cells import INIT, NEXT, WHOLE, CellFailure, CellKey, CellPlan, deduplicate
 from tlaverify.induction.problem.formulas import NUMBERS, split_clause
+from tlaverify.kernel.reachable import reachable
 from tlaverify.kernel.term import Term, is_builtin_of
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import Writer
@@ -179,13 +180,8 @@ class ProofGraph(ConjunctGraph[GraphRow]):
 
     def list_finished(self, key: CellKey) -> list[str]:
         """The rows that the cell may assume in the next state: they are proved for its action without it."""
-        dependent = [key.conjunct]
-        for name in dependent:  # grows during the iteration
-            dependent += {
-                k.conjunct: None
-                for k in self.proved
-                if name in self.plans[k].primed and k.conjunct not in dependent
-            }
+        uses = [(k.conjunct, self.plans[k].primed) for k in self.proved]
+        dependent = set(reachable([key.conjunct], lambda name: (row for row, used in uses if name in used)))
         proved = (name for name in self.rows if self.find_proved_plan(CellKey(name, key.column)))
         return [name for name in proved if name not in dependent and key.column != INIT]
 

@@ -101,10 +101,7 @@ class _Splitter:
     def _expand_into_parts(self, term: Term) -> list[Term]:
         """The parts of the term, or the term itself if it has only one."""
         if is_builtin(term, "/\\"):
-            parts: list[Term] = []
-            for conjunct in conjuncts(term):
-                parts += [conjunct] if self.name_of(conjunct) else self._expand_into_parts(conjunct)
-            return parts
+            return [*([c] if self.name_of(c) else self._expand_into_parts(c)) for c in conjuncts(term)]
         if is_universal(term):
             bounds, body = open_bind(term)
             parts = self._expand_into_parts(body)

@@ -156,9 +156,7 @@ class Elaborator(Names):
         )
 
     def _case(self, node: ast.Case, scope: Scope) -> Term:
-        args: list[Term] = []
-        for test, value in node.arms:
-            args += [self.expression(test, scope), self.expression(value, scope)]
+        args = [self.expression(part, scope) for arm in node.arms for part in arm]
         if node.other is not None:
             args.append(self.expression(node.other, scope))
         return builtin("CASE", *args)

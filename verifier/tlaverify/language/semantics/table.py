@@ -43,10 +43,7 @@ class Table[K, V](Mapping[K, V]):
 
     def as_dict(self) -> dict[K, V]:
         """A copy with one layer."""
-        out: dict[K, V] = {}
-        for layer in self._layers:
-            out.update(layer)
-        return out
+        return {**layer for layer in self._layers}
 
     def items(self) -> ItemsView[K, V]:
         """The items, without a look-up for each key."""

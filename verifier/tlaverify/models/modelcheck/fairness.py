@@ -139,7 +139,7 @@ def may_exclude(trace: Trace) -> bool:
     def list_successors(state: State) -> Iterator[State]:
         return (after for after in instance.successors(state) if not is_huge(after, _BRIEF_SIZE))
 
-    continuations = islice(reachable(tuple(trace.states[-1].values()), list_successors), COMPARED_STATES)
+    continuations = islice(reachable([tuple(trace.states[-1].values())], list_successors), COMPARED_STATES)
     with instance.allowing(_ITERATIONS_PER_STATE * COMPARED_STATES + _SPARE_ITERATIONS):
         return _compare_with_next(instance, lambda: list(continuations)) is not None
 

@@ -123,7 +123,7 @@ def _group(generators: Value) -> list[dict[Value, Value]]:
         raise NotExplored("SYMMETRY is not a set of permutations of model values")
     maps = [pairs(g) for g in generators if isinstance(g, FiniteFunction)]
     moved = tuple({m: None for g in maps for m in g})
-    rows = reachable(moved, lambda row: [tuple([g.get(m, m) for m in row]) for g in maps])
+    rows = reachable([moved], lambda row: [tuple([g.get(m, m) for m in row]) for g in maps])
     return [dict(zip(moved, row, strict=True)) for row in islice(rows, _MAX_GROUP_SIZE + 1)]
 
 

@@ -11,6 +11,7 @@ from tlaverify.check.proofs.digests import is_proof_file
 from tlaverify.check.proofs.edit import ModuleEditor
 from tlaverify.induction.table.written.proof_file import read_proof_file
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.reachable import reachable
 from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Term
 from tlaverify.language.semantics.meaning import statement_digest
@@ -46,10 +47,7 @@ def list_dependents(file: Path, others: Iterable[Path] = ()) -> list[Path]:
     namesakes = {f.parent for f in files if f.stem == file.stem and f.resolve() != file.resolve()}
     files = [f for f in files if f.parent not in namesakes]  # there, the name means another module
     imports = {f: set(re.findall(r"\w+", " ".join(_IMPORT.findall(read_code(f))))) for f in files}
-    found = [file]
-    for used in found:  # grows during the iteration
-        found += [f for f, names in imports.items() if used.stem in names and f not in found]
-    return found[1:]
+    return list(reachable([file], lambda used: (f for f, names in imports.items() if used.stem in names)))[1:]
 
 
 def read_words_outside(file: Path, others: Iterable[Path] = ()) -> frozenset[str]:

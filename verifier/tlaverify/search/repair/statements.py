@@ -10,6 +10,7 @@ from itertools import count
 from msgspec import Struct
 
 from tlaverify.check.proofs.edit import Edit, ModuleEditor
+from tlaverify.kernel.reachable import reachable
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import nodes
 from tlaverify.search.repair.scopes import list_occurrences
@@ -29,12 +30,7 @@ def index_units(module: ast.Module) -> dict[str, NamedUnit]:
 
 def reach_names(names: Iterable[str], units: Mapping[str, ast.Node]) -> set[str]:
     """The names, with all that their units use, directly or not."""
-    found = set(todo := list(names))
-    for name in todo:  # grows during the iteration
-        new = collect_names(units[name]) - found if name in units else set()
-        found |= new
-        todo += new
-    return found
+    return set(reachable(names, lambda name: collect_names(units[name]) if name in units else ()))
 
 
 def list_operands(node: ast.Node, operator: str) -> tuple[ast.Expr, ...]:

@@ -124,13 +124,8 @@ class Explainer:
 
     def contradictory(self) -> list[str]:
         """The ids of the obligations whose facts are contradictory."""
-        return [
-            name
-            for m in self._project.modules
-            for name in contradictory_steps(
-                m, [o for t in m.theorems for o in t.obligations], self._options, self._pool
-            )
-        ]
+        stated = ((m, [*t.obligations for t in m.theorems]) for m in self._project.modules)
+        return [*contradictory_steps(module, own, self._options, self._pool) for module, own in stated]
 
     def run_dependencies(self, results: Sequence[Result]) -> Run:
         """A run over the theorems on which the selected ones depend; ``results`` are known already."""

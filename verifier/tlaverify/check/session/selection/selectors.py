@@ -107,11 +107,8 @@ def _steps(selector: IdSelector, step: StepOutline, as_named: str) -> set[str]:
     """Matching ids of ``step`` and below; ``as_named`` is its id in the text (for a labelled QED)."""
     if _is(selector, step.id) or _is(selector, as_named):
         return {step.id}
-    ids: set[str] = set()
-    for child in step.children:
-        for name in {child.name, child.alias or child.name}:
-            ids |= _steps(selector, child, f"{as_named}!{name}")
-    return ids
+    named = ((child, name) for child in step.children for name in {child.name, child.alias or child.name})
+    return {*_steps(selector, child, f"{as_named}!{name}") for child, name in named}
 
 
 def innermost(theorems: Iterable[StepOutline], line: int) -> StepOutline | None:

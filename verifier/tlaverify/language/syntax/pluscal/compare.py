@@ -86,9 +86,7 @@ def flatten(part: Any) -> Any:
 
 
 def _junction(op: str, items: Iterable[ast.Expr], span: ast.Span) -> ast.Expr:
-    flat: list[ast.Expr] = []
-    for item in items:
-        flat += item.items if isinstance(item, ast.Junction) and item.op == op else [item]
+    flat = [*(item.items if isinstance(item, ast.Junction) and item.op == op else [item]) for item in items]
     return flat[0] if len(flat) == 1 else ast.Junction(op, tuple(flat), span=span)
 
 

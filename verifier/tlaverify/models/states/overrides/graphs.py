@@ -19,13 +19,13 @@ def _neighbours(graph: Any) -> dict[Value, list[Value]]:
 
 def connected(m: Value, n: Value, graph: Any) -> bool:
     """``AreConnectedIn(m, n, graph)``."""
-    return member(m, graph["node"]) and member(n, frozenset(reachable(m, _neighbours(graph).__getitem__)))
+    return member(m, graph["node"]) and member(n, frozenset(reachable([m], _neighbours(graph).__getitem__)))
 
 
 def components(graph: Any) -> frozenset[Value]:
     """``ConnectedComponents(graph)`` of an undirected graph."""
     neighbours = _neighbours(graph)
-    return frozenset(frozenset(reachable(n, neighbours.__getitem__)) for n in neighbours)
+    return frozenset(frozenset(reachable([n], neighbours.__getitem__)) for n in neighbours)
 
 
 def simple_paths(graph: Any) -> frozenset[Value]:

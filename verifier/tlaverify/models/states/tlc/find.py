@@ -127,7 +127,7 @@ def imported_names(module: Path) -> list[str]:
 
 def used_modules(module: Path) -> list[Path]:
     """The module and all that it uses, as files in its folder.  Those from elsewhere do not exist."""
-    names = reachable(module.stem, lambda name: imported_names(module.with_name(f"{name}.tla")))
+    names = reachable([module.stem], lambda name: imported_names(module.with_name(f"{name}.tla")))
     return [module.with_name(f"{name}.tla") for name in names]
 
 
