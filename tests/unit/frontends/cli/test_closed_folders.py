@@ -29,20 +29,21 @@ Verify = Callable[..., tuple[int, str]]
 
 
 @pytest.fixture
-def verify(installed: str, tmp_path: Path) -> Iterator[Verify]:
+def verify(installed: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Verify]:
     """Run the command in a project whose folder ``closed`` is closed to it.  Returns its code and output."""
     limits: tuple[str, ...] = ()
     if os.geteuid() == 0:  # root may enter every folder, unless it drops these capabilities
         limits = ("setpriv", "--bounding-set=-dac_override,-dac_read_search", "--inh-caps=-all")
         if not shutil.which("setpriv") or subprocess.run([*limits, "true"], check=False).returncode:
             pytest.skip("root cannot drop its capabilities here")
+    monkeypatch.chdir(tmp_path)
     (closed := tmp_path / "closed").mkdir()
     (tmp_path / "Counter.tla").write_text(COUNTER, encoding="utf-8")
 
     def run(*words: str) -> tuple[int, str]:
         closed.chmod(0)
         command = [*limits, installed, *words]
-        done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
+        done = subprocess.run(command, capture_output=True, text=True, check=False)
         closed.chmod(0o700)
         return done.returncode, done.stdout + done.stderr
 
@@ -103,3 +104,62 @@ def test_the_ledger_of_a_hidden_module_stays(verify: Verify, tmp_path: Path) -> 
     assert code != 0 and "is gone" not in output and "internal" not in output
     code, output = verify("ledger", "update", "--accept-regressions")
     assert sorted(tmp_path.glob("ledgers/*.json")) == ledgers, output
+
+
+@pytest.mark.slow
+def test_a_model_that_extends_a_hidden_module_is_not_skipped(verify: Verify, tmp_path: Path) -> None:
+    hide(tmp_path / "Between.tla", "---- MODULE Between ----\nEXTENDS Counter\n====\n", tmp_path)
+    (tmp_path / "MC.tla").write_text("---- MODULE MC ----\nEXTENDS Between\n====\n", encoding="utf-8")
+    (tmp_path / "MC.cfg").write_text(FALSE_MODEL, encoding="utf-8")
+    code, output = verify("check", "Counter.tla")
+    assert code == 4 and "Between.tla: Permission denied" in output
+
+
+@pytest.mark.slow
+def test_the_cache_notices_an_unreadable_namesake(
+    verify: Verify, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.delenv("TLAVERIFY_CACHE", raising=False)
+    for folder in "first", "second":
+        (tmp_path / folder).mkdir()
+    text = "---- MODULE Limits ----\nLimit == 2\n====\n"
+    (tmp_path / "second/Limits.tla").write_text(text, encoding="utf-8")
+    uses = "---- MODULE Uses ----\nEXTENDS Limits\nTHEOREM Limit = 2 BY DEF Limit\n====\n"
+    (tmp_path / "Uses.tla").write_text(uses, encoding="utf-8")
+    command = "check", "Uses.tla", "-I", "first", "-I", "second"
+    assert verify(*command)[0] == 0
+    hide(tmp_path / "first/Limits.tla", text.replace("2", "1"), tmp_path)
+    assert verify(*command)[0] == 4
+
+
+@pytest.mark.slow
+def test_hidden_ledgers_do_not_count_as_none(verify: Verify, tmp_path: Path) -> None:
+    (tmp_path / "tlaverify.toml").write_text("", encoding="utf-8")
+    assert verify("ledger", "update")[0] == 0
+    (tmp_path / "closed/models").mkdir()
+    (tmp_path / "ledgers/models").symlink_to(tmp_path / "closed/models")
+    code, output = verify("ledger", "check")
+    assert code == 4 and "models: Permission denied" in output
+
+
+@pytest.mark.slow
+def test_a_namesake_does_not_take_the_ledger_of_a_hidden_module(verify: Verify, tmp_path: Path) -> None:
+    (tmp_path / "tlaverify.toml").write_text("", encoding="utf-8")
+    (tmp_path / "Counter.tla").rename(tmp_path / "closed/Counter.tla")
+    subprocess.run([sys.executable, "-m", "tlaverify", "ledger", "update"], cwd=tmp_path, check=True)
+    before = (tmp_path / "ledgers/Counter.json").read_bytes()
+    (tmp_path / "Counter.tla").write_text(COUNTER, encoding="utf-8")
+    verify("ledger", "update", "--accept-regressions")
+    assert (tmp_path / "ledgers/Counter.json").read_bytes() == before
+
+
+@pytest.mark.slow
+def test_the_unreadable_file_of_another_project_is_no_error(
+    verify: Verify, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    hide(tmp_path / "pyproject.toml", "", tmp_path)
+    (project := tmp_path / "project").mkdir()
+    (project / "tlaverify.toml").write_text("", encoding="utf-8")
+    (tmp_path / "Counter.tla").rename(project / "Counter.tla")
+    monkeypatch.chdir(project)
+    assert verify("check", "Counter.tla")[0] == 0

@@ -18,6 +18,7 @@ from tlaverify.check.ledger.model import FORMAT, STRENGTHS, InductiveLedger, Led
 from tlaverify.check.session.files import write_atomically
 from tlaverify.check.session.outcome.results import VERDICTS
 from tlaverify.kernel.structs import list_fields
+from tlaverify.language.semantics.files import may_be_file
 from tlaverify.solvers.schedule.hints import render_hints
 from tlaverify.solvers.schedule.stored import list_omissible, structure
 
@@ -45,7 +46,7 @@ def ledger_file(folder: Path, module: str, path: str) -> Path:
         return qualified
     with suppress(LedgerProblem):
         owner = read_ledger(plain, Ledger).path
-        if owner != path and (folder / owner).is_file():
+        if owner != path and may_be_file(folder / owner):
             return qualified
     return plain
 
@@ -71,9 +72,15 @@ def read_ledger[L: (Ledger, ModelLedger, InductiveLedger)](file: Path, kind: typ
 def read_ledgers[L: (Ledger, ModelLedger, InductiveLedger)](
     folder: Path, kind: type[L]
 ) -> tuple[dict[Path, L], dict[Path, LedgerProblem]]:
-    """The ledgers of one kind that belong to ``folder``, and the unusable ones; by their sorted files."""
+    """The ledgers of one kind that belong to ``folder``, and the unusable ones; by their sorted files.
+
+    Raises PermissionError if their folder cannot be listed.
+    """
     ledgers, damaged = {}, {}
-    for file in sorted((folder / _SUBFOLDERS[kind]).glob("*.json")):
+    files: list[Path] = []
+    with suppress(FileNotFoundError, NotADirectoryError):  # ``glob`` would take a closed folder as empty
+        files = sorted((folder / _SUBFOLDERS[kind]).iterdir())
+    for file in (file for file in files if file.name.endswith(".json")):
         try:
             ledgers[file] = read_ledger(file, kind)
         except LedgerProblem as problem:

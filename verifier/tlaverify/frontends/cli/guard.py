@@ -42,6 +42,9 @@ def _run(command: Callable[[], int], schema: Callable[[], str | None]) -> int:
         cluster = sys.modules.get("tlaverify.solvers.schedule.cluster")  # loaded only with --cluster
         if cluster is not None and isinstance(error, cluster.ClusterProblem):
             found, ended = UsageProblem(str(error)).diagnostics, Exit.USAGE
+        elif isinstance(error, PermissionError) and error.filename:
+            message = f"cannot open {error.filename}: {error.strerror}"
+            found, ended = (Diagnostic("unreadable-file", message),), Exit.UNREADABLE
         else:
             found, ended = (internal_error(error, "while running verify"),), Exit.INTERNAL
     try:

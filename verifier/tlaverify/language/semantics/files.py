@@ -16,7 +16,7 @@ def file_state(digest: str, resolved: Path) -> str:
 
 
 def state_of(path: Path) -> str:
-    """The state of ``path`` on the disk: its content and the target of links; "" if it is not readable."""
+    """The state of ``path`` on the disk: its content and the target of links; "" if there is no such file."""
     return DISK.state(path)
 
 
@@ -71,14 +71,16 @@ class Files:
         return self._text(path) is not None or may_be_file(path)
 
     def state(self, path: Path) -> str:
-        """A string that changes with the file's content and the target of links; "" if it is not readable."""
+        """A string that changes with the file's content and the target of links; "" if there is no file."""
         text = self._text(path)
         try:
             if text is not None:
                 return file_state(_digest(text), path.resolve())
-            if not path.is_file():
+            if not may_be_file(path):
                 return ""
             return file_state(hashlib.sha256(path.read_bytes()).hexdigest(), path.resolve())
+        except PermissionError:
+            return "closed"  # not "", or a cached result would survive a namesake that cannot be read
         except OSError, ValueError:
             return ""
 

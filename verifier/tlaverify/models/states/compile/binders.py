@@ -200,7 +200,8 @@ def quantifier(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     ranges = range_of_numbers(w, term, here) if infinite else None
     partly = infinite and ranges is None
     through, inner, body = loops(w, term, here, partly, ranges)
-    word = "all" if term.binder is Binder.FORALL else "any"
+    # Under their own names, Python compiles the argument of these two functions twice, at every level.
+    word = w.keep(all if term.binder is Binder.FORALL else any)
     few = len(through) == 1 and isinstance(w.names.get(through[0].items), tuple)  # a constant set
     count = "" if few and len(w.names[through[0].items]) <= _MAX_UNCOUNTED_SIZE else "step() or "
     clauses = [*map(str, through)]
@@ -210,7 +211,7 @@ def quantifier(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     text = f"{word}(({count}{w.truth(body, inner)}) {' '.join(clauses)})"
     if any(map(w.facts.infinite, term.domains)):
         text = _departing(w, INFINITE, text)
-    return f"conclusive({text}, {word == 'any'})" if partly else text
+    return f"conclusive({text}, {term.binder is not Binder.FORALL})" if partly else text
 
 
 def _hoist_conditions(w: TermCompiler, term: Bind) -> tuple[Term, Term] | None:

@@ -88,7 +88,7 @@ def in_all_branches(w: TermCompiler, term: Term, here: CodeScope) -> str:
             return decided
         through, inner, body = binders.loops(w, term, here)
         each = f"step() or {write(body, inner)} {' '.join(map(str, through))}"
-        text = f"any([{each}])" if term.binder is Binder.EXISTS else f"all({each})"
+        text = f"any([{each}])" if term.binder is Binder.EXISTS else f"{w.keep(all)}({each})"
         return with_cache(w, term, here, text)
     if isinstance(term, Let):
         first, rest = open_first(term)

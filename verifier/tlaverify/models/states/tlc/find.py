@@ -71,7 +71,7 @@ def _configurations_near(file: Path) -> Iterator[Path]:
     rest = (c for c in (*sorted(file.parent.glob("*.cfg")), *below) if c != own and c not in others)
     modules = {c: m for c in rest if (m := module_for(c)).parent == file.parent and is_model(c)}
     yield from (c for c, module in modules.items() if module == file)
-    yield from (c for c, m in modules.items() if m != file and m.is_file() and _extends(m, file.stem))
+    yield from (c for c, m in modules.items() if m != file and may_be_file(m) and _extends(m, file.stem))
 
 
 def configurations_using(files: Sequence[Path]) -> Iterator[Path]:
@@ -85,7 +85,7 @@ def configurations_using(files: Sequence[Path]) -> Iterator[Path]:
         return any(os.fsencode(file.stem) in text for text in texts for file in wanted)
 
     def may_depend(config: Path) -> bool:
-        if not (module := module_for(config)).is_file():
+        if not may_be_file(module := module_for(config)):
             return any(file.parent in config.parents or config.stem.startswith(file.stem) for file in wanted)
         used = used_modules(module) if mentions_one(module.parent) else ()
         return any(
@@ -142,7 +142,7 @@ def _has_namesake_below(used: Path, file: Path) -> bool:
 
 
 def _extends_file(module: Path, file: Path) -> bool:
-    return module.is_file() and _extends(module, file.stem) and _may_be(module.with_name(file.name), file)
+    return may_be_file(module) and _extends(module, file.stem) and _may_be(module.with_name(file.name), file)
 
 
 def _code(module: Path) -> str:
@@ -202,7 +202,7 @@ def is_guessed(configuration: Path) -> bool:
 
 def _known_module(configuration: Path) -> Path | None:
     namesake = configuration.with_suffix(".tla")
-    return record_of(configuration).module or (namesake if may_be_file(namesake) else None)
+    return record_of(configuration).module or (namesake if namesake.is_file() else None)
 
 
 def _modules_around(configuration: Path) -> list[Path]:
@@ -237,7 +237,7 @@ def _only_proves(module: Path) -> bool:
 def module_of(configuration: Path, file: Path) -> Path:
     """The module whose names the configuration uses: ``file``, or a module that extends it."""
     own = module_for(configuration)
-    return own if own != file and own.is_file() and _extends(own, file.stem) else file
+    return own if own != file and may_be_file(own) and _extends(own, file.stem) else file
 
 
 def load_configuration(path: Path) -> tuple[Configuration, Place]:
@@ -259,7 +259,7 @@ def _text(path: Path) -> str:
 
 def _embedded(file: Path) -> str | None:
     """The CONFIG part named after the file, preceded by empty lines so that it keeps its line numbers."""
-    text = _text(file) if os.access(file, os.R_OK) or not file.exists() else ""  # the parser reports that
+    text = _text(file) if os.access(file, os.R_OK) or not may_be_file(file) else ""  # the parser reports that
     found = next((m for m in _EMBEDDED.finditer(text) if m[1] == file.stem), None)
     return None if found is None else "\n" * text.count("\n", 0, found.start(2)) + found[2]
 
@@ -269,4 +269,4 @@ def _extends(module: Path, name: str, depth: int = 3) -> bool:
     found = _EXTENDS.search(_COMMENT.sub(" ", _text(module)))
     names = re.split(r"\s*,\s*", found[1]) if found else []
     others = (module.with_name(f"{n}.tla") for n in names)
-    return name in names or any(depth and o.is_file() and _extends(o, name, depth - 1) for o in others)
+    return name in names or any(depth and may_be_file(o) and _extends(o, name, depth - 1) for o in others)

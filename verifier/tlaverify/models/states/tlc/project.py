@@ -79,7 +79,7 @@ class ProjectSettings:
     def require_files(self) -> None:
         """A misspelt name must not leave a model without its settings."""
         for config in self.models:
-            if not config.is_file():
+            if not may_be_file(config):
                 raise self._refuse(f"there is no file {_shorten(config)}", config.name)
             if not _may_be_model(config):
                 raise self._refuse(f"{config.name} is no configuration", config.name, "name the .cfg file")
@@ -185,9 +185,10 @@ def settings_above(file: Path) -> Iterator[ProjectSettings]:
         try:
             text = own.read_text(encoding="utf-8", errors="replace") if own else ""
         except PermissionError as error:
-            if own and not os.access(own, os.R_OK):
+            is_ours = own and (own.name == "tlaverify.toml" or own.is_relative_to(Path.cwd()))
+            if own and is_ours and not os.access(own, os.R_OK):
                 raise error_at("unreadable-file", f"cannot read {own}: {error.strerror}") from None
-            return  # it is above the folders of the MCP server
+            return  # it belongs to another project, or is above the folders of the MCP server
         if own and "tlaverify" in own.name + text:
             if (own, text) not in _READ:
                 _READ[own, text] = ProjectSettings(own, text)
