@@ -229,14 +229,14 @@ class RunFlags(ReportFlags, ModelFlags, ConfirmFlags):
     def record(self) -> ModelRecord:
         writable = tuple(folder.resolve() for folder in self.writable or ())
         return replace(
-            ModelFlags.record(self),
+            super().record(),
             properties=tuple(self.properties or ()),
             writable=writable,
             symbolic=self.symbolic,
         )
 
     def settings(self) -> dict[str, Any]:
-        return ConfirmFlags.settings(self) | {"strict": self.require_confirmed}
+        return super().settings() | {"strict": self.require_confirmed}
 
 
 def run_command(command: Callable[[Sequence[str], Any], int], selectors: Sequence[str], flags: Flags) -> int:
@@ -269,14 +269,13 @@ def with_flags(command: Callable[[Sequence[str], Any], int], metavar: str, help:
         return run_command(command, words, kind(**given))
 
     selectors = Annotated[list[str] | None, typer.Argument(metavar=metavar, help=help, show_default=False)]
-    hints, keyword = typing.get_type_hints(kind), inspect.Parameter.KEYWORD_ONLY
+    keyword = inspect.Parameter.KEYWORD_ONLY
     parameters = [inspect.Parameter("selectors", keyword, annotation=selectors, default=None)]
     for f in fields(kind):
         declared = typer.Option(
             f.default, *list_names(f), hidden=f.name in kind.UNLISTED, **f.metadata["typer"]
         )
-        parameters.append(inspect.Parameter(f.name, keyword, annotation=hints[f.name], default=declared))
+        parameters.append(inspect.Parameter(f.name, keyword, annotation=f.type, default=declared))
     call.__signature__ = inspect.Signature(parameters)  # type: ignore[attr-defined]
-    call.__annotations__ = {p.name: p.annotation for p in parameters}
     call.__doc__ = command.__doc__
     return call

@@ -33,10 +33,7 @@ def build_app(only: str | None = None) -> typer.Typer:
         "13 differs from the ledger; 2 usage error; 3 internal error; 4 unreadable input; 130 Ctrl-C.",
     )
     ledger = typer.Typer(
-        help="Record what is proved, and check against that record in CI.",
-        no_args_is_help=True,
-        rich_markup_mode=None,
-        add_completion=False,
+        help="Record what is proved, and check against that record in CI.", no_args_is_help=True
     )
     app.add_typer(ledger, name="ledger")
     for name, command in COMMANDS.items():
@@ -72,18 +69,16 @@ def dispatch(arguments: Sequence[str]) -> int:
         code = parser.main([*arguments], prog_name="verify", standalone_mode=False)
     except usage_error as error:
         return _usage(error, arguments)
-    except typer.Exit as leave:
-        return int(leave.exit_code)
     except typer.Abort:
         raise KeyboardInterrupt from None
     return int(code or 0)
 
 
-def _usage(error: Exception, arguments: Sequence[str]) -> int:
-    context = getattr(error, "ctx", None)
-    message = getattr(error, "format_message", error.__str__)()
-    if not message or "\n" in message:  # without a command, the message is the help text
-        print(message or (context.get_help() if context else ""), file=sys.stderr)
+def _usage(error: Any, arguments: Sequence[str]) -> int:
+    context = error.ctx
+    message = error.format_message()
+    if "\n" in message:  # without a command, the message is the help text
+        print(message, file=sys.stderr)
         return Exit.USAGE
     path = current_spelling(context.command_path) if context is not None else "verify"
     meant = instead(arguments, [*COMMANDS])

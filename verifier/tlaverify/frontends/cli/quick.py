@@ -29,7 +29,6 @@ def run_quickly(arguments: Sequence[str]) -> int | None:
 
 def read_flags[F: Flags](words: Sequence[str], kind: type[F]) -> tuple[tuple[str, ...], F] | None:
     """The selectors and flags in ``words``; None if typer must parse them."""
-    hints = typing.get_type_hints(kind)
     names = {name: f for f in fields(kind) for name in list_names(f)}
     selectors: list[str] = []
     given: dict[str, Any] = {}
@@ -45,7 +44,7 @@ def read_flags[F: Flags](words: Sequence[str], kind: type[F]) -> tuple[tuple[str
         field = names.get(name)
         if field is None:
             return None
-        several, read = _kind(hints[field.name])
+        several, read = _kind(field.type)
         if read is bool:
             if equals:
                 return None

@@ -31,7 +31,7 @@ class CheckFlags(ReportFlags, LedgerFlags):
     verbose: bool = switch("Print each broken proof and each change in full.", "--verbose -v")
 
     def settings(self) -> dict[str, Any]:
-        given = LedgerFlags.settings(self) | {"strict": self.strict}
+        given = super().settings() | {"strict": self.strict}
         return given if self.trust_cache else given | {"cache": False}
 
 
