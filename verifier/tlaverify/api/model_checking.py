@@ -1,7 +1,6 @@
 """Check the selected TLC models.  The slow imports wait until a model is not in the cache."""
 
 from functools import cache
-from itertools import chain
 from pathlib import Path
 
 from tlaverify.api.check_observer import CheckObserver
@@ -60,7 +59,7 @@ def check_models(
             add(report_model(refused, request.task, request.width))
             return []
 
-    for record in chain.from_iterable(initialise(r) if r.cinit else [r] for r in selection.models):
+    for record in (*(initialise(r) if r.cinit else [r]) for r in selection.models):
         assert record.config is not None
         own, entry = roots_beside(record.module or record.config, project, roots), None
         if caches is not None and not (afresh or interrupted or record.cinit):

@@ -1,7 +1,6 @@
 """The checks that an editor asks for, and hints for the obligations that fail."""
 
 from collections.abc import Sequence
-from itertools import chain
 from pathlib import Path
 from typing import Final
 
@@ -56,8 +55,8 @@ def hints_for(
     quick = probing(prover.options)
     standing = FactChecker(Project((whole_module(snapshot),)), prover.options, prover.pool)
     hints = first_hints([o for _, o in failed], lambda tries: prover.proved(tries, quick), standing)
-    cited = (_obligations_with_citations(snapshot, o.step, hints[o.id]) for _, o in failed if o.id in hints)
-    prover.proved([*chain.from_iterable(cited)])
+    cited = [*_obligations_with_citations(snapshot, o.step, hints[o.id]) for _, o in failed if o.id in hints]
+    prover.proved(cited)
     return {digest: hints[o.id] for digest, o in failed if o.id in hints}
 
 

@@ -1,6 +1,5 @@
 """The folders and archives in which an editor looks for modules."""
 
-import shutil
 import zipfile
 from collections.abc import Sequence
 from pathlib import Path
@@ -35,7 +34,7 @@ def own_modules(folder: Path) -> Path:
     folder.mkdir(parents=True, exist_ok=True)
     known = library_modules()
     for name in OWN_MODULES:
-        shutil.copyfile(known[name], folder / f"{name}.tla")
+        Path(known[name]).copy(folder / f"{name}.tla")
     return folder
 
 
@@ -76,7 +75,7 @@ class SearchPaths:
             return folder
         out = Path(mkdtemp(dir=self._folder))
         for file in own:
-            shutil.copyfile(file, out / file.name)
+            file.copy_into(out)
         return out
 
     def _unpack_archive(self, archive: Path, inner: str, known: set[str]) -> Path | None:

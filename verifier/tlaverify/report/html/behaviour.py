@@ -128,11 +128,8 @@ def _wrap_values(picture: Picture) -> Picture:
     """The picture with long values on several lines, and with the final values as a row."""
 
     def lines(cell: Sequence[str]) -> tuple[str, ...]:
-        return tuple(
-            part
-            for line in cell
-            for part in textwrap.wrap(line, _letters(picture), subsequent_indent="\N{NO-BREAK SPACE}" * 2)
-        )
+        indent = "\N{NO-BREAK SPACE}" * 2
+        return tuple(*textwrap.wrap(line, _letters(picture), subsequent_indent=indent) for line in cell)
 
     rows = (*picture.rows, *filter(None, [picture.final]))
     return replace(picture, rows=tuple(replace(r, cells=tuple(map(lines, r.cells))) for r in rows))
