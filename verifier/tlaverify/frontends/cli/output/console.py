@@ -42,7 +42,6 @@ class Console(Struct):
     quiet: bool = False
     colour: bool = False
     width: int | None = None
-    _closed: set[int] = field(default_factory=set)
     _waiting: Waiting | None = None
     _silent_since: float | None = None
     _max_remarks: int | None = None
@@ -170,13 +169,10 @@ class Console(Struct):
 
     def _write(self, stream: TextIO, text: str) -> None:
         """Write and flush.  A closed pipe, as in ``verify all | head``, does not change the exit code."""
-        if id(stream) in self._closed:
-            return
         try:
             stream.write(text + "\n")
             stream.flush()
         except BrokenPipeError:
-            self._closed.add(id(stream))
             _silence(stream)
 
 
