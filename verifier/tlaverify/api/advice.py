@@ -130,8 +130,6 @@ def infer_hints(modules: Sequence[SelectedModule], broken: Sequence[str]) -> lis
 
     This does not search for an invariant.
     """
-    if not broken:
-        return []
     out = []
     for module in modules:
         own = [step for step in broken if step.startswith(f"{module.name}!")]
@@ -147,8 +145,6 @@ def infer_hints(modules: Sequence[SelectedModule], broken: Sequence[str]) -> lis
 def not_inductive(results: Iterable[Result]) -> list[str]:
     """The steps with a counterexample to induction that lemmas may exclude."""
     found = [(r.step, r.verdict.counterexample) for r in results if isinstance(r.verdict, Refuted)]
-    if not found:
-        return []
     return [step for step, why in found if isinstance(why, Refutation) and why.reading.lacks_lemmas]
 
 

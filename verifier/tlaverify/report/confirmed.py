@@ -1,7 +1,7 @@
 """Count the confirmed proofs and the tested theorems.  All reports use these figures."""
 
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec import Struct
 
@@ -50,9 +50,8 @@ def count_confirmed(obligations: Iterable[CheckedObligation]) -> ConfirmedProofs
     )
 
 
-def confirmation_lines(obligations: Iterable[CheckedObligation]) -> Iterator[str]:
+def confirmation_lines(obligations: Sequence[CheckedObligation]) -> Iterator[str]:
     """The figures as text, with a line for each unconfirmed proof and the reason."""
-    obligations = list(obligations)
     figures = count_confirmed(obligations)
     if figures is None:
         return

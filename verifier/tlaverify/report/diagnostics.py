@@ -24,7 +24,7 @@ def source_lines(path: str) -> Sequence[str]:
         text = Path(path).read_text(encoding="utf-8-sig", errors="replace")
     except OSError, ValueError:
         return ()
-    return text.replace("\r\n", "\n").replace("\r", "\n").split("\n")
+    return text.split("\n")
 
 
 def render_diagnostic(

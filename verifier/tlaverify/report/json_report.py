@@ -267,9 +267,6 @@ def _describe_open_steps(run: Transcript, sequents: Sequents) -> list[OpenStepJs
 
 
 def describe_open_step(checked: CheckedObligation, obligation: Obligation | None) -> OpenStepJson:
-    formula = None
-    if obligation is not None:
-        formula = sequent_formula(obligation)
     return OpenStepJson(
         id=checked.id,
         step=checked.step,
@@ -278,7 +275,7 @@ def describe_open_step(checked: CheckedObligation, obligation: Obligation | None
         verdict=checked.verdict,
         reason=checked.reason,
         goal=checked.goal,
-        formula=formula,
+        formula=None if obligation is None else sequent_formula(obligation),
         parts=checked.parts,
         counterexample=json.loads(checked.values) if checked.values else None,
     )

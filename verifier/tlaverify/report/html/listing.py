@@ -22,7 +22,7 @@ def listing(module: CheckedModule, number: int, anchors: Mapping[str, str]) -> H
     anchors  for each step's id, the anchor of its place in the proof tree.
     """
     lines = module.text.split("\n")
-    if lines and not lines[-1]:
+    if not lines[-1]:
         lines.pop()
     cover = _innermost(module, len(lines))
     starts = {step.head.line: step for step in reversed(_list_checked_steps(module))}

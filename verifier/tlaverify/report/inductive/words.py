@@ -285,16 +285,16 @@ def cell_next_step(table: InductionTable, cell: Cell) -> Suggestion:
 def command(table: InductionTable, *more: str, infer: bool = False) -> str:
     """The command line that repeats the question. With ``infer``, it asks ``verify infer`` instead."""
     question, subject = table.question, table.subject
+    if not infer:
+        scope = ["--fixed-constants"] if table.scope.only_model else []
+        return question.spell_command("inductive", *scope, *more)
     names, configuration = question.properties, question.configuration
-    if not names and (infer or "--invariant" in more):
+    if not names:
         # A named property is about the module's Spec, unless a theorem or --config says otherwise.
         names = (subject.theorem,) if subject.theorem else table.candidate.invariants
         if subject.model is not None and subject.differs_from_spec:
             configuration = configuration or Path(subject.model.place.path)
     question = replace(question, properties=tuple(names), configuration=configuration)
-    if not infer:
-        scope = ["--fixed-constants"] if table.scope.only_model else []
-        return question.spell_command("inductive", *scope, *more)
     hints = tuple(textwrap.dedent(split_lemma(text)[1]) for text in question.lemmas)
     assumed = (*question.assumed, *subject.initialiser)  # infer has no --cinit, so it assumes what that says
     overrides = replace(question.overrides, cinit="")
