@@ -1,6 +1,5 @@
 """Create the ledger of a module from the results of a run."""
 
-import os
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from pathlib import Path
@@ -115,7 +114,7 @@ def _roles(info: ModuleInfo) -> dict[str, str]:
 
 def relative_path(file: Path, folder: Path) -> str:
     """The path of ``file`` relative to ``folder``, with forward slashes.  Raises ValueError if impossible."""
-    return Path(os.path.relpath(named_path(file), folder.resolve())).as_posix()
+    return named_path(file).relative_to(folder.resolve(), walk_up=True).as_posix()
 
 
 def natural(text: str) -> tuple[tuple[int, int | str], ...]:

@@ -1,6 +1,5 @@
 """Write module files atomically, and never overwrite somebody else's changes."""
 
-import os
 import re
 from collections.abc import Iterator
 from difflib import SequenceMatcher, unified_diff
@@ -48,7 +47,7 @@ def replace_file(path: Path, before: bytes, after: bytes) -> None:
 
     Raises UsageProblem if the file has another content, or cannot be written.
     """
-    real = Path(os.path.realpath(path))
+    real = path.resolve()
     with writing(path, "make it writable"):
         if real.read_bytes() != before:
             raise UsageProblem(f"{path} was changed in the meantime: nothing was written", "run it again")
@@ -60,7 +59,7 @@ def create_file(path: Path, data: bytes) -> None:
     if path.exists():
         raise UsageProblem(f"{path} was created in the meantime: nothing was written", "run it again")
     with writing(path, "name another file"):
-        write_atomically(Path(os.path.realpath(path)), data)
+        write_atomically(path.resolve(), data)
 
 
 def require_generated(path: Path) -> None:
@@ -84,7 +83,7 @@ def write_generated(path: Path, text: str) -> None:
     """
     require_generated(path)
     with writing(path, "name another file"):
-        write_atomically(Path(os.path.realpath(path)), f"{text}{_MARK}{_digest(text)}\n".encode())
+        write_atomically(path.resolve(), f"{text}{_MARK}{_digest(text)}\n".encode())
 
 
 def _lines(text: str) -> Iterator[tuple[str, str]]:

@@ -37,8 +37,8 @@ def named_path(path: Path) -> Path:
     A link to a file keeps its name and folder, because they decide which modules it is about.
     """
     if path.is_dir():
-        return Path(os.path.realpath(path))
-    return Path(os.path.normpath(Path(os.path.realpath(path.parent), path.name)))
+        return path.resolve()
+    return Path(os.path.normpath(path.parent.resolve() / path.name))
 
 
 def project_folder(file: Path) -> Path:
@@ -50,7 +50,7 @@ def project_folder(file: Path) -> Path:
 
 def stays_inside(path: Path, folders: Iterable[Path]) -> bool:
     """Whether a module's path, which may be a link, leads into one of the folders or stays in its project."""
-    real = Path(os.path.realpath(path))
+    real = path.resolve()
     if any(real.is_relative_to(folder.resolve()) for folder in folders):
         return True
     return real.suffix == ".tla" and real.is_relative_to(project_folder(path))

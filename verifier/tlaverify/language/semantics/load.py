@@ -293,7 +293,7 @@ class _Loader:
 
     def _read(self, path: Path) -> ModuleInfo:
         source, name = self._files.read(path), path.stem
-        self.states[path] = file_state(source.digest, Path(os.path.realpath(path)))
+        self.states[path] = file_state(source.digest, path.resolve())
         node = self._known.parsed.pop(source, None) or parse_readable(source)
         if node.name != name and not _NAME.fullmatch(name):
             message = f"the file {path.name} holds module {node.name}"

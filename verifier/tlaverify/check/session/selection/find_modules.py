@@ -76,7 +76,7 @@ class _Finder:
         self._by_path: dict[Path, ModuleFile] = {}
 
     def add(self, path: Path, root: Path) -> ModuleFile:
-        key = _real(path)
+        key = path.resolve()
         file = self._by_path.get(key)
         if file is None:
             file = self._by_path[key] = ModuleFile(path, roots=[*self._folders.roots, *include_folders(path)])
@@ -149,11 +149,6 @@ class _Finder:
         return files
 
 
-def _real(path: Path) -> Path:
-    """The path with links resolved.  Unlike ``Path.resolve``, it accepts a link that leads to itself."""
-    return Path(os.path.realpath(path))
-
-
 def _fits(name: str, selector: IdSelector) -> bool:
     if not selector.pattern:
         return name == selector.module
@@ -189,7 +184,7 @@ def _not_followed(link: Path) -> Diagnostic:
 def _outside(file: Path) -> Diagnostic:
     return Diagnostic(
         "outside-roots",
-        f"{file} links outside the project: {_real(file)}",
+        f"{file} links outside the project: {file.resolve()}",
         (Annotation(Place(str(file), 1, 1, 1, 1)),),
         hints=("name the file itself on the command line",),
     )
