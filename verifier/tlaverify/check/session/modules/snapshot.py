@@ -27,13 +27,11 @@ from tlaverify.obligations.outline import StepOutline, outline_of
 from tlaverify.solvers.schedule.record import Meanings
 
 
-class TheoremSnapshot(Struct, eq=False):
+class TheoremSnapshot(Struct, frozen=True, eq=False, dict=True):
     """A theorem, or a USE between theorems.  Its obligations are generated when they are first needed."""
 
     context: ProofContext
     outline: StepOutline
-    _made: tuple[tuple[Obligation, ...], tuple[Diagnostic, ...]] | None = None
-    _digests: tuple[str, ...] | None = None
 
     @property
     def id(self) -> str:
@@ -42,26 +40,23 @@ class TheoremSnapshot(Struct, eq=False):
 
     @property
     def obligations(self) -> tuple[Obligation, ...]:
-        return self._generate_obligations()[0]
+        return self._made[0]
 
-    @property
+    @cached_property
     def digests(self) -> tuple[str, ...]:
         """Each obligation's ``kernel.statement.obligation_digest``; results depend on nothing else."""
-        if self._digests is None:
-            self._digests = tuple(obligation_digest(o) for o in self.obligations)
-        return self._digests
+        return tuple(obligation_digest(o) for o in self.obligations)
 
     @property
     def diagnostics(self) -> tuple[Diagnostic, ...]:
         """The errors in its proof.  The affected steps have ``refused`` obligations."""
-        return self._generate_obligations()[1]
+        return self._made[1]
 
-    def _generate_obligations(self) -> tuple[tuple[Obligation, ...], tuple[Diagnostic, ...]]:
-        if self._made is None:
-            with uncollected():
-                made, wrong = deeply(self.context.obligations)
-            self._made = (() if made is None else made.obligations), wrong
-        return self._made
+    @cached_property
+    def _made(self) -> tuple[tuple[Obligation, ...], tuple[Diagnostic, ...]]:
+        with uncollected():
+            made, wrong = deeply(self.context.obligations)
+        return (() if made is None else made.obligations), wrong
 
 
 class Snapshot(Struct, frozen=True, eq=False, dict=True):
@@ -82,7 +77,7 @@ class Snapshot(Struct, frozen=True, eq=False, dict=True):
     @property
     def diagnostics(self) -> tuple[Diagnostic, ...]:
         """All errors in the text and in its proofs.  This generates all obligations."""
-        if any(theorem._made is None for theorem in self.theorems.values()):
+        if any("_made" not in vars(theorem) for theorem in self.theorems.values()):
             with uncollected():  # a thread for each theorem would take as long as its obligations
                 deeply(lambda: [theorem.obligations for theorem in self.theorems.values()])
         return (*self.refused, *(d for t in self.theorems.values() for d in t.diagnostics))
