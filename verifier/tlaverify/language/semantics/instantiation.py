@@ -19,6 +19,7 @@ from tlaverify.kernel.binders import lambda_, open_lambda
 from tlaverify.kernel.instantiation import BINDS_VARIABLES, Instantiation, NotInstantiable
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.reachable import reachable
 from tlaverify.kernel.rewrite import all_subterms, beta, map_children, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.structs import replace
@@ -87,14 +88,10 @@ class ModuleInstance:
         for symbol, definition in self.definitions.items() if self.values else ():
             for used in symbols_in(definition.body):
                 users.setdefault(used, []).append(symbol)
-        touched: set[Symbol] = set()
         # A symbol without a definition may depend on any parameter, so ``copy`` has to refuse its users.
-        todo = [*self.values, *(s for s in users if s.kind is Kind.DEFINED and s not in self.definitions)]
-        while todo:
-            new = set(users.get(todo.pop(), ())) - touched
-            touched |= new
-            todo += new
-        return touched
+        changed = [*self.values, *(s for s in users if s.kind is Kind.DEFINED and s not in self.definitions)]
+        direct = [*users.get(symbol, ()) for symbol in changed]
+        return set(reachable(direct, lambda symbol: users.get(symbol, ())))
 
     @checked_pass(keeps_level=False)
     def term(self, term: Term) -> Term:

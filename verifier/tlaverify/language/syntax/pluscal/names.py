@@ -6,6 +6,7 @@ Example: label a in the processes p and q       gives       a_ in p, a in q
 from collections import Counter
 from typing import Final
 
+from tlaverify.kernel.reachable import reachable
 from tlaverify.language.syntax.pluscal.expressions import Expression, expression_of
 from tlaverify.language.syntax.pluscal.tree import Algorithm, Block, Statement, Unit, statements_in
 
@@ -28,17 +29,12 @@ def rename(algorithm: Algorithm) -> list[tuple[str, str, str]]:
 
 def _close_calls(algorithm: Algorithm) -> None:
     """Add the procedures that are called indirectly."""
-    names = [unit.name for unit in algorithm.procedures]
-    called = {unit.name: [name for name in names if name in unit.called] for unit in algorithm.procedures}
-    for via in names:
-        for name in names:
-            if via in called[name]:
-                called[name] = [n for n in names if n in called[name] or n in called[via]]
+    called = {unit.name: unit.called for unit in algorithm.procedures}
     for unit in algorithm.procedures:
-        unit.called = called[unit.name]
+        reached = set(reachable(unit.called, lambda name: called.get(name, ())))
+        unit.called = called[unit.name] = [name for name in called if name in reached]
     for unit in algorithm.processes:
-        for name in unit.called:  # grows during the iteration
-            unit.called += [n for n in called.get(name, ()) if n not in unit.called]
+        unit.called = list(reachable(unit.called, lambda name: called.get(name, ())))
 
 
 class _Names:
