@@ -43,7 +43,7 @@ def condense_changes(
     repairs: Mapping[str, str],
     false: Sequence[str],
     finished: bool = True,
-    lemmas: Mapping[str, Sequence[str]] | None = None,
+    lemmas: Mapping[str, Sequence[str]] = frozendict(),
     *,
     stale: Container[str] = (),
 ) -> Iterator[Diagnostic]:
@@ -68,7 +68,7 @@ def condense_changes(
         if name in broken and module not in false:
             verdict = STALE if module in stale else NEEDS_REPAIR
             found = _describe_broken_theorem(name, group, resting[name], repairs.get(module), verdict)
-            yield replace(found, notes=(*(lemmas or {}).get(module, ())[:MAX_NAMED], *found.notes))
+            yield replace(found, notes=(*lemmas.get(module, ())[:MAX_NAMED], *found.notes))
         elif name in broken or name in following:
             assumed = (c for c in group if c.code == "ledger-assumption" and c.message.endswith(_ASSUMED))
             yield from map(diagnostic_of, islice(assumed, 1))

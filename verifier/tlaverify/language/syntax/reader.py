@@ -25,9 +25,8 @@ _IDENTIFIER = re.compile(r"[0-9_]*[A-Za-z][A-Za-z0-9_]*")
 
 @cache
 def load_grammar() -> Language:
-    with warnings.catch_warnings():
-        # The grammar's package returns a plain address, which tree-sitter deprecates.
-        warnings.simplefilter("ignore", DeprecationWarning)
+    # The grammar's package returns a plain address, which tree-sitter deprecates.
+    with warnings.catch_warnings(action="ignore", category=DeprecationWarning):
         return Language(tree_sitter_tlaplus.language())
 
 

@@ -24,10 +24,10 @@ class FactChecker(Standing):
         project: Project,
         options: Options,
         pool: WorkerPool,
-        results: Mapping[tuple[str, str], Result] | None = None,
+        results: Mapping[tuple[str, str], Result] = frozendict(),
     ) -> None:
         super().__init__(project, options, pool)
-        self._results = {} if results is None else results
+        self._results = results
 
     def __call__(self, obligation: Obligation, added: Sequence[Hypothesis]) -> dict[Hypothesis, str]:
         """Return the problem of each fact in ``added``. Facts without a problem are omitted.

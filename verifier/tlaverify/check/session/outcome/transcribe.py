@@ -33,14 +33,13 @@ def transcribe(
     run: Run,
     made: Circumstances | None = None,
     goal: Goal = lambda _: "",
-    texts: Mapping[str, str] | None = None,
+    texts: Mapping[str, str] = frozendict(),
 ) -> Transcript:
     """The run as plain data.
 
     goal   returns goals; it is called for unproved obligations only.
     texts  the texts of the module files that were read, by path.
     """
-    texts = texts or {}
     return Transcript(
         modules=tuple(_module(m, goal, texts) for m in run.modules),
         summary=run.summary(),
