@@ -49,14 +49,11 @@ def field_order(obligation: Obligation) -> dict[str, int]:
 
 def fields_in(terms: Iterable[Term]) -> dict[str, int]:
     """The rank of each record field, in the order in which the terms write them."""
-    order: dict[str, int] = {}
     # the longest record comes first, because it says most about the order
     records = [
         [a.value for a in t.args[::2] if isinstance(a, Str)]
         for t in all_subterms(terms)
         if is_builtin_of(t, ("REC", "RECSET"))
     ]
-    for fields in sorted(records, key=len, reverse=True):
-        for field in fields:
-            order.setdefault(field, len(order))
-    return order
+    order = dict.fromkeys(field for fields in sorted(records, key=len, reverse=True) for field in fields)
+    return {field: rank for rank, field in enumerate(order)}

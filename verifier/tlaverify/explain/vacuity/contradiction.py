@@ -23,7 +23,7 @@ from tlaverify.kernel.declarations import free_locals
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Definitions, Hypothesis, New, Obligation, Place, Sequent
-from tlaverify.kernel.shapes import is_universal
+from tlaverify.kernel.shapes import is_universal, list_memberships
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.language.semantics.levels import level_of
@@ -188,13 +188,8 @@ def _absurd(obligation: Obligation, facts: tuple[Hypothesis, ...], name: str) ->
 
 
 def _assumptions(sequent: Sequent) -> set[Term | Sequent]:
-    out: set[Term | Sequent] = set()
-    for e in sequent.context:
-        if not isinstance(e, New):
-            out.add(e)
-        elif e.domain is not None:
-            out.add(builtin("\\in", Apply(e.symbol), e.domain))
-    return out
+    memberships = list_memberships(e for e in sequent.context if isinstance(e, New))
+    return {*memberships, *(e for e in sequent.context if not isinstance(e, New))}
 
 
 def _is_harmless(element: New | Term | Sequent) -> bool:

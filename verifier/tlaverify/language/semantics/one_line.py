@@ -249,7 +249,7 @@ class OneLine:
         if op == "<<>>":
             return "<<" + ", ".join(map(f, args)) + ">>", ATOM
         if op == "APPLY":
-            return self._application(args[0], args[1], names)
+            return f(args[0], _PRIME) + self._key(args[1], names), _APPLICATION
         if op == "UNSPECIFIED":  # only outside its function; it has no name, but a pair has no element 0
             return f"<<{f(args[0])}, {f(args[1])}>>[0]", ATOM
         if op == "EXCEPT":
@@ -267,10 +267,6 @@ class OneLine:
         if op in ("WF_", "SF_"):
             return f"{op}{self._subscript(args[0], names)}({f(args[1])})", ATOM
         return self._call(((op, len(args)),), args, names), ATOM
-
-    def _application(self, fn: Term, arg: Term, names: Names) -> tuple[str, int]:
-        head = self.flat(fn, names, _PRIME)
-        return head + self._key(arg, names), _APPLICATION
 
     def _index(self, arg: Term, names: Names) -> str:
         if is_builtin(arg, "<<>>") and len(arg.args) > 1:
@@ -302,16 +298,11 @@ class OneLine:
 
     def _bounds(self, bounds: Sequence[Bound], shown: Sequence[str], names: Names) -> str:
         """``x, y \\in S, z \\in T``."""
-        groups: list[tuple[list[str], Term | None]] = []
-        for bound, name in zip(bounds, shown, strict=True):
-            if groups and groups[-1][1] == bound.domain:
-                groups[-1][0].append(name)
-            else:
-                groups.append(([name], bound.domain))
-        return ", ".join(
-            ", ".join(group) + ("" if domain is None else f" \\in {self.flat(domain, names, _MEMBERSHIP)}")
-            for group, domain in groups
-        )
+        parts = []
+        for domain, group in groupby(zip(bounds, shown, strict=True), lambda pair: pair[0].domain):
+            membership = "" if domain is None else f" \\in {self.flat(domain, names, _MEMBERSHIP)}"
+            parts.append(", ".join(name for _, name in group) + membership)
+        return ", ".join(parts)
 
     def quantifier(self, term: Bind, shown: Sequence[str], names: Names, keyword: str = "") -> str:
         """``\\E x, y \\in S :``.  After variables without a set, a new quantifier begins.

@@ -2,8 +2,6 @@
 
 import re
 
-from tree_sitter import Node
-
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.garbage import uncollected
 from tlaverify.kernel.sequent import Place
@@ -49,16 +47,13 @@ def parse_blanked(blanked: Blanked) -> ast.Module:
         root = parse_tree(rewritten)
     if root.has_error:
         raise DiagnosticError([explain_error(blanked, inserted, rewritten, root)])
+    node = next(child for child in root.named_children if child.type == "module")
     try:
         with uncollected():
-            module = Lowering(blanked, inserted).module(_module_node(root))
+            module = Lowering(blanked, inserted).module(node)
     except RecursionError:
         place = Place(blanked.source.path, 1, 1, 1, 1)
         raise error_at("nesting", "the module is nested too deeply to be read", place) from None
     if _LABEL.search(blanked.text):
         check_labels(module, blanked.source)
     return module
-
-
-def _module_node(root: Node) -> Node:
-    return next(child for child in root.named_children if child.type == "module")

@@ -69,11 +69,12 @@ def check_consistency(
 def contradiction(what: str, place: Annotation, facts: Sequence[Hypothesis]) -> Diagnostic:
     """Build the error for contradictory assumptions of ``what``, located at ``place``."""
     marks = [Annotation(h.place, "assumed here") for h in facts if h.place not in (None, place.place)]
+    cannot = {1: "cannot hold", 2: "cannot both hold"}.get(len(facts), "cannot hold together")
     return Diagnostic(
         CONTRADICTORY,
         f"the assumptions of {what} contradict one another, so they prove anything",
         (place, *marks),
-        notes=(f"{name_facts(facts)} {_cannot(len(facts))}",),
+        notes=(f"{name_facts(facts)} {cannot}",),
         hints=("such a proof is vacuous: make the assumptions satisfiable",),
     )
 
@@ -102,10 +103,6 @@ def fact_label(fact: Hypothesis) -> str:
     if is_named or not isinstance(fact.statement, Term):
         return fact.name or "an ASSUME of its own"
     return " ".join(show(fact.statement).split())
-
-
-def _cannot(count: int) -> str:
-    return {1: "cannot hold", 2: "cannot both hold"}.get(count, "cannot hold together")
 
 
 def ask_quickly(
