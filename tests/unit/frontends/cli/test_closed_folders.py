@@ -163,3 +163,33 @@ def test_the_unreadable_file_of_another_project_is_no_error(
     (tmp_path / "Counter.tla").rename(project / "Counter.tla")
     monkeypatch.chdir(project)
     assert verify("check", "Counter.tla")[0] == 0
+
+
+@pytest.mark.slow
+def test_unreadable_settings_count_from_any_working_directory(
+    verify: Verify, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    for folder in "project", "elsewhere":
+        (tmp_path / folder).mkdir()
+    hide(tmp_path / "project/pyproject.toml", "", tmp_path)
+    module = (tmp_path / "Counter.tla").rename(tmp_path / "project/Counter.tla")
+    monkeypatch.chdir(tmp_path / "elsewhere")
+    code, output = verify("check", str(module))
+    assert code == 4 and "pyproject.toml: Permission denied" in output
+
+
+@pytest.mark.slow
+def test_hidden_data_does_not_count_as_empty(verify: Verify, tmp_path: Path) -> None:
+    (tmp_path / "closed/rows.csv").write_text("1\n", encoding="utf-8")
+    text = COUNTER.replace("Naturals", "Naturals, CSV").replace("x < 2", 'CSVRecords("closed/rows.csv") = 0')
+    (tmp_path / "Counter.tla").write_text(text, encoding="utf-8")
+    (tmp_path / "Counter.cfg").write_text(FALSE_MODEL, encoding="utf-8")
+    code, output = verify("check", "Counter.tla")
+    assert code != 0 and "cannot read rows.csv" in output
+
+
+@pytest.mark.slow
+def test_a_looping_link_is_no_folder_of_ledgers(verify: Verify, tmp_path: Path) -> None:
+    (tmp_path / "ledgers").mkdir()
+    (tmp_path / "ledgers/models").symlink_to("models")
+    assert verify("ledger", "update")[0] == 0

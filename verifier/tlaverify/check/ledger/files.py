@@ -77,9 +77,12 @@ def read_ledgers[L: (Ledger, ModelLedger, InductiveLedger)](
     Raises PermissionError if their folder cannot be listed.
     """
     ledgers, damaged = {}, {}
-    files: list[Path] = []
-    with suppress(FileNotFoundError, NotADirectoryError):  # ``glob`` would take a closed folder as empty
+    try:
         files = sorted((folder / _SUBFOLDERS[kind]).iterdir())
+    except PermissionError:  # ``glob`` would take a closed folder as empty
+        raise
+    except OSError:
+        files = []
     for file in (file for file in files if file.name.endswith(".json")):
         try:
             ledgers[file] = read_ledger(file, kind)
@@ -90,8 +93,10 @@ def read_ledgers[L: (Ledger, ModelLedger, InductiveLedger)](
 
 def definition_digests(folder: Path) -> dict[str, str]:
     """The digests of the definitions in all readable ledgers of the folder, by ``Module!Name``."""
-    of_modules, of_models = read_ledgers(folder, Ledger)[0], read_ledgers(folder, ModelLedger)[0]
-    ledgers: list[Ledger | ModelLedger] = [*of_modules.values(), *of_models.values()]
+    ledgers: list[Ledger | ModelLedger] = []
+    with suppress(PermissionError):
+        ledgers += read_ledgers(folder, Ledger)[0].values()
+        ledgers += read_ledgers(folder, ModelLedger)[0].values()
     return {d.definition: d.statement for ledger in ledgers for d in ledger.definitions}
 
 

@@ -9,6 +9,7 @@ from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
+from tlaverify.language.semantics.files import may_be_file
 from tlaverify.language.semantics.program import ModuleInfo, Program
 from tlaverify.models.modelcheck.model import TlcModel
 from tlaverify.models.modelcheck.resources import Cluster, Resources
@@ -59,7 +60,7 @@ def find_model(
         configuration, place = load_configuration(record.config)
     target, roots = record.module, tuple(dict.fromkeys((*record.include, *roots)))
     snapshot = workspace.snapshot(target, roots if target == file else (file.parent, *roots))
-    if snapshot.program is None and not target.exists() and target == record.config.with_suffix(".tla"):
+    if snapshot.program is None and not may_be_file(target) and target == record.config.with_suffix(".tla"):
         hint = f"name it: MODULE.tla --config {record.config}, or in a [[models]] table of the settings"
         raise error_at("configuration", f"no module was found for {record.config}", place, hints=(hint,))
     if snapshot.program is None:

@@ -8,7 +8,7 @@ from typing import Final
 from msgspec import Struct, field
 
 from tlaverify.kernel.sequent import Place
-from tlaverify.language.semantics.files import state_of
+from tlaverify.language.semantics.files import may_be_file, state_of
 from tlaverify.models.evaluate.values import Unlisted, Value, function
 
 DATA_SUFFIXES: Final = (".json", ".ndjson", ".jsonl", ".csv", ".tsv", ".txt", ".log")
@@ -99,7 +99,7 @@ class DataFiles(Struct):
         for path, file in candidates.items():
             if self._inside_allowed(file) is not None:
                 self.states[path] = state_of(path)
-                if os.path.lexists(file):
+                if os.path.lexists(file) or may_be_file(file):
                     digest = self.states[path].partition(" ")[0]
                     existing.setdefault(digest, file)
         if len(existing) > 1:  # which one TLC reads depends on where it is started
@@ -122,9 +122,9 @@ class DataFiles(Struct):
         return (self._read_disk(file) or "") + output.text if output.appends else output.text
 
     def _read_disk(self, file: Path) -> str | None:
-        if not os.path.lexists(file):
-            return None
-        if not file.is_file():  # reading a pipe would never end
+        if not may_be_file(file):  # reading a pipe would never end
+            if not os.path.lexists(file):
+                return None
             raise DataError(f"{file.name} is not a regular file", "check the name")
         try:
             return file.read_bytes().decode("utf-8-sig")

@@ -179,19 +179,20 @@ class ProjectSettings:
 
 def settings_above(file: Path) -> Iterator[ProjectSettings]:
     """The settings in the file's folder and above it, up to the root of its repository; the nearest first."""
+    has_settings = False
     for folder in named_path(file).parents:
         listed = filter(os.path.lexists, (folder / "tlaverify.toml", folder / "pyproject.toml"))
         own = next(filter(may_be_file, listed), None)
         try:
             text = own.read_text(encoding="utf-8", errors="replace") if own else ""
         except PermissionError as error:
-            is_ours = own and (own.name == "tlaverify.toml" or own.is_relative_to(Path.cwd()))
-            if own and is_ours and not os.access(own, os.R_OK):
+            if own and (own.name == "tlaverify.toml" or not has_settings) and not os.access(own, os.R_OK):
                 raise error_at("unreadable-file", f"cannot read {own}: {error.strerror}") from None
             return  # it belongs to another project, or is above the folders of the MCP server
         if own and "tlaverify" in own.name + text:
             if (own, text) not in _READ:
                 _READ[own, text] = ProjectSettings(own, text)
+            has_settings = True
             yield _READ[own, text]
         if (folder / ".git").is_dir():
             return
