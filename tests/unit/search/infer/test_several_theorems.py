@@ -47,7 +47,7 @@ def test_a_theorem_is_added_although_one_of_its_local_names_is_taken() -> None:
 
 def test_a_theorem_that_cannot_be_added_fails_the_run(monkeypatch: pytest.MonkeyPatch) -> None:
     before = written("INVARIANT A")
-    monkeypatch.setattr("tlaverify.search.repair.generate.generate_module", lambda *_: None)
+    monkeypatch.setattr("tlaverify.frontends.cli.infer.write.generate_module", lambda *_: None)
     assert written("INVARIANTS A B", "--property", "B", code=11) == before
 
 
