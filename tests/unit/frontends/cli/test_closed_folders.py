@@ -88,9 +88,10 @@ def test_a_hidden_module_is_not_replaced_by_its_namesake(verify: Verify, tmp_pat
 
 
 @pytest.mark.slow
-def test_a_closed_folder_is_reported(verify: Verify) -> None:
+def test_a_closed_folder_does_not_pass(verify: Verify) -> None:
     code, output = verify("check", ".")
-    assert code == 0 and "closed is not searched" in output
+    assert code == 4 and "closed cannot be searched" in output
+    assert verify("check", "Counter.tla")[0] == 0
 
 
 @pytest.mark.slow
@@ -135,7 +136,7 @@ def test_the_cache_notices_an_unreadable_namesake(
 @pytest.mark.slow
 def test_hidden_ledgers_do_not_count_as_none(verify: Verify, tmp_path: Path) -> None:
     (tmp_path / "tlaverify.toml").write_text("", encoding="utf-8")
-    assert verify("ledger", "update")[0] == 0
+    subprocess.run([sys.executable, "-m", "tlaverify", "ledger", "update"], cwd=tmp_path, check=True)
     (tmp_path / "closed/models").mkdir()
     (tmp_path / "ledgers/models").symlink_to(tmp_path / "closed/models")
     code, output = verify("ledger", "check")
@@ -192,4 +193,4 @@ def test_hidden_data_does_not_count_as_empty(verify: Verify, tmp_path: Path) -> 
 def test_a_looping_link_is_no_folder_of_ledgers(verify: Verify, tmp_path: Path) -> None:
     (tmp_path / "ledgers").mkdir()
     (tmp_path / "ledgers/models").symlink_to("models")
-    assert verify("ledger", "update")[0] == 0
+    assert verify("ledger", "update", "Counter.tla")[0] == 0

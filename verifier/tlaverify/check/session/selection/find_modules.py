@@ -106,11 +106,12 @@ class _Finder:
     def below(self, folder: Path) -> Iterator[Path]:
         """The module files below a folder, without hidden folders and links that leave the project."""
 
-        def warn(error: OSError) -> None:
-            message = f"the folder {error.filename} is not searched: {error.strerror}"
-            self.found.diagnostics.append(warn_of("unreadable-file", message))
+        def report(error: OSError) -> None:
+            message = f"the folder {error.filename} cannot be searched: {error.strerror}"
+            hint = "make it readable, or name only the other folders"
+            self.found.diagnostics.append(Diagnostic("unreadable-file", message, hints=(hint,)))
 
-        for place, folders, names in os.walk(folder, onerror=warn):
+        for place, folders, names in os.walk(folder, onerror=report):
             folders[:] = sorted(f for f in folders if not f.startswith("."))
             for name in sorted(names):
                 file = Path(place) / name
