@@ -5,14 +5,14 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
-from tlaverify.api.configurations import configurations, expand_pattern, named_modules
+from tlaverify.api.configurations import configurations, named_modules
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.selection.folders import Folders
 from tlaverify.check.session.selection.project import Project
 from tlaverify.check.session.selection.selectors import PathSelector, parse_selector
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.words import plural
-from tlaverify.language.semantics.files import named_path
+from tlaverify.language.semantics.files import expand_pattern, named_path
 from tlaverify.models.states.tlc.find import configurations_in, configurations_using, linked_folders
 from tlaverify.models.states.tlc.project import settings_above
 

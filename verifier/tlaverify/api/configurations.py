@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from contextlib import suppress
-from glob import glob
 from pathlib import Path
 
 from tlaverify.check.session.selection.find_modules import find_modules
@@ -11,7 +10,7 @@ from tlaverify.check.session.selection.selectors import IdSelector, PathSelector
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import replace
-from tlaverify.language.semantics.files import named_path
+from tlaverify.language.semantics.files import expand_pattern, named_path
 from tlaverify.models.states.tlc.find import (
     configurations_in,
     configurations_of,
@@ -124,11 +123,6 @@ def _modules_named(text: str, texts: Sequence[str], folders: Folders) -> list[st
         return []
     files = find_modules([parse_selector(t) for t in texts if not is_configuration(t)], folders).files
     return [str(file.path) for file in files if selector.names_module(file.path.stem)]
-
-
-def expand_pattern(text: str) -> list[str]:
-    """The path itself if it exists, or else the paths that match it as a pattern."""
-    return [text] if Path(text).exists() else sorted(glob(text, recursive=True))  # noqa: PTH207 -- may be absolute
 
 
 def configured_checks(file: Path, configuration: Path | None, *sections: str) -> list[str]:

@@ -1,6 +1,7 @@
 """A file that a closed folder hides must not count as absent.
 
 Since Python 3.14, ``Path.is_file`` is false for such a file instead of raising PermissionError.
+``glob`` and ``os.walk`` take a closed folder as empty.
 Source: https://docs.python.org/3/library/pathlib.html#querying-file-type-and-status
 """
 
@@ -30,7 +31,7 @@ Verify = Callable[..., tuple[int, str]]
 
 @pytest.fixture
 def verify(installed: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Verify]:
-    """Run the command in a project whose folder ``closed`` is closed to it.  Returns its code and output."""
+    """Run the command in a project whose folder ``closed`` has this mode.  Returns its code and output."""
     limits: tuple[str, ...] = ()
     if os.geteuid() == 0:  # root may enter every folder, unless it drops these capabilities
         limits = ("setpriv", "--bounding-set=-dac_override,-dac_read_search", "--inh-caps=-all")
@@ -40,8 +41,8 @@ def verify(installed: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> I
     (closed := tmp_path / "closed").mkdir()
     (tmp_path / "Counter.tla").write_text(COUNTER, encoding="utf-8")
 
-    def run(*words: str) -> tuple[int, str]:
-        closed.chmod(0)
+    def run(*words: str, mode: int = 0) -> tuple[int, str]:
+        closed.chmod(mode)
         command = [*limits, installed, *words]
         done = subprocess.run(command, capture_output=True, text=True, check=False)
         closed.chmod(0o700)
@@ -57,9 +58,11 @@ def hide(link: Path, text: str, project: Path) -> None:
     link.symlink_to(target)
 
 
-@pytest.mark.parametrize("selector", ["Counter.tla", "."])
+@pytest.mark.parametrize("selector", ["open/Counter.tla", "open"])
 def test_a_hidden_model_is_not_skipped(selector: str, verify: Verify, tmp_path: Path) -> None:
-    hide(tmp_path / "Counter.cfg", FALSE_MODEL, tmp_path)
+    (tmp_path / "open").mkdir()
+    (tmp_path / "Counter.tla").move_into(tmp_path / "open")
+    hide(tmp_path / "open/Counter.cfg", FALSE_MODEL, tmp_path)
     code, output = verify("check", selector)
     assert code != 0 and "cannot read" in output and "Counter.cfg" in output and "internal" not in output
 
@@ -91,7 +94,93 @@ def test_a_hidden_module_is_not_replaced_by_its_namesake(verify: Verify, tmp_pat
 def test_a_closed_folder_does_not_pass(verify: Verify) -> None:
     code, output = verify("check", ".")
     assert code == 4 and "closed cannot be searched" in output
-    assert verify("check", "Counter.tla")[0] == 0
+    code, output = verify("check", "Counter.tla")
+    assert code == 0 and "closed was not searched for models of Counter.tla" in output
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("command", "mode"),
+    [
+        ("check **/*.tla", 0),
+        ("check **/*.cfg", 0o111),
+        ("check */Counter.cfg Counter.cfg", 0o444),
+        ("check . --only models", 0),
+        ("check closed/Counter.tla", 0o111),
+        ("check Counter.tla closed/Big.cfg", 0o111),
+        ("infer .", 0),
+    ],
+)
+def test_no_search_takes_a_closed_folder_as_empty(
+    command: str, mode: int, verify: Verify, tmp_path: Path
+) -> None:
+    (tmp_path / "Counter.cfg").write_text("INIT Init NEXT Next", encoding="utf-8")
+    (tmp_path / "closed/Counter.tla").write_text(COUNTER, encoding="utf-8")
+    (tmp_path / "closed/Big.cfg").write_text(FALSE_MODEL, encoding="utf-8")
+    code, output = verify(*command.split(), mode=mode)
+    assert code == 4 and "closed cannot be searched" in output
+
+
+@pytest.mark.slow
+def test_a_pattern_in_the_settings_does_not_skip_a_closed_folder(verify: Verify, tmp_path: Path) -> None:
+    settings = '[[models]]\nconfig = "*.cfg"\nmodule = "Counter.tla"\n'
+    (tmp_path / "tlaverify.toml").write_text(settings, encoding="utf-8")
+    (tmp_path / "Any.cfg").write_text("INIT Init NEXT Next", encoding="utf-8")
+    code, output = verify("check", "Counter.tla")
+    assert code != 0 and "closed cannot be searched" in output
+
+
+@pytest.mark.slow
+def test_settings_are_not_ignored_below_a_closed_folder(
+    verify: Verify, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (project := tmp_path / "closed/project").mkdir()
+    (tmp_path / "Counter.tla").rename(project / "Counter.tla")
+    monkeypatch.chdir(project)
+    code, output = verify("check", "Counter.tla")
+    assert code == 4 and "cannot be searched" in output
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("command", ["check Sum", "check . --only models"])
+def test_an_unreadable_module_does_not_count_as_empty(command: str, verify: Verify, tmp_path: Path) -> None:
+    (tmp_path / "Counter.cfg").write_text("INIT Init NEXT Next", encoding="utf-8")
+    (tmp_path / "Other.tla").touch(mode=0)
+    code, output = verify(*command.split(), mode=0o700)
+    assert code == 4 and "Other.tla: Permission denied" in output
+
+
+@pytest.mark.slow
+def test_unreadable_settings_between_two_others_count(verify: Verify, tmp_path: Path) -> None:
+    (inner := tmp_path / "outer/inner").mkdir(parents=True)
+    (inner / "tlaverify.toml").touch()
+    (tmp_path / "outer/pyproject.toml").touch(mode=0)
+    code, output = verify("check", str((tmp_path / "Counter.tla").rename(inner / "Counter.tla")))
+    assert code == 4 and "pyproject.toml: Permission denied" in output
+
+
+@pytest.mark.slow
+def test_an_update_reports_what_it_cannot_read(verify: Verify, tmp_path: Path) -> None:
+    table = '[[inductive]]\nmodule = "Counter.tla"\ninvariants = ["Typed"]\ninit = "Init"\nnext = "Next"\n'
+    (tmp_path / "closed/tlaverify.toml").write_text(table, encoding="utf-8")
+    text = COUNTER.replace("Small ==", "Typed == x \\in 0..2\nSmall ==")
+    (tmp_path / "closed/Counter.tla").write_text(text, encoding="utf-8")
+    (tmp_path / "tlaverify.toml").touch()
+    assert verify("ledger", "update", mode=0o700)[0] == 0
+    (ledger,) = tmp_path.glob("ledgers/inductive/*.json")
+    accept = "ledger", "update", "--accept-regressions"
+
+    (tmp_path / "tlaverify.toml").write_text('paths = ["Counter.tla"]', encoding="utf-8")
+    assert verify(*accept)[0] == 4 and ledger.exists()
+
+    ledger.chmod(0)
+    code, output = verify(*accept, mode=0o700)
+    assert code == 4 and f"{ledger.name}: Permission denied" in output
+
+    ledger.chmod(0o600)
+    (tmp_path / "Counter.cfg").touch(mode=0)
+    code, output = verify(*accept, mode=0o700)
+    assert code == 4 and "Counter.cfg: Permission denied" in output
 
 
 @pytest.mark.slow
@@ -139,8 +228,8 @@ def test_hidden_ledgers_do_not_count_as_none(verify: Verify, tmp_path: Path) -> 
     subprocess.run([sys.executable, "-m", "tlaverify", "ledger", "update"], cwd=tmp_path, check=True)
     (tmp_path / "closed/models").mkdir()
     (tmp_path / "ledgers/models").symlink_to(tmp_path / "closed/models")
-    code, output = verify("ledger", "check")
-    assert code == 4 and "models: Permission denied" in output
+    code, output = verify("ledger", "check", "Counter.tla")
+    assert code == 4 and "models cannot be searched" in output
 
 
 @pytest.mark.slow

@@ -32,7 +32,8 @@ class UpdatePlan(Struct, frozen=True):
     is_refused   whether they may not: the run is unreliable, a property is false, or they would be weaker.
     violations   the false properties, with their behaviours.
     unfinished   the tests of models that have not ended.
-    regressions  the number of regressions that prevent the update; ``losses`` describes them in short.
+    regressions  the number of regressions that prevent the update.
+    losses       describes them in short, or else the models that could not be read.
     """
 
     work: GateRun
@@ -74,6 +75,8 @@ def plan_update(work: GateRun, accept_regressions: bool = False) -> UpdatePlan:
     why = explain_regressions(work, () if accept_regressions else regressions)
     unfinished = work.models.unfinished()
     plan = UpdatePlan(work, code, is_refused=False, violations=why.violations, unfinished=unfinished)
+    if accept_regressions and (unread := [*work.models.unreadable.values()]):
+        return replace(plan, exit=first_of([code, Exit.UNREADABLE]), losses=unread)
     if accept_regressions or not (regressions or why.violations):
         return plan
     code = first_of([code, Exit.FAILED if why.violations else Exit.REGRESSED])

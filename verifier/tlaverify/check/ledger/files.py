@@ -18,7 +18,7 @@ from tlaverify.check.ledger.model import FORMAT, STRENGTHS, InductiveLedger, Led
 from tlaverify.check.session.files import write_atomically
 from tlaverify.check.session.outcome.results import VERDICTS
 from tlaverify.kernel.structs import list_fields
-from tlaverify.language.semantics.files import may_be_file
+from tlaverify.language.semantics.files import may_be_file, require_open
 from tlaverify.solvers.schedule.hints import render_hints
 from tlaverify.solvers.schedule.stored import list_omissible, structure
 
@@ -64,6 +64,8 @@ def read_ledger[L: (Ledger, ModelLedger, InductiveLedger)](file: Path, kind: typ
     """The ledger of a module, of a TLC model or of inductive invariants.  Raises LedgerProblem."""
     try:
         text = file.read_text(encoding="utf-8")
+    except PermissionError:
+        raise  # the ledger is not damaged, so no update may replace it
     except (OSError, UnicodeDecodeError) as error:
         raise LedgerProblem(f"cannot be read: {error}") from None
     return parse_ledger(text, kind)
@@ -74,16 +76,11 @@ def read_ledgers[L: (Ledger, ModelLedger, InductiveLedger)](
 ) -> tuple[dict[Path, L], dict[Path, LedgerProblem]]:
     """The ledgers of one kind that belong to ``folder``, and the unusable ones; by their sorted files.
 
-    Raises PermissionError if their folder cannot be listed.
+    Raises DiagnosticError if their folder is closed, and PermissionError if one of them is.
     """
     ledgers, damaged = {}, {}
-    try:
-        files = sorted((folder / _SUBFOLDERS[kind]).iterdir())
-    except PermissionError:  # ``glob`` would take a closed folder as empty
-        raise
-    except OSError:
-        files = []
-    for file in (file for file in files if file.name.endswith(".json")):
+    require_open(folder / _SUBFOLDERS[kind])
+    for file in sorted((folder / _SUBFOLDERS[kind]).glob("*.json")):
         try:
             ledgers[file] = read_ledger(file, kind)
         except LedgerProblem as problem:

@@ -11,7 +11,7 @@ from tlaverify.api.settings import Settings
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import list_fields, replace
-from tlaverify.language.semantics.files import may_be_file
+from tlaverify.language.semantics.files import may_be_file, require_open
 from tlaverify.models.states.tlc.project import KEYS, settings_above
 
 FORMATS = ("text", "json", "jsonl", "github", "junit", "sarif", "markdown")
@@ -27,14 +27,14 @@ def find_configuration(folder: Path, confined: bool = False) -> tuple[Path, Mapp
 
     confined  whether to read only a file in ``folder`` itself, and no link that leads out of it.
 
-    Returns the file and its table; None if there is none.  Raises UsageProblem if the file cannot be read.
+    Returns the file and its table; None if there is none.  Raises DiagnosticError if it cannot be read.
     """
 
     def counts(file: Path) -> bool:
-        is_listed = os.path.lexists(file) and may_be_file(file)  # a folder above may be closed
-        return is_listed and (not confined or file.resolve().is_relative_to(folder))
+        return may_be_file(file) and (not confined or file.resolve().is_relative_to(folder))
 
     for place in (folder,) if confined else (folder, *folder.parents):
+        require_open(place, listed=False)
         own = place / "tlaverify.toml"
         if counts(own):
             return own, _read_toml(own)

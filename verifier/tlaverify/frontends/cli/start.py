@@ -11,10 +11,10 @@ from tlaverify.frontends.cli.guard import run_guarded
 from tlaverify.frontends.cli.modes import resolve_mode
 from tlaverify.kernel.deep import more_recursion
 from tlaverify.kernel.garbage import rarely_collected
-lazy from tlaverify.check.session.usage import UsageProblem
 lazy from tlaverify.frontends.cli.config import read_settings
 lazy from tlaverify.frontends.cli.main import dispatch
 lazy from tlaverify.frontends.cli.quick import run_quickly
+lazy from tlaverify.kernel.diagnostic import DiagnosticError
 lazy from tlaverify.report.schemas import schema_name
 
 
@@ -102,7 +102,7 @@ def _wanted_schema(arguments: Sequence[str]) -> str | None:
     formats = [value for flag, value in pairwise(words) if flag == "--output-format"]
     if "--json" in words or formats[-1:] == ["json"]:
         return name or "error"
-    with suppress(UsageProblem):
+    with suppress(DiagnosticError):
         if (
             not formats
             and command not in ("new", "init", "translate")

@@ -1,12 +1,15 @@
 """Access to module files.  Changes of files are detected without a parser."""
 
+import errno
 import hashlib
 import os
 from collections.abc import Iterable, Iterator, Mapping
+from glob import glob
 from pathlib import Path
 from stat import S_ISREG
 from typing import Final
 
+from tlaverify.kernel.diagnostic import error_at
 from tlaverify.language.syntax.source import Source, read_source, source_of
 
 
@@ -29,6 +32,48 @@ def may_be_file(path: Path) -> bool:
         return S_ISREG(path.stat().st_mode)
     except (OSError, ValueError) as error:
         return isinstance(error, PermissionError)
+
+
+def require_open(folder: Path, listed: bool = True) -> None:
+    """Raises DiagnosticError if we may not enter the folder, or not list it.  It need not exist.
+
+    ``glob`` and ``os.walk`` take a closed folder as empty, so a run would skip its files and pass.
+    """
+    is_hidden = may_be_file(folder) and not folder.is_file()
+    if (folder.is_dir() or is_hidden) and not os.access(folder, os.X_OK | os.R_OK if listed else os.X_OK):
+        _refuse_folder(PermissionError(errno.EACCES, os.strerror(errno.EACCES), folder))
+
+
+def _refuse_folder(error: OSError) -> None:
+    if not isinstance(error, FileNotFoundError | NotADirectoryError):
+        message = f"the folder {error.filename} cannot be searched: {error.strerror}"
+        raise error_at("unreadable-file", message, hints=("make it readable, or name only the other paths",))
+
+
+def walk_files(top: Path, endings: tuple[str, ...], hidden: bool = False) -> Iterator[Path]:
+    """The files below ``top`` with one of the endings.  Raises DiagnosticError for a closed folder.
+
+    A folder's own files come first, in sorted order.  Links to folders are not followed.
+
+    hidden  whether to search the folders whose names begin with a dot.
+    """
+    for place, folders, names in os.walk(top, onerror=_refuse_folder):
+        folders[:] = sorted(name for name in folders if hidden or not name.startswith("."))
+        yield from (Path(place, name) for name in sorted(names) if name.endswith(endings))
+
+
+def expand_pattern(text: str) -> list[str]:
+    """The path itself if it exists, or else the sorted paths that match it as a pattern.
+
+    Raises DiagnosticError if a closed folder may hide a match.
+    """
+    if Path(text).exists():
+        return [text]
+    for start in Path(text), *Path(text).parents:
+        searched = start if start.name == "**" else start.parent
+        for folder in glob(f"{searched}/", recursive=True):  # noqa: PTH207 -- the pattern may be absolute
+            require_open(Path(folder), listed=any(c in start.name for c in "*?["))
+    return sorted(glob(text, recursive=True))  # noqa: PTH207
 
 
 def named_path(path: Path) -> Path:

@@ -1,5 +1,6 @@
 """Warn where the answers about a model mean less than they seem to, or where TLC reads it otherwise."""
 
+import os
 from collections.abc import Container, Iterable, Iterator
 from pathlib import Path
 from typing import Final
@@ -227,7 +228,8 @@ def _old_copies(model: TlcModel) -> Iterator[Diagnostic]:
     for module in model.own_modules:
         used = Path(module.path)
         copy = folder / used.name
-        if copy.is_file() and used.is_file() and copy.read_bytes().split() != used.read_bytes().split():
+        are_readable = copy.is_file() and os.access(copy, os.R_OK) and used.is_file()
+        if are_readable and copy.read_bytes().split() != used.read_bytes().split():
             note = "the Toolbox replaces this copy each time that it runs the model"
             yield warn_of("configuration", f"{copy} differs from {used}, and is not used", note=note)
 

@@ -5,7 +5,6 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from fnmatch import fnmatchcase
 from functools import cached_property
-from glob import glob
 from pathlib import Path
 
 from msgspec import Struct, field
@@ -14,7 +13,14 @@ from tlaverify.check.session.selection.folders import Folders
 from tlaverify.check.session.selection.selectors import IdSelector, LineSelector, PathSelector, Selector
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, warn_of
 from tlaverify.kernel.sequent import Place
-from tlaverify.language.semantics.files import named_path, state_of, stays_inside
+from tlaverify.language.semantics.files import (
+    expand_pattern,
+    may_be_file,
+    named_path,
+    state_of,
+    stays_inside,
+    walk_files,
+)
 from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.models.states.tlc.find import linked_folders, used_modules
 from tlaverify.models.states.tlc.project import include_folders
@@ -94,7 +100,7 @@ class _Finder:
                 self.add(file, path).whole = True
             self.found.diagnostics += map(_not_followed, linked_folders(path))
         elif not path.exists() and any(c in text for c in "*?["):
-            hits = sorted(h for h in glob(text, recursive=True) if h.endswith(".tla"))  # noqa: PTH207 -- text may be absolute
+            hits = [hit for hit in expand_pattern(text) if hit.endswith(".tla")]
             if not hits:
                 self.found.unmatched.append(text)
             for hit in hits:
@@ -102,25 +108,19 @@ class _Finder:
         else:
             # A missing file is reported when it is read.
             self.add(path, path.parent).whole = True
+            # Subfolders may have models of the module.  But a closed one is no error, as /tmp has some.
+            for folder in sorted(path.parent.glob("[!.]*/")):
+                if not os.access(folder, os.R_OK):
+                    message = f"{folder} was not searched for models of {path.name}: Permission denied"
+                    self.found.diagnostics.append(warn_of("unread-module", message))
 
     def below(self, folder: Path) -> Iterator[Path]:
         """The module files below a folder, without hidden folders and links that leave the project."""
-
-        def report(error: OSError) -> None:
-            message = f"the folder {error.filename} cannot be searched: {error.strerror}"
-            hint = "make it readable, or name only the other folders"
-            self.found.diagnostics.append(Diagnostic("unreadable-file", message, hints=(hint,)))
-
-        for place, folders, names in os.walk(folder, onerror=report):
-            folders[:] = sorted(f for f in folders if not f.startswith("."))
-            for name in sorted(names):
-                file = Path(place) / name
-                if not name.endswith(".tla"):
-                    continue
-                if file.is_symlink() and not stays_inside(file, (folder,)):
-                    self.found.diagnostics.append(_outside(file))
-                else:
-                    yield file
+        for file in walk_files(folder, (".tla",)):
+            if file.is_symlink() and not stays_inside(file, (folder,)):
+                self.found.diagnostics.append(_outside(file))
+            else:
+                yield file
 
     def by_id(self, selector: IdSelector) -> None:
         """Find the files of a module by the file's name, or else by the text (a nested module, a theorem)."""
@@ -159,10 +159,7 @@ def _fits(name: str, selector: IdSelector) -> bool:
 
 
 def _declares(file: Path, keywords: str, name: str) -> bool:
-    try:
-        text = file.read_text(encoding="utf-8", errors="replace")
-    except OSError:
-        return False
+    text = file.read_text(encoding="utf-8", errors="replace") if may_be_file(file) else ""
     return re.search(rf"\b(?:{keywords})\s+{re.escape(name)}\b", text) is not None
 
 

@@ -10,7 +10,13 @@ from typing import Final
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.reachable import reachable
 from tlaverify.kernel.sequent import Place
-from tlaverify.language.semantics.files import may_be_file, named_path, project_folder
+from tlaverify.language.semantics.files import (
+    may_be_file,
+    named_path,
+    project_folder,
+    require_open,
+    walk_files,
+)
 from tlaverify.models.states.tlc.project import declared_configurations, record_of
 lazy from tlaverify.models.states.tlc.configuration import Configuration, read_configuration
 
@@ -64,6 +70,7 @@ def _configurations_near(file: Path) -> Iterator[Path]:
         yield own
     if file.is_file() and _embedded(file) is not None:
         yield file
+    require_open(file.parent)
     others = [c for c in sorted(file.parent.glob("*.cfg")) if c != own and may_be_file(c.with_suffix(".tla"))]
     others.sort(key=lambda c: (c.stem != f"MC{file.stem}", not c.stem.startswith("MC")))
     yield from (c for c in others if _extends(c.with_suffix(".tla"), file.stem))
@@ -155,8 +162,8 @@ def _code(module: Path) -> str:
 
 def configurations_in(folder: Path) -> list[Path]:
     """Find the configurations below the folder. Skip hidden folders and the files of other tools."""
-    files = (p for p in sorted(folder.rglob("*")) if p.suffix in (".cfg", ".tla") and may_be_file(p))
-    shown = (p for p in files if not any(part.startswith(".") for part in p.relative_to(folder).parts))
+    files = sorted(walk_files(folder, (".cfg", ".tla")))
+    shown = (p for p in files if may_be_file(p) and not p.name.startswith("."))
     return [p for p in shown if (is_model(p) if p.suffix == ".cfg" else _embedded(p) is not None)]
 
 
@@ -185,6 +192,7 @@ def module_for(configuration: Path) -> Path:
     if known := _known_module(configuration):
         return known
     folder = configuration.parent
+    require_open(folder)
     above = folder.parent if folder.name not in ("", "..") else folder / ".."
     modules = sorted([*folder.glob("*.tla")] or above.glob("*.tla"), key=lambda m: (-len(m.stem), m.stem))
     if named := next((m for m in modules if configuration.stem.startswith(m.stem)), None):
@@ -259,7 +267,7 @@ def _text(path: Path) -> str:
 
 def _embedded(file: Path) -> str | None:
     """The CONFIG part named after the file, preceded by empty lines so that it keeps its line numbers."""
-    text = _text(file) if os.access(file, os.R_OK) or not may_be_file(file) else ""  # the parser reports that
+    text = _text(file)
     found = next((m for m in _EMBEDDED.finditer(text) if m[1] == file.stem), None)
     return None if found is None else "\n" * text.count("\n", 0, found.start(2)) + found[2]
 

@@ -15,7 +15,7 @@ from typing import Any, Final
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
-from tlaverify.language.semantics.files import may_be_file, named_path
+from tlaverify.language.semantics.files import may_be_file, named_path, require_open, walk_files
 from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.models.states.tlc.record import InductiveRecord, ModelRecord
 
@@ -90,10 +90,10 @@ class ProjectSettings:
     def matching(self, pattern: str) -> Iterator[Path]:
         """The configurations that match a pattern, in any order."""
         top = self.file.parent
-        for folder, _, names in os.walk(top / re.split(r"[*?[]", pattern)[0].rpartition("/")[0]):
-            for file in (Path(folder, name) for name in names if name.endswith((".cfg", ".tla"))):
-                if _matches(Path(os.path.relpath(file, top)).as_posix(), pattern) and _may_be_model(file):
-                    yield file
+        start = top / re.split(r"[*?[]", pattern)[0].rpartition("/")[0]
+        for file in walk_files(start, (".cfg", ".tla"), hidden=True):
+            if _matches(Path(os.path.relpath(file, top)).as_posix(), pattern) and _may_be_model(file):
+                yield file
 
     def _add(self, table: Mapping[str, Any]) -> None:
         self._require_keys("a model", table, _TYPES)
@@ -181,12 +181,13 @@ def settings_above(file: Path) -> Iterator[ProjectSettings]:
     """The settings in the file's folder and above it, up to the root of its repository; the nearest first."""
     has_settings = False
     for folder in named_path(file).parents:
-        listed = filter(os.path.lexists, (folder / "tlaverify.toml", folder / "pyproject.toml"))
-        own = next(filter(may_be_file, listed), None)
+        require_open(folder, listed=False)
+        own = next(filter(may_be_file, (folder / "tlaverify.toml", folder / "pyproject.toml")), None)
         try:
             text = own.read_text(encoding="utf-8", errors="replace") if own else ""
         except PermissionError as error:
-            if own and (own.name == "tlaverify.toml" or not has_settings) and not os.access(own, os.R_OK):
+            may_be_foreign = has_settings and not folder.is_relative_to(Path.cwd())
+            if own and (own.name == "tlaverify.toml" or not may_be_foreign) and not os.access(own, os.R_OK):
                 raise error_at("unreadable-file", f"cannot read {own}: {error.strerror}") from None
             return  # it belongs to another project, or is above the folders of the MCP server
         if own and "tlaverify" in own.name + text:
