@@ -281,7 +281,7 @@ def _account_for_files(
     observer.warn(problems)
     selected = [record.config for record in selection.models if record.config]
     guessed = [(Path(report.files[0]), Path(report.guessed)) for report in result.models if report.guessed]
-    notes = [*selection_notes(left_out_models(selection.texts, selection.folders, selected), guessed)]
+    notes = selection_notes(left_out_models(selection.texts, selection.folders, selected), guessed)
     for record in selection.left_out:
         notes.append(Diagnostic("model-selection", f"{name_table(record)} left out", severity="note"))
     return problems + notes

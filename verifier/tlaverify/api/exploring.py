@@ -28,7 +28,7 @@ from tlaverify.check.session.outcome.results import Run
 from tlaverify.check.session.outcome.transcript import CheckTable
 from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
-from tlaverify.language.semantics.files import state_of
+from tlaverify.language.semantics.files import DISK
 from tlaverify.language.semantics.readings import ONE_FIXED_VALUE
 from tlaverify.models.evaluate.show import show_value
 from tlaverify.models.modelcheck.checkpoints import CheckpointFile
@@ -156,7 +156,7 @@ class ModelExplorer:
 
         try:
             listener.status(f"reading {shown_path(file)}")
-            config_state = state_of(file)
+            config_state = DISK.state(file)
             model = ConfiguredModel(
                 self._project.workspace(),
                 file,

@@ -10,7 +10,7 @@ from msgspec import Struct
 
 from tlaverify.check.session.outcome.transcript import CheckTable
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.language.semantics.files import project_folder, state_of
+from tlaverify.language.semantics.files import DISK, project_folder
 from tlaverify.models.states.tlc.find import is_guessed, module_for, module_of
 from tlaverify.models.states.tlc.project import include_folders, is_edited_translation, record_of
 from tlaverify.models.states.tlc.record import ModelRecord, environment_digest
@@ -60,7 +60,7 @@ class CachedModel:
             named = given.module or module_for(config)
             module = given.module or module_of(config, named)
             records = given, record_of(config), named, module, is_guessed(config), include_folders(module)
-            places = Path.cwd(), project_folder(module), state_of(config), state_of(named)
+            places = Path.cwd(), project_folder(module), DISK.state(config), DISK.state(named)
             if program := program_identity():
                 self._key = f"model {digest_values(program, records, places, question)}"
 
@@ -69,7 +69,7 @@ class CachedModel:
         with suppress(ValueError, TypeError, DiagnosticError):
             entry = structure(json.loads(self._cache.get_document(self._key) or ""), _Entry)
             if (
-                all(state_of(Path(path)) == state for path, state in entry.files.items())
+                all(DISK.state(Path(path)) == state for path, state in entry.files.items())
                 and entry.environment in ("", environment_digest())
                 and entry.edited == _edited(entry.report)
             ):

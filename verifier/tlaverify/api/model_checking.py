@@ -12,7 +12,7 @@ from tlaverify.check.session.outcome.results import Run
 from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import replace
-from tlaverify.language.semantics.files import state_of
+from tlaverify.language.semantics.files import DISK
 from tlaverify.models.states.tlc.record import ModelRecord
 from tlaverify.solvers.schedule.cancel import Cancellation
 lazy from tlaverify.api.exploring import ExploredModel, ModelExplorer, report_model
@@ -88,5 +88,5 @@ def _identify_theorems(project: Project, run: Run) -> list[object]:
     found: list[object] = []
     for module, results in zip(project.modules, run.modules, strict=True):
         if proved := [theorem.outline.id for theorem in results.theorems if theorem.verdict == "proved"]:
-            found.append((proved, sorted(state_of(Path(file)) for file in module.files)))
+            found.append((proved, sorted(DISK.state(Path(file)) for file in module.files)))
     return found

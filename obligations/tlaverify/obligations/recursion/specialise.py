@@ -116,7 +116,7 @@ def _lift_values(call: Apply) -> tuple[Term, tuple[Term, ...]] | None:
     None if the call is no function of these.  Only a LAMBDA could evaluate an argument in another state.
     """
     with at_most(MAX_STEPS, WRITE_OUT):  # the caller's budget must not depend on what is cached
-        lifted, values = abstract_subterms(call, _is_value, shared=False)
+        lifted, values = abstract_subterms(call, is_value, shared=False)
         operators = open_lambda(lifted, rigid=True)[1]
         assert isinstance(operators, Apply)
         if lifted.free or not all(
@@ -168,7 +168,7 @@ def _with_values_alone(term: Term, operator: Symbol, own: Symbol) -> Term:
     return out
 
 
-def _is_value(term: Term) -> bool:
+def is_value(term: Term) -> bool:
     return not isinstance(term, Lambda) and not is_formula(term)
 
 

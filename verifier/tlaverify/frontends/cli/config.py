@@ -33,8 +33,8 @@ def find_configuration(folder: Path, confined: bool = False) -> tuple[Path, Mapp
     def counts(file: Path) -> bool:
         return may_be_file(file) and (not confined or file.resolve().is_relative_to(folder))
 
+    require_open(folder, listed=False)
     for place in (folder,) if confined else (folder, *folder.parents):
-        require_open(place, listed=False)
         own = place / "tlaverify.toml"
         if counts(own):
             return own, _read_toml(own)

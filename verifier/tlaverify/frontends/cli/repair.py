@@ -123,10 +123,9 @@ def _proof_files(selectors: Sequence[str], settings: Settings, every: Sequence[P
     for file in list(found.values()):
         if not file.path.is_file():
             raise UsageProblem(f"there is no file or folder {file.path}")
-        for other in (
-            list_dependents(file.path, every) if str(file.path) in map(str, map(Path, selectors)) else ()
-        ):
-            found.setdefault(other.resolve(), ModuleFile(other, True, file.roots))
+        if file.path in map(Path, selectors):
+            for other in list_dependents(file.path, every):
+                found.setdefault(other.resolve(), ModuleFile(other, True, file.roots))
     files = [f for f in found.values() if _THEOREM.search(read_code(f.path))]
     paths = [f.path for f in files]
     return sorted(files, key=lambda f: -len(list_dependents(f.path, paths)))

@@ -102,11 +102,8 @@ def _wanted_schema(arguments: Sequence[str]) -> str | None:
     formats = [value for flag, value in pairwise(words) if flag == "--output-format"]
     if "--json" in words or formats[-1:] == ["json"]:
         return name or "error"
+    has_document = command not in ("new", "init", "translate")
     with suppress(DiagnosticError):
-        if (
-            not formats
-            and command not in ("new", "init", "translate")
-            and read_settings({}).output_format == "json"
-        ):
+        if has_document and not formats and read_settings({}).output_format == "json":
             return name
     return None

@@ -10,17 +10,13 @@ from stat import S_ISREG
 from typing import Final
 
 from tlaverify.kernel.diagnostic import error_at
+from tlaverify.kernel.verdict import text_digest
 from tlaverify.language.syntax.source import Source, read_source, source_of
 
 
 def file_state(digest: str, resolved: Path) -> str:
     """The state of a path to the file ``resolved``; digest: sha256 of the file's bytes, hexadecimal."""
     return f"{digest} {resolved}"
-
-
-def state_of(path: Path) -> str:
-    """The state of ``path`` on the disk: its content and the target of links; "" if there is no such file."""
-    return DISK.state(path)
 
 
 def may_be_file(path: Path) -> bool:
@@ -120,7 +116,7 @@ class Files:
         text = self._text(path)
         try:
             if text is not None:
-                return file_state(_digest(text), path.resolve())
+                return file_state(text_digest(text), path.resolve())
             if not may_be_file(path):
                 return ""
             return file_state(hashlib.sha256(path.read_bytes()).hexdigest(), path.resolve())
@@ -132,7 +128,7 @@ class Files:
     def read(self, path: Path) -> Source:
         """The file's text.  Raises DiagnosticError, see ``syntax.source.read_source``."""
         text = self._text(path)
-        return read_source(path) if text is None else source_of(path, text, _digest(text))
+        return read_source(path) if text is None else source_of(path, text, text_digest(text))
 
     def modules(self, folder: Path) -> Iterator[str]:
         """The names of the modules with files in a folder."""
@@ -145,10 +141,6 @@ class Files:
         if self._texts and path not in self._found:  # resolving links is slow, and a load asks several times
             self._found[path] = self._texts.get(os.path.realpath(path))
         return self._found.get(path)
-
-
-def _digest(text: str) -> str:
-    return hashlib.sha256(text.encode("utf-8", "surrogatepass")).hexdigest()
 
 
 DISK: Final = Files()

@@ -257,7 +257,7 @@ class Program(Struct, frozen=True, eq=False):
     """A module with all modules that it extends or instantiates.
 
     ``modules`` has all modules by name (for nested ones, see ``NestedUnit``); ``main`` is the requested one.
-    ``states`` has the state (``files.state_of``) of each path that was checked for a module's file, even if
+    ``states`` has the state (``Files.state``) of each path that was checked for a module's file, even if
     there was none.  As long as these states do not change, loading gives the same result.
     ``unread`` has a diagnostic for each unused appended module that has theorems but cannot be read.
     """

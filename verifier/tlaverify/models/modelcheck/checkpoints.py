@@ -18,7 +18,7 @@ from pathlib import Path
 from struct import Struct
 from typing import Any, Final, NamedTuple
 
-from tlaverify.language.semantics.files import state_of
+from tlaverify.language.semantics.files import DISK
 from tlaverify.models.modelcheck.checks import Checks, Incident
 from tlaverify.models.modelcheck.graph import last_items
 from tlaverify.models.modelcheck.resources import DiskLimit
@@ -150,7 +150,7 @@ class Checkpoints:
     def _restore_notes(self, increment: _Increment) -> None:
         files = {Path(path): state for path, state in increment.notes["files"].items()}
         for path, state in files.items():
-            if state_of(path) != state:
+            if DISK.state(path) != state:
                 raise UnusableCheckpoint(f"{path} has changed")
         if increment.environment not in ("", environment_digest()):
             raise UnusableCheckpoint("the environment has changed")

@@ -139,10 +139,8 @@ class _Comparison:
                 raise self._disagree(f"a state that {name} forbids", *start, state)
 
     def _disagree(self, subject: str, *states: State) -> Disagreement:
-        lines = [f"the evaluator and the exploration of {self._name} disagree about {subject}"]
-        for state in states:
-            lines.append(self._instance.show_state(state))
-        return Disagreement("\n".join(lines))
+        message = f"the evaluator and the exploration of {self._name} disagree about {subject}"
+        return Disagreement("\n".join([message, *map(self._instance.show_state, states)]))
 
 
 def unconfirmed(space: StateSpace, lasso: StateLasso, formula: Ltl) -> str | None:

@@ -14,6 +14,7 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.reachable import reachable
 from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Term
+from tlaverify.language.semantics.files import may_be_file
 from tlaverify.language.semantics.meaning import statement_digest
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.syntax import ast
@@ -30,11 +31,9 @@ _IMPORT: Final = re.compile(r"\b(?:EXTENDS|INSTANCE)\s+(\w+(?:\s*,\s*\w+)*)")
 
 
 def read_code(file: Path) -> str:
-    """The text of a module or a configuration without its comments; empty if it cannot be read."""
-    try:
-        return ModuleEditor(file.read_text(encoding="utf-8-sig", errors="replace")).code
-    except OSError:
-        return ""
+    """The text of a module or a configuration without its comments; empty if absent.  Raises OSError."""
+    text = file.read_text(encoding="utf-8-sig", errors="replace") if may_be_file(file) else ""
+    return ModuleEditor(text).code
 
 
 def list_dependents(file: Path, others: Iterable[Path] = ()) -> list[Path]:

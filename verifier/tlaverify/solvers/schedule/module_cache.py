@@ -31,7 +31,7 @@ from tlaverify.kernel.verdict import (
     text_digest,
     verdict_on,
 )
-from tlaverify.language.semantics.files import Files, state_of
+from tlaverify.language.semantics.files import DISK, Files
 from tlaverify.solvers.schedule.identity import options_identity, program_identity
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.record import (
@@ -72,7 +72,7 @@ class ModuleCache:
     def __init__(self, cache: SqliteCache, options: Options) -> None:
         self._cache: Final = cache
         self._options: Final = options
-        self._state: Final = functools.cache(state_of)
+        self._state: Final = functools.cache(DISK.state)
         self._keys: dict[Path, str] = {}
         self._read: dict[str, dict[str, object]] = {}
 

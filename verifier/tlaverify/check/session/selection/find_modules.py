@@ -14,10 +14,10 @@ from tlaverify.check.session.selection.selectors import IdSelector, LineSelector
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, warn_of
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.files import (
+    DISK,
     expand_pattern,
     may_be_file,
     named_path,
-    state_of,
     stays_inside,
     walk_files,
 )
@@ -165,7 +165,7 @@ def _declares(file: Path, keywords: str, name: str) -> bool:
 
 def _neighbours(module: Path) -> list[str]:
     """The digests of the files beside the module that it uses."""
-    return [state_of(file).partition(" ")[0] for file in used_modules(module)]
+    return [DISK.state(file).partition(" ")[0] for file in used_modules(module)]
 
 
 def _two_readings(path: Path, other: Path) -> Diagnostic:

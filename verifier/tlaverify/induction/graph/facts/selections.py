@@ -11,12 +11,13 @@ from tlaverify.induction.graph.outline import write_instance
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.kernel.binders import abstract_subterms
 from tlaverify.kernel.mentions import reached, symbols_in
-from tlaverify.kernel.operators import OPERATOR_LEVEL, is_formula
+from tlaverify.kernel.operators import OPERATOR_LEVEL
 from tlaverify.kernel.rewrite import beta, canonical, children, subterms
 from tlaverify.kernel.term import Apply, Kind, Lambda, Level, Symbol, Term, free_name, ref
 from tlaverify.kernel.work import OutOfWork
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.obligations.expand import Expander
+from tlaverify.obligations.recursion.specialise import is_value
 
 SELECT_SEQ: Final = "Sequences", "SelectSeq"
 """The module and the name of the operator."""
@@ -86,7 +87,7 @@ def _find_selections(system: TransitionSystem, formulas: Iterable[Term]) -> Iter
         for call in _list_calls(whole, system):
             own = frozenset(s for s in symbols_in(call, system.definitions) if s in system.own)
             expanded = Expander(system.definitions, own).expand(call)
-            operator, _ = abstract_subterms(expanded, _is_value, shared=False)
+            operator, _ = abstract_subterms(expanded, is_value, shared=False)
             if not operator.free and all(_is_statable(s, system) for s in symbols_in(operator)):
                 yield operator
 
@@ -114,10 +115,6 @@ def _is_statable(symbol: Symbol, system: TransitionSystem) -> bool:
         and symbol.name not in OPERATOR_LEVEL
         and (symbol.kind is not Kind.DEFINED or named)
     )
-
-
-def _is_value(term: Term) -> bool:
-    return not isinstance(term, Lambda) and not is_formula(term)
 
 
 def _make_placeholder(text: str) -> Term:

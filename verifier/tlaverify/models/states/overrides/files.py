@@ -8,7 +8,7 @@ from typing import Final
 from msgspec import Struct, field
 
 from tlaverify.kernel.sequent import Place
-from tlaverify.language.semantics.files import may_be_file, state_of
+from tlaverify.language.semantics.files import DISK, may_be_file
 from tlaverify.models.evaluate.values import Unlisted, Value, function
 
 DATA_SUFFIXES: Final = (".json", ".ndjson", ".jsonl", ".csv", ".tsv", ".txt", ".log")
@@ -49,7 +49,7 @@ class DataFiles(Struct):
     bases        the folders in which a relative name is looked up.  Output goes into the first.
     allowed      the folders whose files may be used.
     environment  the variables of ``IOEnv``; None if it has no value.
-    states       the state of each path that was looked at (``semantics.files.state_of``).
+    states       the state of each path that was looked at (``Files.state``).
     written      the output for each file.  Only ``api/model_files.py`` saves it.
     parsed       for each file, the values that were read from it, by format.
     lines        for the ``id`` of each entry of a log, the entry and its place.
@@ -98,7 +98,7 @@ class DataFiles(Struct):
         existing: dict[str, Path] = {}
         for path, file in candidates.items():
             if self._inside_allowed(file) is not None:
-                self.states[path] = state_of(path)
+                self.states[path] = DISK.state(path)
                 if os.path.lexists(file) or may_be_file(file):
                     digest = self.states[path].partition(" ")[0]
                     existing.setdefault(digest, file)

@@ -179,9 +179,9 @@ class ProjectSettings:
 
 def settings_above(file: Path) -> Iterator[ProjectSettings]:
     """The settings in the file's folder and above it, up to the root of its repository; the nearest first."""
-    has_settings = False
-    for folder in named_path(file).parents:
-        require_open(folder, listed=False)
+    has_settings, file = False, named_path(file)
+    require_open(file.parent, listed=False)  # then the folders above it are open, too
+    for folder in file.parents:
         own = next(filter(may_be_file, (folder / "tlaverify.toml", folder / "pyproject.toml")), None)
         try:
             text = own.read_text(encoding="utf-8", errors="replace") if own else ""
