@@ -13,7 +13,7 @@ from tlaverify.check.session.selection.selectors import PathSelector, parse_sele
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.files import expand_pattern, named_path
-from tlaverify.models.states.tlc.find import configurations_in, configurations_using, linked_folders
+from tlaverify.models.states.tlc.find import configurations_using, files_below, is_model, linked_folders
 from tlaverify.models.states.tlc.project import settings_above
 
 _MAX_NAMED: Final = 8
@@ -48,7 +48,7 @@ def left_out_models(texts: Sequence[str], folders: Folders, selected: Iterable[P
     if not texts:  # the settings may describe a model outside their paths
         found += (config for settings in settings_above(Path("tlaverify.toml")) for config in settings.models)
     for top in map(Path, paths) if texts else folders.paths or (Path(),):
-        found += (config for link in linked_folders(top) for config in configurations_in(link))
+        found += (c for link in linked_folders(top) for c in files_below(link, (".cfg",)) if is_model(c))
     found += configurations_using([Path(path) for path in paths if Path(path).is_file()])
     return sorted({*map(named_path, found)} - {*map(named_path, selected)})
 

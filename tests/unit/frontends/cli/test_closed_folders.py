@@ -94,8 +94,19 @@ def test_a_hidden_module_is_not_replaced_by_its_namesake(verify: Verify, tmp_pat
 def test_a_closed_folder_does_not_pass(verify: Verify) -> None:
     code, output = verify("check", ".")
     assert code == 4 and "closed cannot be searched" in output
-    code, output = verify("check", "Counter.tla")
-    assert code == 0 and "closed was not searched for models of Counter.tla" in output
+    for selector in "Counter.tla", "*.tla":
+        code, output = verify("check", selector)
+        assert code == 0 and "closed was not searched for models" in output
+
+
+@pytest.mark.slow
+def test_what_only_serves_for_advice_may_be_closed(verify: Verify, tmp_path: Path) -> None:
+    (project := tmp_path / "project").mkdir()
+    (project / "vendor").symlink_to(tmp_path)
+    shutil.copy(tmp_path / "Counter.tla", project)
+    assert verify("check", "project")[0] == 0
+    (tmp_path / "ledgers").mkdir(mode=0)
+    assert verify("repair", "project/Counter.tla")[0] == 0
 
 
 @pytest.mark.slow

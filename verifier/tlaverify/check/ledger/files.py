@@ -17,6 +17,7 @@ from msgspec.structs import asdict
 from tlaverify.check.ledger.model import FORMAT, STRENGTHS, InductiveLedger, Ledger, ModelLedger
 from tlaverify.check.session.files import write_atomically
 from tlaverify.check.session.outcome.results import VERDICTS
+from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import list_fields
 from tlaverify.language.semantics.files import may_be_file, require_open
 from tlaverify.solvers.schedule.hints import render_hints
@@ -89,9 +90,9 @@ def read_ledgers[L: (Ledger, ModelLedger, InductiveLedger)](
 
 
 def definition_digests(folder: Path) -> dict[str, str]:
-    """The digests of the definitions in all readable ledgers of the folder, by ``Module!Name``."""
+    """The digests of the definitions in the folder's ledgers, by ``Module!Name``; it may lack some."""
     ledgers: list[Ledger | ModelLedger] = []
-    with suppress(PermissionError):
+    with suppress(PermissionError, DiagnosticError):
         ledgers += read_ledgers(folder, Ledger)[0].values()
         ledgers += read_ledgers(folder, ModelLedger)[0].values()
     return {d.definition: d.statement for ledger in ledgers for d in ledger.definitions}

@@ -233,5 +233,5 @@ def find_ledger(folder: Path, module: str, file: Path) -> Ledger | None:
     """The ledger in ``folder`` for the module with this name and file; None if it has no readable one."""
     try:
         return read_ledger(ledger_file(folder, module, relative_path(file, folder)), Ledger)
-    except LedgerProblem, ValueError:
+    except LedgerProblem, ValueError, PermissionError:
         return None

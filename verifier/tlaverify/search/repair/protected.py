@@ -1,5 +1,6 @@
 """What no repair may change: the specification, the assumptions, the properties, and a person's words."""
 
+import os
 import re
 from collections import Counter
 from collections.abc import Iterable, Set
@@ -31,9 +32,13 @@ _IMPORT: Final = re.compile(r"\b(?:EXTENDS|INSTANCE)\s+(\w+(?:\s*,\s*\w+)*)")
 
 
 def read_code(file: Path) -> str:
-    """The text of a module or a configuration without its comments; empty if absent.  Raises OSError."""
-    text = file.read_text(encoding="utf-8-sig", errors="replace") if may_be_file(file) else ""
-    return ModuleEditor(text).code
+    """The text of a module or a configuration without its comments.  Raises PermissionError."""
+    try:
+        return ModuleEditor(file.read_text(encoding="utf-8-sig", errors="replace")).code
+    except OSError:
+        if may_be_file(file) and not os.access(file, os.R_OK):
+            raise
+        return ""  # it is absent, or outside the folders of the MCP server
 
 
 def list_dependents(file: Path, others: Iterable[Path] = ()) -> list[Path]:

@@ -13,14 +13,7 @@ from tlaverify.check.session.selection.folders import Folders
 from tlaverify.check.session.selection.selectors import IdSelector, LineSelector, PathSelector, Selector
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, warn_of
 from tlaverify.kernel.sequent import Place
-from tlaverify.language.semantics.files import (
-    DISK,
-    expand_pattern,
-    may_be_file,
-    named_path,
-    stays_inside,
-    walk_files,
-)
+from tlaverify.language.semantics.files import DISK, expand_pattern, named_path, stays_inside, walk_files
 from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.models.states.tlc.find import linked_folders, used_modules
 from tlaverify.models.states.tlc.project import include_folders
@@ -99,20 +92,19 @@ class _Finder:
             for file in self.below(path):
                 self.add(file, path).whole = True
             self.found.diagnostics += map(_not_followed, linked_folders(path))
-        elif not path.exists() and any(c in text for c in "*?["):
-            hits = [hit for hit in expand_pattern(text) if hit.endswith(".tla")]
-            if not hits:
-                self.found.unmatched.append(text)
-            for hit in hits:
-                self.add(Path(hit), Path(hit).parent).whole = True
-        else:
-            # A missing file is reported when it is read.
-            self.add(path, path.parent).whole = True
-            # Subfolders may have models of the module.  But a closed one is no error, as /tmp has some.
-            for folder in sorted(path.parent.glob("[!.]*/")):
-                if not os.access(folder, os.R_OK):
-                    message = f"{folder} was not searched for models of {path.name}: Permission denied"
-                    self.found.diagnostics.append(warn_of("unread-module", message))
+            return
+        files = [path]  # a missing file is reported when it is read
+        if not path.exists() and any(c in text for c in "*?["):
+            files = [Path(hit) for hit in expand_pattern(text) if hit.endswith(".tla")]
+        if not files:
+            self.found.unmatched.append(text)
+        for file in files:
+            self.add(file, file.parent).whole = True
+        # Subfolders may have models of these modules.  But a closed one is no error, as /tmp has some.
+        for folder in sorted(sub for top in {file.parent for file in files} for sub in top.glob("[!.]*/")):
+            if not os.access(folder, os.R_OK):
+                message = f"{folder} was not searched for models: Permission denied"
+                self.found.diagnostics.append(warn_of("unread-module", message))
 
     def below(self, folder: Path) -> Iterator[Path]:
         """The module files below a folder, without hidden folders and links that leave the project."""
@@ -159,7 +151,7 @@ def _fits(name: str, selector: IdSelector) -> bool:
 
 
 def _declares(file: Path, keywords: str, name: str) -> bool:
-    text = file.read_text(encoding="utf-8", errors="replace") if may_be_file(file) else ""
+    text = file.read_text(encoding="utf-8", errors="replace") if DISK.is_file(file) else ""
     return re.search(rf"\b(?:{keywords})\s+{re.escape(name)}\b", text) is not None
 
 

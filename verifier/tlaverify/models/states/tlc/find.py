@@ -68,7 +68,7 @@ def _configurations_near(file: Path) -> Iterator[Path]:
     own = file.with_suffix(".cfg")
     if may_be_file(own):
         yield own
-    if file.is_file() and _embedded(file) is not None:
+    if file.is_file() and os.access(file, os.R_OK) and _embedded(file) is not None:  # else the parser fails
         yield file
     require_open(file.parent)
     others = [c for c in sorted(file.parent.glob("*.cfg")) if c != own and may_be_file(c.with_suffix(".tla"))]
