@@ -23,7 +23,7 @@ REJECTED = (
         ("register-default", "Ping.cfg", 0, "all 2 states"),
         ("registers", "Backlog.cfg", 0, "WasFull true in all 5 states"),
         ("statistics", "Dial.cfg", 0, "SixStates true in all 6 states"),
-        ("random-subsets", "Inbox.cfg", 10, "Small violated"),
+        ("random-subsets", "Inbox.cfg --max-states 5000", 10, "Small violated"),
         ("warning-fairness", "Printer.cfg", 0, "Finishes true"),
         ("warning-unreached", "Table.cfg", 0, "Present true"),
     ],

@@ -85,21 +85,23 @@ def infer(text: str, name: str, *flags: str) -> int:
 )
 def test_without_a_search(module: str, name: str, words: str) -> None:
     text = (MODELS / f"{module}.tla").read_text(encoding="utf-8")
-    assert infer(text, name) == 0
+    assert infer(text, name, "--budget", "0.01") == 0  # the budget of its twin
     assert words in Path("Proof.tla").read_text(encoding="utf-8")
     assert run(["all", "Proof.tla", "--jobs", "1", "--no-cache"]) == 0
 
 
 @pytest.mark.parametrize(
-    ("module", "name", "right", "wrong", "code"),
+    ("module", "name", "right", "wrong", "budget", "code"),
     [
-        ("Mailbox", "TypeOK", "box[c].item", "box[c]", 10),
-        ("Peers", "NeverNext", "@ + 1", "IF @ > 1000 THEN @ - 1 ELSE @ + 1", 11),
+        ("Mailbox", "TypeOK", "box[c].item", "box[c]", "0.03", 10),
+        ("Peers", "NeverNext", "@ + 1", "IF @ > 1000 THEN @ - 1 ELSE @ + 1", "0.01", 11),
     ],
 )
-def test_their_false_twins_fail(module: str, name: str, right: str, wrong: str, code: int) -> None:
+def test_their_false_twins_fail(
+    module: str, name: str, right: str, wrong: str, budget: str, code: int
+) -> None:
     text = (MODELS / f"{module}.tla").read_text(encoding="utf-8")
-    assert infer(text.replace(right, wrong), name, "--budget", "0.03") == code
+    assert infer(text.replace(right, wrong), name, "--budget", budget) == code
 
 
 def test_a_learner_that_is_late_after_sampling_still_gets_its_first_rounds(
