@@ -5,6 +5,7 @@ import tempfile
 from pathlib import Path
 
 import pytest
+from asking import engine
 from hypothesis import HealthCheck, given, note, seed, settings
 from hypothesis import strategies as st
 from random_theorems import Theorems, theorems
@@ -18,9 +19,7 @@ from tlaverify.kernel.verdict import Answer, prove_trivial
 from tlaverify.language.semantics.load import KnownModules, load_module
 from tlaverify.models.evaluate.evaluate import truth
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.solvers.driver import load_driver
 from tlaverify.solvers.request import Request
-from tlaverify.solvers.schedule.tools import make_engine
 
 pytestmark = pytest.mark.slow
 
@@ -29,7 +28,6 @@ SMALLEST = (SearchBounds(1, 1, steps=5_000),)
 """So small that most has to come from the wider scopes."""
 
 LIBRARY = KnownModules()
-Z3 = make_engine(load_driver("z3"))
 
 
 def obligations_in(text: str) -> list[Obligation]:
@@ -52,7 +50,7 @@ def provable(obligation: Obligation) -> bool:
             queries = encode(obligation, strategy)
         except NotApplicable:
             continue
-        if queries and all(Z3.ask(Request(q.text, 50_000)).answer is Answer.UNSAT for q in queries):
+        if queries and all(engine("z3").ask(Request(q.text, 50_000)).answer is Answer.UNSAT for q in queries):
             return True
     return False
 

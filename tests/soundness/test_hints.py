@@ -10,16 +10,17 @@ from collections.abc import Iterator
 from functools import cache
 
 import pytest
-from asking import engine
 from test_invalid import checked, wrongly_proved
 
 from tlaverify.encodings.encode import NotApplicable, encode, hypotheses_of
 from tlaverify.encodings.stating import Hint
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Answer, Outcome, Proved, Query, Unknown, Verdict, prove
-from tlaverify.solvers.request import Request
+from tlaverify.solvers.driver import load_driver
+from tlaverify.solvers.request import Engine, Request
 from tlaverify.solvers.schedule.portfolio import load_portfolio
 from tlaverify.solvers.schedule.run import immediate_verdict
+from tlaverify.solvers.schedule.tools import make_engine
 
 pytestmark = pytest.mark.slow
 
@@ -43,9 +44,14 @@ def hints(obligation: Obligation, foreign: Hint, chance: random.Random) -> Itera
 
 
 @cache
+def load_z3() -> Engine:
+    return make_engine(load_driver("z3"))
+
+
+@cache
 def outcome(text: str) -> Outcome:
     """With few hypotheses, different hints give the same query."""
-    return engine("z3").ask(Request(text, BUDGET, options=PASS.options, shared=True))
+    return load_z3().ask(Request(text, BUDGET, options=PASS.options, shared=True))
 
 
 def verdict(obligation: Obligation, hint: Hint) -> Verdict:

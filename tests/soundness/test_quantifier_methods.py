@@ -13,6 +13,7 @@ from tempfile import TemporaryDirectory
 from typing import Any
 
 import pytest
+from asking import engine
 from loaded_modules import read_theorems
 
 from tlaverify.encodings import horn, smt, sorts
@@ -27,10 +28,8 @@ from tlaverify.kernel.term import builtin, negation
 from tlaverify.kernel.verdict import Answer, Query
 from tlaverify.models.evaluate.evaluate import Interpretation, truth
 from tlaverify.models.evaluate.values import Model, Value, function
-from tlaverify.solvers.driver import load_driver
 from tlaverify.solvers.request import Request
 from tlaverify.solvers.schedule.instantiate import InstantiatingPass
-from tlaverify.solvers.schedule.tools import make_engine
 
 BUDGET = 30_000
 METHODS = ("sorted", "typed-built", INSTANTIATED)
@@ -128,8 +127,7 @@ def write_queries(obligation: Obligation, method: str) -> tuple[Query, ...]:
 
 
 def is_proved(queries: tuple[Query, ...]) -> bool:
-    engine = make_engine(load_driver("z3"))
-    answers = (engine.ask(Request(query.text, BUDGET)) for query in queries)
+    answers = (engine("z3").ask(Request(query.text, BUDGET)) for query in queries)
     for outcome in answers:
         assert outcome.answer is not Answer.ERROR, outcome.reason
         if outcome.answer is not Answer.UNSAT:
