@@ -41,7 +41,7 @@ They test caches, compare runs or need slow queries.
 # without it half of a start is spent on compiling the same files again.
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 sys.dont_write_bytecode = False
-gc.set_threshold(2_000_000)  # ``collected_garbage`` is enough for all but the longest tests
+gc.set_threshold(10_000_000)  # ``collected_garbage`` is enough for all but the longest tests
 settings.register_profile(
     "no clock", settings.default, deadline=None, suppress_health_check=[HealthCheck.too_slow]
 )
@@ -95,7 +95,9 @@ def preloaded_workers() -> None:
 
 @pytest.fixture(scope="session")
 def run_folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A temporary folder for all processes of this run."""
+    """A temporary folder for all processes of this run.  CI names one for both tiers in SUITE_FOLDER."""
+    if named := os.environ.get("SUITE_FOLDER"):
+        return Path(named)
     own = tmp_path_factory.getbasetemp()
     return own.parent if "PYTEST_XDIST_WORKER" in os.environ else own
 

@@ -8,6 +8,7 @@ Importing this module changes the process, and all that are forked from it:
 - While the variable ``ANSWERS`` names a folder, a solver gets each request once.  Many tests prove steps of
   the same few modules.  The folder lasts for one run of the suite, so all answers are the real solvers'.
   An answer that needed less than half of its budget also serves requests with other ample budgets.
+- In the same way, the workers encode an obligation once with each strategy.
 
 The installed command never imports it.
 """
@@ -19,15 +20,20 @@ from collections.abc import Callable
 from contextlib import suppress
 from importlib import import_module
 from pathlib import Path
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
-from tlaverify.encodings.lemmas import _statements
+from tlaverify.encodings.lemmas import _MODULES, _statements
+from tlaverify.kernel.exact import exact_queries
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.statement import obligation_digest
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.verdict import Cause, Outcome
+from tlaverify.kernel.verdict import Cause, Outcome, Query
 from tlaverify.language.semantics.load import KnownModules, load_module
 from tlaverify.solvers.cvc5_engine import Cvc5Engine
 from tlaverify.solvers.request import Request, request_key
 from tlaverify.solvers.schedule.cache import is_cacheable, is_reusable
+from tlaverify.solvers.schedule.options import ENCODER
+from tlaverify.solvers.schedule.tools import Plan
 from tlaverify.solvers.z3_engine import Z3Engine
 from tlaverify.solvers.z3_library import load_library
 
@@ -63,7 +69,8 @@ def _share_library() -> None:
     KnownModules.__init__ = share  # type: ignore[method-assign]
     for name in _COMMON_LIBRARIES:
         load_module(name)
-    _statements("ImplicitLemmas")
+    for name in _MODULES:
+        _statements(name)
 
 
 def _start_z3() -> None:
@@ -79,17 +86,16 @@ def _finished_within(outcome: Outcome, budget: int) -> bool:
     return outcome.cause is not Cause.BUDGET and 0 < 2 * outcome.resources < budget
 
 
-def _read_outcome(file: Path) -> Outcome | None:
+def _read(file: Path) -> Any:
     try:
-        outcome: Outcome = pickle.loads(file.read_bytes())
+        return pickle.loads(file.read_bytes())
     except FileNotFoundError:
         return None
-    return outcome
 
 
-def _write_outcome(file: Path, outcome: Outcome) -> None:
+def _write(file: Path, value: object) -> None:
     unfinished = file.with_suffix(f".{os.getpid()}-{threading.get_ident()}")
-    unfinished.write_bytes(pickle.dumps(outcome))
+    unfinished.write_bytes(pickle.dumps(value))
     unfinished.replace(file)
 
 
@@ -103,17 +109,63 @@ def _share_answers(engine_class: Any) -> None:
         # Files need no connection, which a forked process could not keep.
         key = request_key(replace(request, budget=0), engine._driver, engine.version)
         any_budget, this_budget = Path(folder, key), Path(folder, f"{key}-{request.budget}")
-        known = _read_outcome(any_budget)
+        known: Outcome | None = _read(any_budget)
         if known is None or not _finished_within(known, request.budget):
-            known = _read_outcome(this_budget)
+            known = _read(this_budget)
         if known is not None and is_reusable(known, engine._driver.name, engine.version, request.timeout):
             return known
         outcome = ask(engine, request)
         if is_cacheable(outcome):
-            _write_outcome(any_budget if _finished_within(outcome, request.budget) else this_budget, outcome)
+            _write(any_budget if _finished_within(outcome, request.budget) else this_budget, outcome)
         return outcome
 
     engine_class.ask = ask_once
+
+
+class _Encoded(NamedTuple):
+    """What the encoder has made of an obligation.
+
+    announced  the encoding and the text of each query that ``on_query`` got, until it raised.
+    texts      those of the result; None if the encoder did not get that far.
+    """
+
+    announced: tuple[tuple[str, str], ...] = ()
+    texts: tuple[str, ...] | None = None
+    encoding: str = ""
+
+
+def _share_encodings() -> None:
+    encode = Plan.encode
+
+    def encode_once(plan: Plan, obligation: Obligation, strategy: str, *hint: Any, **more: Any) -> Any:
+        folder = os.environ.get(ANSWERS)
+        if not folder or hint or plan.options.encoder != ENCODER:
+            return encode(plan, obligation, strategy, *hint, **more)
+        digest = obligation_digest(replace(obligation, id=""))
+        file = Path(folder, f"{digest}-{strategy}-{plan.options.memory}")
+        known: _Encoded = _read(file) or _Encoded()
+        on_query = more.get("on_query", lambda _: None)
+        for part, (encoding, text) in enumerate(known.announced):
+            on_query(Query(obligation, text, encoding, part, parts=0))
+        if known.texts is not None:
+            return exact_queries(obligation, known.texts, known.encoding)
+        announced: list[tuple[str, str]] = []
+
+        def announce(query: Query) -> None:
+            announced.append((query.encoding, query.text))
+            if len(announced) > len(known.announced):
+                on_query(query)
+
+        try:
+            queries = encode(plan, obligation, strategy, on_query=announce)
+        except Exception:
+            _write(file, _Encoded(tuple(announced)))
+            raise
+        if queries:
+            _write(file, _Encoded(tuple(announced), tuple(q.text for q in queries), queries[0].encoding))
+        return queries
+
+    Plan.encode = encode_once  # type: ignore[method-assign, assignment]
 
 
 for _name in _ON_DEMAND:
@@ -121,5 +173,6 @@ for _name in _ON_DEMAND:
         import_module(_name)
 _share_library()
 _start_z3()
+_share_encodings()
 _share_answers(Z3Engine)
 _share_answers(Cvc5Engine)
