@@ -2,6 +2,7 @@
 
 import os
 from collections.abc import Collection, Iterable, Iterator, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
@@ -10,10 +11,10 @@ from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.selection.folders import Folders
 from tlaverify.check.session.selection.project import Project
 from tlaverify.check.session.selection.selectors import PathSelector, parse_selector
-from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.files import expand_pattern, named_path
-from tlaverify.models.states.tlc.find import configurations_using, files_below, is_model, linked_folders
+from tlaverify.models.states.tlc.find import configurations_in, configurations_using, linked_folders
 from tlaverify.models.states.tlc.project import settings_above
 
 _MAX_NAMED: Final = 8
@@ -48,7 +49,9 @@ def left_out_models(texts: Sequence[str], folders: Folders, selected: Iterable[P
     if not texts:  # the settings may describe a model outside their paths
         found += (config for settings in settings_above(Path("tlaverify.toml")) for config in settings.models)
     for top in map(Path, paths) if texts else folders.paths or (Path(),):
-        found += (c for link in linked_folders(top) for c in files_below(link, (".cfg",)) if is_model(c))
+        for link in linked_folders(top):
+            with suppress(DiagnosticError):  # a warning says that the link was not searched
+                found += configurations_in(link)
     found += configurations_using([Path(path) for path in paths if Path(path).is_file()])
     return sorted({*map(named_path, found)} - {*map(named_path, selected)})
 

@@ -153,7 +153,9 @@ def test_settings_are_not_ignored_below_a_closed_folder(
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("command", ["check Sum", "check . --only models", "repair ."])
+@pytest.mark.parametrize(
+    "command", ["check Sum", "check . --only models", "check *.tla --only models", "repair ."]
+)
 def test_an_unreadable_module_does_not_count_as_empty(command: str, verify: Verify, tmp_path: Path) -> None:
     (tmp_path / "Counter.cfg").write_text("INIT Init NEXT Next", encoding="utf-8")
     (tmp_path / "Other.tla").touch(mode=0)

@@ -94,7 +94,8 @@ def itf_value(value: Value, type_: AnnotatedType | None = None) -> Any:
     if isinstance(value, Function):
         keys = ORDER.sorted(frozenset(value))
         fields = {k: value[k] for k in keys if isinstance(k, str)}
-        if len(fields) == len(keys) and _is_record(fields):
+        has_only_names = len(fields) == len(keys) and all(map(str.isidentifier, fields))
+        if has_only_names and fields.keys() != _RESERVED:
             return {k: itf_value(v) for k, v in fields.items()}
         return {"#map": [[itf_value(k), itf_value(value[k])] for k in keys]}
     return {"#unserializable": to_text(value)}
@@ -123,7 +124,3 @@ def _convert_as(value: Value, type_: AnnotatedType) -> Any:
     if kind == "|":
         return {"tag": keys[0], "value": record[keys[0]]} if len(keys) == 1 else None
     return record
-
-
-def _is_record(fields: Mapping[str, Value]) -> bool:
-    return fields.keys() != _RESERVED and all(f.isidentifier() for f in fields)

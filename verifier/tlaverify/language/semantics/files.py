@@ -132,8 +132,7 @@ class Files:
 
     def modules(self, folder: Path) -> Iterator[str]:
         """The names of the modules with files in a folder."""
-        if folder.is_dir():
-            yield from sorted(f.stem for f in folder.glob("*.tla") if f.is_file())
+        yield from sorted(f.stem for f in folder.glob("*.tla") if f.is_file())
         top = os.path.realpath(folder)
         yield from sorted(Path(p).stem for p in self._texts if os.path.dirname(p) == top)  # noqa: PTH120
 

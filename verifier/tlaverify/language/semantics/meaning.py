@@ -198,7 +198,5 @@ def _without_position(call: Apply) -> tuple[Term, ...]:
 
 def _more(levels: _Levels, symbols: Iterable[Symbol]) -> _Levels:
     """Add bound symbols.  Each gets a number that no symbol in scope has."""
-    out = dict(levels)
-    for level, symbol in enumerate(symbols, max(levels.values(), default=-1) + 1):
-        out[symbol] = level
-    return out
+    first = max(levels.values(), default=-1) + 1
+    return {**levels, **{symbol: level for level, symbol in enumerate(symbols, first)}}

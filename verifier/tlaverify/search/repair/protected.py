@@ -34,11 +34,12 @@ _IMPORT: Final = re.compile(r"\b(?:EXTENDS|INSTANCE)\s+(\w+(?:\s*,\s*\w+)*)")
 def read_code(file: Path) -> str:
     """The text of a module or a configuration without its comments.  Raises PermissionError."""
     try:
-        return ModuleEditor(file.read_text(encoding="utf-8-sig", errors="replace")).code
-    except OSError:
-        if may_be_file(file) and not os.access(file, os.R_OK):
+        text = file.read_text(encoding="utf-8-sig", errors="replace") if may_be_file(file) else ""
+    except PermissionError:
+        if not os.access(file, os.R_OK):
             raise
-        return ""  # it is absent, or outside the folders of the MCP server
+        text = ""  # the file is outside the folders of the MCP server
+    return ModuleEditor(text).code
 
 
 def list_dependents(file: Path, others: Iterable[Path] = ()) -> list[Path]:

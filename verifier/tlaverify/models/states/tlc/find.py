@@ -68,7 +68,7 @@ def _configurations_near(file: Path) -> Iterator[Path]:
     own = file.with_suffix(".cfg")
     if may_be_file(own):
         yield own
-    if file.is_file() and os.access(file, os.R_OK) and _embedded(file) is not None:  # else the parser fails
+    if file.is_file() and _may_embed(file):
         yield file
     require_open(file.parent)
     others = [c for c in sorted(file.parent.glob("*.cfg")) if c != own and may_be_file(c.with_suffix(".tla"))]
@@ -162,9 +162,8 @@ def _code(module: Path) -> str:
 
 def configurations_in(folder: Path) -> list[Path]:
     """Find the configurations below the folder. Skip hidden folders and the files of other tools."""
-    files = sorted(walk_files(folder, (".cfg", ".tla")))
-    shown = (p for p in files if may_be_file(p) and not p.name.startswith("."))
-    return [p for p in shown if (is_model(p) if p.suffix == ".cfg" else _embedded(p) is not None)]
+    files = (p for p in walk_files(folder, (".cfg", ".tla")) if may_be_file(p) and not p.name.startswith("."))
+    return [p for p in sorted(files) if (is_model(p) if p.suffix == ".cfg" else _may_embed(p))]
 
 
 def is_model(file: Path) -> bool:
@@ -270,6 +269,11 @@ def _embedded(file: Path) -> str | None:
     text = _text(file)
     found = next((m for m in _EMBEDDED.finditer(text) if m[1] == file.stem), None)
     return None if found is None else "\n" * text.count("\n", 0, found.start(2)) + found[2]
+
+
+def _may_embed(file: Path) -> bool:
+    """Whether the module has a CONFIG part, or cannot be read.  Loading its model then reports that."""
+    return not os.access(file, os.R_OK) or _embedded(file) is not None
 
 
 def _extends(module: Path, name: str, depth: int = 3) -> bool:
