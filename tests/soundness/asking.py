@@ -1,119 +1,79 @@
-"""Questions to solvers in this process, with what they answered before.
-
-A new solver takes longer to start than to answer a small query.  The program pays that after each query that
-fails, so that its budgets mean the same in every run.  Tests of false claims need only that nothing is
-proved, so here many queries share a solver, each between ``push`` and ``pop``.
-
-Measured: within 0.002 nominal seconds, Z3 then proves 127 of 195 queries of ``valid/`` instead of 121, in a
-quarter of the time.  cvc5 proves the same 80, in little more than half.
-"""
+"""Questions to solvers in this process, with what they answered before."""
 
 import time
 from functools import cache
-from typing import Any, Final
+from typing import Final
 
-import cvc5
+import sampling
 
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.verdict import Outcome
-from tlaverify.solvers.cvc5_engine import Cvc5Engine
+from tlaverify.kernel.verdict import Answer, Cause, Outcome
 from tlaverify.solvers.driver import load_driver
 from tlaverify.solvers.request import Engine, Request, request_key
 from tlaverify.solvers.schedule.cache import is_cacheable
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
+from tlaverify.solvers.schedule.tools import make_engine
 from tlaverify.solvers.z3_engine import Z3Engine
-from tlaverify.solvers.z3_library import Z3Context
+from tlaverify.solvers.z3_library import Refused, Z3Context
 
-_QUERIES_PER_SOLVER: Final = 50
+_QUERIES_PER_CONTEXT: Final = 50
 _LOGIC: Final = "(set-logic ALL)"
+_CHECK: Final = "(check-sat-using default)"
+"""The tactics of a new context.  After ``push``, a plain ``check-sat`` skips them, and misses some proofs."""
 
 
-class _SharingEngine(Engine):
-    """Keeps its solver for the next queries with the same settings."""
+class Z3InOneContext(Z3Engine):
+    """Asks many queries in one context, each between ``push`` and ``pop``.
 
+    A new context takes as long as a small query.  The program pays that after each query that fails, so that
+    its budgets mean the same in every run.  Tests of false claims need only that Z3 finds the same proofs.
+    """
+
+    _context: Z3Context | None = None
     _settings: Request | None = None
-    _left = 0
+    _left = _resets = 0
 
     def ask(self, request: Request) -> Outcome:
         return super().ask(replace(request, shared=True))  # so ``shared_work`` gives it to no other test
 
     def _solve(self, request: Request) -> Outcome:
-        settings = replace(request, text="")
         try:
-            if not self._left or self._settings != settings:
-                self._start(settings)
-                self._settings, self._left = settings, _QUERIES_PER_SOLVER
-            self._left -= 1
-            return self._ask_in_scope(request, "(push 1)" + request.text.removeprefix(_LOGIC))
-        except Exception:  # the program's own engine tells whether the query is at fault
+            return self._library.run(lambda: self._ask_in_scope(request))
+        except Refused:  # a new context tells whether the query is at fault
             self._left = 0
-            return self._solve_alone(replace(request, shared=False))
+            return super()._solve(replace(request, shared=False))
 
-    def _start(self, settings: Request) -> None:
-        raise NotImplementedError
+    def _ask_in_scope(self, request: Request) -> Outcome:
+        started = time.perf_counter()
+        # The earlier queries change the work a little, as a seed does.  A larger budget makes up for that.
+        context = self._prepare_context(replace(request, text="", budget=request.budget * 3 // 2))
+        context.execute_silently("(push)" + request.text.removeprefix(_LOGIC))
+        said = self._driver.answer(output := context.execute(_CHECK).strip())
+        if said is None:
+            raise Refused(output)
+        context.execute_silently("(pop)")
+        cause = Cause.INCOMPLETE if said is Answer.UNKNOWN else Cause.NONE
+        return self._outcome(said, cause=cause, seconds=time.perf_counter() - started)
 
-    def _ask_in_scope(self, request: Request, text: str) -> Outcome:
-        raise NotImplementedError
-
-    def _solve_alone(self, request: Request) -> Outcome:
-        raise NotImplementedError
-
-
-class _SharingZ3(_SharingEngine, Z3Engine):
-    _context: Z3Context | None = None
-    _resets = _used = 0
-    _solve_alone = Z3Engine._solve
-
-    def _start(self, settings: Request) -> None:
-        if self._context is not None:
-            self._library.run(self._context.close)
-            self._context = None
-        self._library.forget_options(settings.memory)
-        self._context = self._library.run(self._library.open)
-        self._resets, self._used = self._library.resets, 0
-        self._context.execute_silently(self._prefix(settings) + _LOGIC)
-
-    def _ask_in_scope(self, request: Request, text: str) -> Outcome:
-        assert self._context is not None
-        if self._resets != self._library.resets:  # the options are global, and another engine has set them
-            self._library.forget_options(request.memory)
-            self._resets = self._library.resets
-            self._context.execute_silently(self._prefix(request))
-        outcome = self._ask(self._context, request, time.perf_counter(), text)
-        self._context.execute_silently("(pop 1)")
-        before, self._used = self._used, outcome.resources
-        return replace(outcome, resources=outcome.resources - before)
-
-
-class _SharingCvc5(_SharingEngine, Cvc5Engine):
-    _solver: Any
-    _parser: Any
-    _solve_alone = Cvc5Engine._solve
-
-    def _start(self, settings: Request) -> None:
-        self._solver = cvc5.Solver(cvc5.TermManager())
-        self._configure(self._solver, replace(settings, budget=0))
-        self._solver.setOption("incremental", "true")
-        self._solver.setOption("rlimit-per", str(settings.budget))
-        self._parser = cvc5.InputParser(self._solver)
-        self._execute(_LOGIC)
-
-    def _ask_in_scope(self, request: Request, text: str) -> Outcome:
-        self._execute(text)
-        said, cause, reason = self._read(self._solver.checkSat())
-        self._execute("(pop 1)")
-        return self._outcome(said, reason=reason, cause=cause)
-
-    def _execute(self, text: str) -> None:
-        self._parser.setStringInput(cvc5.InputLanguage.SMT_LIB_2_6, text, "query")
-        while not (command := self._parser.nextCommand()).isNull():
-            if output := command.invoke(self._solver, self._parser.getSymbolManager()).strip():
-                raise RuntimeError(output)
+    def _prepare_context(self, settings: Request) -> Z3Context:
+        if self._context is None or not self._left or self._settings != settings:
+            if self._context is not None:
+                self._context.close()
+            self._library.forget_options(settings.memory)
+            self._context, self._settings, self._left = self._library.open(), settings, _QUERIES_PER_CONTEXT
+            self._context.execute_silently(self._prefix(settings) + _LOGIC)
+        elif self._resets != self._library.resets:  # the options are global, and another engine has set them
+            self._library.forget_options(settings.memory)
+            self._context.execute_silently(self._prefix(settings))
+        self._left, self._resets = self._left - 1, self._library.resets
+        return self._context
 
 
 @cache
 def engine(solver: str) -> Engine:
-    return {"z3": _SharingZ3, "cvc5": _SharingCvc5}[solver](load_driver(solver))
+    """The long runs, which have ``--all-cases``, use only the program's own engines."""
+    driver = load_driver(solver)
+    return Z3InOneContext(driver) if solver == "z3" and not sampling.all_cases else make_engine(driver)
 
 
 def answer(
@@ -124,7 +84,7 @@ def answer(
     request = Request(text, driver.units(budget), memory=memory)
     if kept is None:
         return engine(solver).ask(request)
-    key = request_key(request, driver, engine(solver).version)
+    key = type(engine(solver)).__name__ + request_key(request, driver, engine(solver).version)
     found = kept.get(key)
     if found is None:
         found = engine(solver).ask(request)
