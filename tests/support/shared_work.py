@@ -8,7 +8,7 @@ Importing this module changes the process, and all that are forked from it:
 - While the variable ``ANSWERS`` names a folder, a solver gets each request once.  Many tests prove steps of
   the same few modules.  The folder lasts for one run of the suite, so all answers are the real solvers'.
   An answer that needed less than half of its budget also serves requests with other ample budgets.
-- In the same way, the workers encode an obligation once with each strategy.
+- In the same way, the workers encode an obligation once with each strategy, and search once for its instances.
 
 The installed command never imports it.
 """
@@ -23,6 +23,7 @@ from pathlib import Path
 from typing import Any, Final, NamedTuple
 
 from tlaverify.encodings.lemmas import _MODULES, _statements
+from tlaverify.induction.problem.finiteness import IS_FINITE
 from tlaverify.kernel.exact import exact_queries
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
@@ -31,7 +32,9 @@ from tlaverify.kernel.verdict import Cause, Outcome, Query
 from tlaverify.language.semantics.load import KnownModules, load_module
 from tlaverify.solvers.cvc5_engine import Cvc5Engine
 from tlaverify.solvers.request import Request, request_key
+from tlaverify.solvers.schedule import task
 from tlaverify.solvers.schedule.cache import is_cacheable, is_reusable
+from tlaverify.solvers.schedule.instantiate import InstantiatingPass
 from tlaverify.solvers.schedule.options import ENCODER
 from tlaverify.solvers.schedule.tools import Plan
 from tlaverify.solvers.z3_engine import Z3Engine
@@ -40,10 +43,8 @@ from tlaverify.solvers.z3_library import load_library
 ANSWERS: Final = "SUITE_ANSWERS"
 
 _ON_DEMAND: Final = (
-    "tlaverify.solvers.schedule.task",
     "tlaverify.solvers.schedule.parts",
     "tlaverify.solvers.schedule.sqlite_cache",
-    "tlaverify.solvers.schedule.instantiate",
     "tlaverify.encodings.theories",
     "tlaverify.explain.refute",
     "tlaverify.induction.finite.decider",
@@ -122,6 +123,15 @@ def _share_answers(engine_class: Any) -> None:
     engine_class.ask = ask_once
 
 
+def _name_file(obligation: Obligation, *settings: object) -> Path | None:
+    """The file for a result that depends only on these; None if the test shares nothing."""
+    if not (folder := os.environ.get(ANSWERS)):
+        return None
+    # The axioms of a recursion mention IsFiniteSet if it is in scope, which the digest does not tell.
+    key = obligation_digest(replace(obligation, id="")), IS_FINITE in obligation.definitions, *settings
+    return Path(folder, "-".join(map(str, key)))
+
+
 class _Encoded(NamedTuple):
     """What the encoder has made of an obligation.
 
@@ -138,11 +148,10 @@ def _share_encodings() -> None:
     encode = Plan.encode
 
     def encode_once(plan: Plan, obligation: Obligation, strategy: str, *hint: Any, **more: Any) -> Any:
-        folder = os.environ.get(ANSWERS)
-        if not folder or hint or plan.options.encoder != ENCODER:
+        is_plain = not hint and plan.options.encoder == ENCODER
+        file = _name_file(obligation, strategy, plan.options.memory) if is_plain else None
+        if file is None:
             return encode(plan, obligation, strategy, *hint, **more)
-        digest = obligation_digest(replace(obligation, id=""))
-        file = Path(folder, f"{digest}-{strategy}-{plan.options.memory}")
         known: _Encoded = _read(file) or _Encoded()
         on_query = more.get("on_query", lambda _: None)
         for part, (encoding, text) in enumerate(known.announced):
@@ -168,11 +177,25 @@ def _share_encodings() -> None:
     Plan.encode = encode_once  # type: ignore[method-assign, assignment]
 
 
+class _SharedInstances(InstantiatingPass):
+    def search(self, obligation: Obligation) -> tuple[Query, ...]:
+        file = _name_file(obligation, "instances", self.each, self.total, self.memory, self.seed)
+        if file is not None and (known := _read(file)) is not None:
+            record, self.work, self.failure = known
+            return self.replay(obligation, record) if record else ()
+        queries = super().search(obligation)
+        if file is not None and self.failure is not Cause.MEMORY:
+            _write(file, (self.write_record() if queries else "", self.work, self.failure))
+        return queries
+
+
 for _name in _ON_DEMAND:
     with suppress(ImportError):  # Windows lacks some
         import_module(_name)
 _share_library()
 _start_z3()
 _share_encodings()
+# Only the workers use this name.  Tests that plant faults call the search itself.
+vars(task)["InstantiatingPass"] = _SharedInstances
 _share_answers(Z3Engine)
 _share_answers(Cvc5Engine)
