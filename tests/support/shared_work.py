@@ -8,7 +8,7 @@ Importing this module changes the process, and all that are forked from it:
 - While the variable ``ANSWERS`` names a folder, a solver gets each request once.  Many tests prove steps of
   the same few modules.  The folder lasts for one run of the suite, so all answers are the real solvers'.
   An answer that needed less than half of its budget also serves requests with other ample budgets.
-- In the same way, the workers encode an obligation once with each strategy, and search once for its instances.
+- Likewise, the workers encode an obligation once with each strategy, and search once for its instances.
 
 The installed command never imports it.
 """
