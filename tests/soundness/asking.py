@@ -17,6 +17,8 @@ from tlaverify.solvers.z3_engine import Z3Engine
 from tlaverify.solvers.z3_library import Refused, Z3Context
 
 _QUERIES_PER_CONTEXT: Final = 50
+_SMALL_BUDGET: Final = 30_000
+"""With more, the search outweighs a new context, and sharing one saves nothing."""
 _LOGIC: Final = "(set-logic ALL)"
 _CHECK: Final = "(check-sat-using default)"
 """The tactics of a new context.  After ``push``, a plain ``check-sat`` skips them, and misses some proofs."""
@@ -34,9 +36,12 @@ class Z3InOneContext(Z3Engine):
     _left = _resets = 0
 
     def ask(self, request: Request) -> Outcome:
-        return super().ask(replace(request, shared=True))  # so ``shared_work`` gives it to no other test
+        # ``shared_work`` gives no other test the answer to a shared request.
+        return super().ask(replace(request, shared=0 < request.budget <= _SMALL_BUDGET))
 
     def _solve(self, request: Request) -> Outcome:
+        if not request.shared:
+            return super()._solve(request)
         try:
             return self._library.run(lambda: self._ask_in_scope(request))
         except Refused:  # a new context tells whether the query is at fault
