@@ -50,8 +50,8 @@ os._exit(code[0] if code else 70)
 
 
 @functools.cache
-def command() -> str:
-    """A ``verify`` that starts at once, until this process ends."""
+def command(*wrapper: str) -> str:
+    """A ``verify`` that starts at once, until this process ends.  ``wrapper`` starts the loaded process."""
     installed = shutil.which("verify", path=sysconfig.get_path("scripts"))
     assert installed is not None, "verify is not installed here: pip install -e ."
     if sys.platform != "linux":
@@ -60,7 +60,7 @@ def command() -> str:
     atexit.register(shutil.rmtree, folder, ignore_errors=True)
     address = str(folder / "socket")
     server = subprocess.Popen(
-        [sys.executable, __file__, address], stdin=subprocess.PIPE, stdout=subprocess.PIPE
+        [*wrapper, sys.executable, __file__, address], stdin=subprocess.PIPE, stdout=subprocess.PIPE
     )
     assert server.stdin is not None and server.stdout is not None
     atexit.register(server.stdin.close)  # it ends with this process

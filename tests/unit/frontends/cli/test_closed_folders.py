@@ -12,6 +12,7 @@ import sys
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
+import preloaded
 import pytest
 
 pytestmark = pytest.mark.skipif(sys.platform == "win32", reason="it needs the permissions of POSIX")
@@ -42,8 +43,10 @@ def verify(installed: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> I
     (tmp_path / "Counter.tla").write_text(COUNTER, encoding="utf-8")
 
     def run(*words: str, mode: int = 0) -> tuple[int, str]:
+        # The loaded process could not follow us into the closed folder.
+        program = [*limits, installed] if closed in Path.cwd().parents else [preloaded.command(*limits)]
         closed.chmod(mode)
-        command = [*limits, installed, *words]
+        command = [*program, *words]
         done = subprocess.run(command, capture_output=True, text=True, check=False)
         closed.chmod(0o700)
         return done.returncode, done.stdout + done.stderr

@@ -181,7 +181,7 @@ def test_an_unfinished_proof_has_no_guess_that_blocks_its_completion() -> None:
 
 
 def test_new_lemmas_are_handed_over_as_a_module(capsys: pytest.CaptureFixture[str]) -> None:
-    cheap = ("--budget", "0.05", "--max-states", "500", "--jobs", "1")
+    cheap = ("--budget", "0.02", "--max-states", "500", "--jobs", "1")
     assert run(["infer", "Pairs.tla", "-p", "NobodyAlone", "--json", *cheap]) == 11
     steps = json.loads(capsys.readouterr().out)["next"]
     (command,) = (step["command"] for step in steps if "lemmas of your own" in step["text"])
@@ -191,7 +191,7 @@ def test_new_lemmas_are_handed_over_as_a_module(capsys: pytest.CaptureFixture[st
 
 
 def test_a_proof_to_be_written_is_announced_if_the_run_goes_on(capsys: pytest.CaptureFixture[str]) -> None:
-    words = ["infer", "Pairs.tla", "--jobs", "1", "--max-states", "500", "--budget", "0.1", "-p", "Counted"]
+    words = ["infer", "Pairs.tla", "--jobs", "1", "--max-states", "500", "--budget", "0.03", "-p", "Counted"]
     assert run([*words, "-p", "NobodyAlone", "--write", "Both.tla"]) == 11
     printed = capsys.readouterr()
     assert printed.err.count("found a proof of Counted") == printed.out.count("Counted is proved") == 1

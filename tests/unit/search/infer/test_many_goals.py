@@ -58,7 +58,8 @@ def infer(folder: Path, capsys: Capture, text: str, *words: str) -> dict[str, st
 
 def test_all_goals_are_proved_and_written(tmp_path: Path, capsys: Capture) -> None:
     proof = str(tmp_path / "Proof.tla")
-    assert infer(tmp_path, capsys, DESK, "--write", proof) == dict.fromkeys(INVARIANTS, "proved")
+    statuses = infer(tmp_path, capsys, DESK, "--write", proof, "--max-states", "3000")
+    assert statuses == dict.fromkeys(INVARIANTS, "proved")
     assert run(["check", proof, "--jobs", "1", "--no-cache"]) == 0
 
 
