@@ -9,6 +9,7 @@ import sys
 import sysconfig
 from collections import Counter
 from collections.abc import Callable, Iterator
+from contextlib import ExitStack
 from importlib import resources
 from multiprocessing import forkserver
 from pathlib import Path
@@ -16,6 +17,7 @@ from pathlib import Path
 os.environ["TLAVERIFY_LINT"] = "1"  # before the program is imported: check terms after each trusted pass
 
 import fixed_examples
+import kept_worker
 import preloaded
 import pytest
 import sampling
@@ -36,6 +38,8 @@ _OWN_ANSWERS = {
 
 They test caches, compare runs or need slow queries.
 """
+_OWN_WORKERS = {"test_counterexample.py"}
+"""In these files, too, each command starts its own workers, because a test looks for them."""
 
 # Containers as a rule tell Python to keep no bytecode.  The suite starts `verify` some thousand times, and
 # without it half of a start is spent on compiling the same files again.
@@ -87,7 +91,7 @@ def pytest_sessionfinish() -> None:
 def preloaded_workers() -> None:
     """Start the server from which workers are forked, with all that they have in common."""
     if sys.platform == "linux":
-        forkserver.set_forkserver_preload([shared_work.__name__])
+        forkserver.set_forkserver_preload([shared_work.__name__, kept_worker.__name__])
         # As in the program, workers inherit the server's signal mask.
         with _interrupts_blocked(tracked=True):
             forkserver.ensure_running()
@@ -104,11 +108,13 @@ def run_folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture(scope="module", autouse=True)
 def shared_answers(request: pytest.FixtureRequest, run_folder: Path) -> Iterator[None]:
-    """Reuse the answers that solvers have given to other tests (``shared_work``)."""
-    with pytest.MonkeyPatch.context() as patch:
+    """Reuse the answers that solvers have given to other tests (``shared_work``), and workers."""
+    with pytest.MonkeyPatch.context() as patch, ExitStack() as stack:
         if _OWN_ANSWERS.isdisjoint(request.path.relative_to(Path(__file__).parent).parts):
             (folder := run_folder / "outcomes").mkdir(exist_ok=True)
             patch.setenv(shared_work.ANSWERS, str(folder))
+            if request.path.name not in _OWN_WORKERS:
+                stack.enter_context(kept_worker.keeping_a_worker())
         yield
 
 

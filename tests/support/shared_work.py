@@ -4,6 +4,7 @@ Importing this module changes the process, and all that are forked from it:
 
 - The modules that the program imports on demand are loaded.
 - Z3 is loaded and initialised.
+- Equal generated code is compiled once.
 - Each library module is read once, as in a language server.
 - While the variable ``ANSWERS`` names a folder, a solver gets each request once.  Many tests prove steps of
   the same few modules.  The folder lasts for one run of the suite, so all answers are the real solvers'.
@@ -18,18 +19,21 @@ import pickle
 import threading
 from collections.abc import Callable
 from contextlib import suppress
+from functools import lru_cache
 from importlib import import_module
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
 from tlaverify.encodings.lemmas import _MODULES, _statements
+from tlaverify.encodings.stating import Hint
 from tlaverify.induction.problem.finiteness import IS_FINITE
 from tlaverify.kernel.exact import exact_queries
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.verdict import Cause, Outcome, Query
+from tlaverify.kernel.verdict import Cause, Outcome, Query, text_digest
 from tlaverify.language.semantics.load import KnownModules, load_module
+from tlaverify.models.states.compile import source
 from tlaverify.solvers.cvc5_engine import Cvc5Engine
 from tlaverify.solvers.request import Request, request_key
 from tlaverify.solvers.schedule import task
@@ -132,6 +136,10 @@ def _name_file(obligation: Obligation, *settings: object) -> Path | None:
     return Path(folder, "-".join(map(str, key)))
 
 
+def _digest_hint(hint: Hint) -> str:
+    return text_digest(repr([None if part is None else sorted(part) for part in (hint.known, *hint.used)]))
+
+
 class _Encoded(NamedTuple):
     """What the encoder has made of an obligation.
 
@@ -145,13 +153,12 @@ class _Encoded(NamedTuple):
 
 
 def _share_encodings() -> None:
-    encode = Plan.encode
+    encode_anew = Plan.encode
 
     def encode_once(plan: Plan, obligation: Obligation, strategy: str, *hint: Any, **more: Any) -> Any:
-        is_plain = not hint and plan.options.encoder == ENCODER
-        file = _name_file(obligation, strategy, plan.options.memory) if is_plain else None
-        if file is None:
-            return encode(plan, obligation, strategy, *hint, **more)
+        file = _name_file(obligation, strategy, plan.options.memory, *map(_digest_hint, hint))
+        if file is None or plan.options.encoder != ENCODER:
+            return encode_anew(plan, obligation, strategy, *hint, **more)
         known: _Encoded = _read(file) or _Encoded()
         on_query = more.get("on_query", lambda _: None)
         for part, (encoding, text) in enumerate(known.announced):
@@ -166,7 +173,7 @@ def _share_encodings() -> None:
                 on_query(query)
 
         try:
-            queries = encode(plan, obligation, strategy, on_query=announce)
+            queries = encode_anew(plan, obligation, strategy, *hint, on_query=announce)
         except Exception:
             _write(file, _Encoded(tuple(announced)))
             raise
@@ -194,6 +201,7 @@ for _name in _ON_DEMAND:
         import_module(_name)
 _share_library()
 _start_z3()
+source._compile = lru_cache(10_000)(source._compile)
 _share_encodings()
 # Only the workers use this name.  Tests that plant faults call the search itself.
 vars(task)["InstantiatingPass"] = _SharedInstances
