@@ -2,7 +2,6 @@
 
 import os
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
@@ -11,7 +10,7 @@ from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.selection.folders import Folders
 from tlaverify.check.session.selection.project import Project
 from tlaverify.check.session.selection.selectors import PathSelector, parse_selector
-from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.files import expand_pattern, named_path
 from tlaverify.models.states.tlc.find import configurations_in, configurations_using, linked_folders
@@ -49,9 +48,7 @@ def left_out_models(texts: Sequence[str], folders: Folders, selected: Iterable[P
     if not texts:  # the settings may describe a model outside their paths
         found += (config for settings in settings_above(Path("tlaverify.toml")) for config in settings.models)
     for top in map(Path, paths) if texts else folders.paths or (Path(),):
-        for link in linked_folders(top):
-            with suppress(DiagnosticError):  # a warning says that the link was not searched
-                found += configurations_in(link)
+        found += (config for link in linked_folders(top) for config in configurations_in(link, strict=False))
     found += configurations_using([Path(path) for path in paths if Path(path).is_file()])
     return sorted({*map(named_path, found)} - {*map(named_path, selected)})
 

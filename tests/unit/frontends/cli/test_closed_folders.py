@@ -107,7 +107,9 @@ def test_what_only_serves_for_advice_may_be_closed(verify: Verify, tmp_path: Pat
     (project := tmp_path / "project").mkdir()
     (project / "vendor").symlink_to(tmp_path)
     shutil.copy(tmp_path / "Counter.tla", project)
-    assert verify("check", "project")[0] == 0
+    (tmp_path / "Counter.cfg").write_text(FALSE_MODEL, encoding="utf-8")
+    code, output = verify("check", "project")
+    assert code == 0 and "1 model left out: Counter.cfg" in output
     (tmp_path / "ledgers").mkdir(mode=0)
     assert verify("repair", "project/Counter.tla")[0] == 0
 

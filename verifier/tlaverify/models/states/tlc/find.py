@@ -160,9 +160,10 @@ def _code(module: Path) -> str:
         return ""
 
 
-def configurations_in(folder: Path) -> list[Path]:
+def configurations_in(folder: Path, strict: bool = True) -> list[Path]:
     """Find the configurations below the folder. Skip hidden folders and the files of other tools."""
-    files = (p for p in walk_files(folder, (".cfg", ".tla")) if may_be_file(p) and not p.name.startswith("."))
+    search = walk_files if strict else files_below  # only the first refuses a closed folder
+    files = (p for p in search(folder, (".cfg", ".tla")) if may_be_file(p) and not p.name.startswith("."))
     return [p for p in sorted(files) if (is_model(p) if p.suffix == ".cfg" else _may_embed(p))]
 
 
