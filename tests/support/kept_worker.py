@@ -2,7 +2,7 @@
 
 Starting and ending a worker takes 35 ms, which is more than most commands ask of it.  So a pool that closes
 leaves an idle worker to the next pool.  That worker then gets the new settings, folder and environment, and
-forgets its solvers.  It keeps only the caches that change no result, as in a language server.
+forgets its solvers and its database.  It keeps only the caches that change no result.
 """
 
 import os
@@ -15,7 +15,7 @@ from unittest.mock import patch
 
 from tlaverify.kernel.memory import resident
 from tlaverify.solvers import pool
-from tlaverify.solvers.schedule import tools
+from tlaverify.solvers.schedule import sqlite_cache, tools
 from tlaverify.solvers.schedule.options import RUNNER
 from tlaverify.solvers.schedule.task import make_runner
 from tlaverify.solvers.worker import Done, Handler, Progress
@@ -48,6 +48,8 @@ def make_handler(plan: tools.Plan) -> Handler:
         while tools._ENGINES:  # a shared context would remember the queries of the last command
             if isinstance(engine := tools._ENGINES.pop()[1], Z3Engine):
                 engine._library.run(engine._end_sharing)
+        sqlite_cache._close_all()  # a relative path now means another cache
+        sqlite_cache._unpickle.cache_clear()
         runner = make_runner(pickle.loads(message.plan))
         return None
 
