@@ -82,15 +82,15 @@ def check(term: Term) -> Level:
 
 def _check_node(term: Term, parts: tuple[Term, ...]) -> tuple[Term, Level, bool]:
     """The entry of ``_checked`` for a term whose parts are checked."""
-    if problem := _problem(term, parts):
-        raise IllFormed(f"{problem}: {term!r}")
-    highest, first_order = Level.CONSTANT, _is_first_order(term)
+    highest, first_order = Level.CONSTANT, True
     for part in parts:
         _, level, plain = _checked[id(part)]
         if level > highest:
             highest = level
         first_order &= plain
-    return term, _level(term, highest), first_order
+    if problem := _problem(term, () if first_order else parts):  # no first-order part is an operator
+        raise IllFormed(f"{problem}: {term!r}")
+    return term, _level(term, highest), first_order and _is_first_order(term)
 
 
 def _level(term: Term, inner: Level) -> Level:

@@ -18,7 +18,7 @@ class _Meter(threading.local):
     """left  the number of steps that remain for this thread; None if there is no limit."""
 
     left: int | None = None
-    doing: str = ""
+    task: tuple[int, str] = (0, "")
 
 
 _METER: Final = _Meter()
@@ -33,12 +33,12 @@ def at_most(steps: int, doing: str) -> Iterator[None]:
 
     doing  the purpose of the steps, as a continuation of "it takes more than N steps to".
     """
-    before = _METER.left, _METER.doing
-    _METER.left, _METER.doing = steps, f"it takes more than {steps:,} steps to {doing}"
+    before = _METER.left, _METER.task
+    _METER.left, _METER.task = steps, (steps, doing)
     try:
         yield
     finally:
-        _METER.left, _METER.doing = before
+        _METER.left, _METER.task = before
 
 
 def spend(steps: int = 1) -> None:
@@ -47,5 +47,5 @@ def spend(steps: int = 1) -> None:
     if left is None:
         return
     if left < steps:
-        raise OutOfWork(_METER.doing)
+        raise OutOfWork("it takes more than {:,} steps to {}".format(*_METER.task))
     _METER.left = left - steps

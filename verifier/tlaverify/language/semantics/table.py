@@ -1,6 +1,7 @@
-"""A persistent mapping: extending it creates a new one, which shares most of its data with the old one."""
+"""A persistent mapping: extending it creates a new one, which shares most of its data.  No value is None."""
 
 from collections.abc import ItemsView, Iterator, Mapping
+from typing import Any
 
 
 class Table[K, V](Mapping[K, V]):
@@ -28,18 +29,17 @@ class Table[K, V](Mapping[K, V]):
 
     def get(self, key: K, default: V | None = None) -> V | None:  # type: ignore[override]
         for layer in reversed(self._layers):
-            if key in layer:
-                return layer[key]
+            if (value := layer.get(key)) is not None:
+                return value
         return default
 
     def __getitem__(self, key: K) -> V:
-        for layer in reversed(self._layers):
-            if key in layer:
-                return layer[key]
-        raise KeyError(key)
+        if (value := self.get(key)) is None:
+            raise KeyError(key)
+        return value
 
-    def __contains__(self, key: object) -> bool:
-        return any(key in layer for layer in self._layers)
+    def __contains__(self, key: Any) -> bool:
+        return self.get(key) is not None
 
     def as_dict(self) -> dict[K, V]:
         """A copy with one layer."""

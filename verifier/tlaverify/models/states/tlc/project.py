@@ -29,6 +29,7 @@ _INDUCTIVE_TYPES: Final[dict[str, type]] = {
     "cinit": str, "spec": str, "assume": list, "fixed_constants": bool,
 }  # fmt: skip
 _WORDS: Final = {str: "a string", list: "a list of strings", bool: "true or false", dict: "a table"}
+_FILES: Final = ("tlaverify.toml", "pyproject.toml")
 _READ: Final[dict[tuple[Path, str], ProjectSettings]] = {}
 
 
@@ -182,7 +183,8 @@ def settings_above(file: Path) -> Iterator[ProjectSettings]:
     has_settings, file = False, named_path(file)
     require_open(file.parent, listed=False)  # then the folders above it are open, too
     for folder in file.parents:
-        own = next(filter(may_be_file, (folder / "tlaverify.toml", folder / "pyproject.toml")), None)
+        names = (name for name in _FILES if os.path.lexists(f"{folder}/{name}"))  # quicker than with a Path
+        own = next(filter(may_be_file, map(folder.joinpath, names)), None)
         try:
             text = own.read_text(encoding="utf-8", errors="replace") if own else ""
         except PermissionError as error:
@@ -195,7 +197,7 @@ def settings_above(file: Path) -> Iterator[ProjectSettings]:
                 _READ[own, text] = ProjectSettings(own, text)
             has_settings = True
             yield _READ[own, text]
-        if (folder / ".git").is_dir():
+        if os.path.isdir(f"{folder}/.git"):  # noqa: PTH112
             return
 
 
