@@ -84,6 +84,7 @@ def _mark_all_but_samples(items: list[pytest.Item]) -> None:
 
 def pytest_sessionfinish() -> None:
     """pytest ends with five collections, each of which would take seconds."""
+    kept_worker.end_idle_workers()
     _FREEZE()
 
 
@@ -110,11 +111,14 @@ def run_folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def shared_answers(request: pytest.FixtureRequest, run_folder: Path) -> Iterator[None]:
     """Reuse the answers that solvers have given to other tests (``shared_work``), and workers."""
     with pytest.MonkeyPatch.context() as patch, ExitStack() as stack:
-        if _OWN_ANSWERS.isdisjoint(request.path.relative_to(Path(__file__).parent).parts):
+        is_shared = _OWN_ANSWERS.isdisjoint(request.path.relative_to(Path(__file__).parent).parts)
+        if is_shared:
             (folder := run_folder / "outcomes").mkdir(exist_ok=True)
             patch.setenv(shared_work.ANSWERS, str(folder))
-            if request.path.name not in _OWN_WORKERS:
-                stack.enter_context(kept_worker.keeping_a_worker())
+        if is_shared and request.path.name not in _OWN_WORKERS:
+            stack.enter_context(kept_worker.keeping_a_worker())
+        else:
+            kept_worker.end_idle_workers()
         yield
 
 

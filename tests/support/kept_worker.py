@@ -1,4 +1,4 @@
-"""One worker process serves the commands of a test file, one after the other.
+"""One worker process serves the commands of many tests, one after the other.
 
 Starting and ending a worker takes 35 ms, which is more than most commands ask of it.  So a pool that closes
 leaves an idle worker to the next pool.  That worker then gets the new settings, folder and environment, and
@@ -93,13 +93,14 @@ def keeping_a_worker() -> Iterator[None]:
     if sys.platform != "linux":
         yield
         return
-    try:
-        with (
-            patch.multiple(pool.Pool, _start=_start_or_reuse, close=_close_but_keep_one),
-            # A forked worker would be a copy of one test, with all that it has patched.
-            patch.object(pool, "_start_method", lambda: "forkserver"),
-        ):
-            yield
-    finally:
-        while _idle:
-            _idle.popitem()[1].kill()
+    with (
+        patch.multiple(pool.Pool, _start=_start_or_reuse, close=_close_but_keep_one),
+        # A forked worker would be a copy of one test, with all that it has patched.
+        patch.object(pool, "_start_method", lambda: "forkserver"),
+    ):
+        yield
+
+
+def end_idle_workers() -> None:
+    while _idle:
+        _idle.popitem()[1].kill()

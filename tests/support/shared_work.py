@@ -9,7 +9,8 @@ Importing this module changes the process, and all that are forked from it:
 - While the variable ``ANSWERS`` names a folder, a solver gets each request once.  Many tests prove steps of
   the same few modules.  The folder lasts for one run of the suite, so all answers are the real solvers'.
   An answer that needed less than half of its budget also serves requests with other ample budgets.
-- Likewise, the workers encode an obligation once with each strategy, and search once for its instances.
+- Likewise, a text is parsed once, and the workers encode an obligation once with each strategy,
+  and search once for its instances.
 
 The installed command never imports it.
 """
@@ -31,8 +32,10 @@ from tlaverify.kernel.exact import exact_queries
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.verdict import Cause, Outcome, Query, text_digest
+from tlaverify.kernel.verdict import Answer, Cause, Outcome, Query, text_digest
 from tlaverify.language.semantics.load import KnownModules, load_module
+from tlaverify.language.syntax import ast, parse
+from tlaverify.language.syntax.blank import Blanked
 from tlaverify.models.states.compile import source
 from tlaverify.solvers.cvc5_engine import Cvc5Engine
 from tlaverify.solvers.request import Request, request_key
@@ -41,7 +44,7 @@ from tlaverify.solvers.schedule.cache import is_cacheable, is_reusable
 from tlaverify.solvers.schedule.instantiate import InstantiatingPass
 from tlaverify.solvers.schedule.options import ENCODER
 from tlaverify.solvers.schedule.tools import Plan
-from tlaverify.solvers.z3_engine import Z3Engine
+from tlaverify.solvers.z3_engine import _QUERIES_PER_CONTEXT, Z3Engine
 from tlaverify.solvers.z3_library import load_library
 
 ANSWERS: Final = "SUITE_ANSWERS"
@@ -61,6 +64,7 @@ _ON_DEMAND: Final = (
     "pysat.solvers",
     "cvc5",
 )
+_MAX_TREES: Final = 200
 _COMMON_LIBRARIES: Final = ("TLAPS", "TLC", "FiniteSetTheorems", "FunctionTheorems", "SequenceTheorems")
 
 
@@ -76,6 +80,23 @@ def _share_library() -> None:
         load_module(name)
     for name in _MODULES:
         _statements(name)
+
+
+def _share_syntax_trees() -> None:
+    """The commands of a test read the same modules.  A tree is immutable, and does not know its file."""
+    parse_anew, trees = parse.parse_blanked, dict[tuple[str, str], ast.Module]()
+
+    def parse_once(blanked: Blanked) -> ast.Module:
+        key = blanked.source.text, blanked.text
+        if not os.environ.get(ANSWERS):
+            return parse_anew(blanked)
+        if key not in trees:
+            if len(trees) >= _MAX_TREES:
+                trees.clear()
+            trees[key] = parse_anew(blanked)
+        return trees.get(key) or parse_anew(blanked)  # another thread may have cleared them
+
+    parse.parse_blanked = parse_once
 
 
 def _start_z3() -> None:
@@ -104,12 +125,51 @@ def _write(file: Path, value: object) -> None:
     unfinished.replace(file)
 
 
+class _Series:
+    """Shares the answers in a shared context of Z3.  They depend on its earlier queries, so their key does.
+
+    Z3 gets those queries only when a later one has no answer yet.
+    """
+
+    def __init__(self, engine: Z3Engine, ask: Callable[[Any, Request], Outcome]) -> None:
+        self._engine, self._ask = engine, ask
+        self._requests: list[Request] = []
+        """Those that the program has put to the context."""
+        self._asked = 0
+        """How many of them Z3 has seen."""
+        self._key = ""
+
+    def ask(self, request: Request, folder: str) -> Outcome:
+        last = self._requests[-1] if self._requests else request
+        if replace(last, text="") != replace(request, text="") or len(self._requests) == _QUERIES_PER_CONTEXT:
+            self._restart()
+        self._requests.append(request)
+        self._key = text_digest(self._key + request_key(request, self._engine._driver, self._engine.version))
+        outcome: Outcome | None = _read(file := Path(folder, f"series-{self._key}"))
+        if outcome is None:
+            *_, outcome = (self._ask(self._engine, missing) for missing in self._requests[self._asked :])
+            self._asked = len(self._requests)
+            if is_cacheable(outcome):
+                _write(file, outcome)
+        if outcome.answer is not Answer.UNSAT and outcome.cause is not Cause.INCOMPLETE:
+            self._restart()  # as the engine does
+        return outcome
+
+    def _restart(self) -> None:
+        if self._asked:
+            self._engine._library.run(self._engine._end_sharing)
+        self._requests, self._asked, self._key = [], 0, ""
+
+
 def _share_answers(engine_class: Any) -> None:
     ask: Callable[[Any, Request], Outcome] = engine_class.ask
 
     def ask_once(engine: Any, request: Request) -> Outcome:
         folder = os.environ.get(ANSWERS)
-        if not folder or request.shared:  # in a shared context, the earlier queries matter too
+        if folder and request.shared and type(engine) is Z3Engine and request.timeout is None:
+            series: _Series = vars(engine).setdefault("series", _Series(engine, ask))
+            return series.ask(request, folder)
+        if not folder or request.shared:
             return ask(engine, request)
         # Files need no connection, which a forked process could not keep.
         key = request_key(replace(request, budget=0), engine._driver, engine.version)
@@ -127,13 +187,19 @@ def _share_answers(engine_class: Any) -> None:
     engine_class.ask = ask_once
 
 
+_latest: Final[list[object]] = []
+"""The last obligation that got a file, and its key."""
+
+
 def _name_file(obligation: Obligation, *settings: object) -> Path | None:
     """The file for a result that depends only on these; None if the test shares nothing."""
     if not (folder := os.environ.get(ANSWERS)):
         return None
-    # The axioms of a recursion mention IsFiniteSet if it is in scope, which the digest does not tell.
-    key = obligation_digest(replace(obligation, id="")), IS_FINITE in obligation.definitions, *settings
-    return Path(folder, "-".join(map(str, key)))
+    if not _latest or _latest[0] is not obligation:  # the passes of one obligation follow each other
+        digest = obligation_digest(replace(obligation, id=""))
+        # The axioms of a recursion mention IsFiniteSet if it is in scope, which the digest does not tell.
+        _latest[:] = obligation, digest, IS_FINITE in obligation.definitions
+    return Path(folder, "-".join(map(str, (*_latest[1:], *settings))))
 
 
 def _digest_hint(hint: Hint) -> str:
@@ -200,6 +266,7 @@ for _name in _ON_DEMAND:
     with suppress(ImportError):  # Windows lacks some
         import_module(_name)
 _share_library()
+_share_syntax_trees()
 _start_z3()
 source._compile = lru_cache(10_000)(source._compile)
 _share_encodings()
