@@ -84,10 +84,10 @@ def _share_library() -> None:
 
 def _share_syntax_trees() -> None:
     """The commands of a test read the same modules.  A tree is immutable, and does not know its file."""
-    parse_anew, trees = parse.parse_blanked, dict[tuple[str, str], ast.Module]()
+    parse_anew, trees = parse.parse_blanked, dict[object, ast.Module]()
 
     def parse_once(blanked: Blanked) -> ast.Module:
-        key = blanked.source.text, blanked.text
+        key = blanked.source.text, blanked.text, blanked.pragmas
         if not os.environ.get(ANSWERS):
             return parse_anew(blanked)
         if key not in trees:
@@ -147,6 +147,8 @@ class _Series:
         self._key = text_digest(self._key + request_key(request, self._engine._driver, self._engine.version))
         outcome: Outcome | None = _read(file := Path(folder, f"series-{self._key}"))
         if outcome is None:
+            if not self._asked:  # the engine may have a context with other queries
+                self._engine._library.run(self._engine._end_sharing)
             *_, outcome = (self._ask(self._engine, missing) for missing in self._requests[self._asked :])
             self._asked = len(self._requests)
             if is_cacheable(outcome):
@@ -156,8 +158,6 @@ class _Series:
         return outcome
 
     def _restart(self) -> None:
-        if self._asked:
-            self._engine._library.run(self._engine._end_sharing)
         self._requests, self._asked, self._key = [], 0, ""
 
 
@@ -169,6 +169,8 @@ def _share_answers(engine_class: Any) -> None:
         if folder and request.shared and type(engine) is Z3Engine and request.timeout is None:
             series: _Series = vars(engine).setdefault("series", _Series(engine, ask))
             return series.ask(request, folder)
+        if request.shared:
+            vars(engine).pop("series", None)  # it would not know of this query
         if not folder or request.shared:
             return ask(engine, request)
         # Files need no connection, which a forked process could not keep.

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import cache
-from itertools import filterfalse, islice, takewhile
+from itertools import islice, takewhile
 from math import inf
 from random import Random
 from typing import Any, Final
@@ -186,7 +186,8 @@ class Walks:
 
     def find_counterexample(self, formula: Term) -> State | None:
         """The first reachable state in which the formula is not true."""
-        return next(filterfalse(self.test(formula), self.states), None)
+        holds = self.test(formula)
+        return next((state for state in self.states if not holds(state)), None)
 
     def check(self, goal: Term, briefly: bool = False) -> None:
         """Raise Violated if a walk reaches a state that violates the goal.
