@@ -87,7 +87,8 @@ def _share_syntax_trees() -> None:
     parse_anew, trees = parse.parse_blanked, dict[object, ast.Module]()
 
     def parse_once(blanked: Blanked) -> ast.Module:
-        key = blanked.source.text, blanked.text, blanked.pragmas
+        # Two files with the same text are two modules, and the program tells their nodes apart by identity.
+        key = Path(blanked.source.path).name, blanked.source.text, blanked.text, blanked.pragmas
         if not os.environ.get(ANSWERS):
             return parse_anew(blanked)
         if key not in trees:
