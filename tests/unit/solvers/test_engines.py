@@ -1,5 +1,6 @@
 """What Z3, cvc5 and external programs say of a query, and that no failure looks like ``unsat``."""
 
+import subprocess
 import sys
 from pathlib import Path
 
@@ -132,8 +133,18 @@ def test_safety_timeout_is_told_from_the_budget(engine: Engine) -> None:
 
 
 def test_z3_memory_limit() -> None:
-    outcome = make_engine(load_driver("z3")).ask(Request(DIVERGES, memory=64))
-    assert (outcome.answer, outcome.reason) == (Answer.UNKNOWN, "memory limit")
+    """Z3 counts the memory of all its contexts, so those of earlier tests would change where the query ends.
+
+    Z3 can crash when it runs out of memory.  The program, too, asks it in another process.
+    """
+    program = f"""
+from tlaverify.solvers.driver import load_driver
+from tlaverify.solvers.request import Request
+from tlaverify.solvers.schedule.tools import make_engine
+outcome = make_engine(load_driver("z3")).ask(Request({DIVERGES!r}, memory=64))
+print(outcome.answer.name, outcome.reason, sep=": ")
+"""
+    assert subprocess.check_output([sys.executable, "-c", program], text=True) == "UNKNOWN: memory limit\n"
 
 
 def test_cvc5_without_memory_has_not_refused_the_query(monkeypatch: pytest.MonkeyPatch) -> None:
