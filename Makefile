@@ -54,9 +54,9 @@ verify: .venv/.runtime-stamp
 test: .venv/.dev-stamp
 	$(BIN)/python -m pytest $(PYTEST_ARGS) --durations 10 -m "not slow"
 
-# The longest tests come first (tests/conftest.py), and few wait for one process, so that all end at the same time.
+# Each file stays in one process, so that its fixtures are made once, and its tests find each other's answers.
 test-slow: .venv/.dev-stamp
-	$(BIN)/python -m pytest -q -n logical --dist load --maxschedchunk 4 --durations 20 -m slow
+	$(BIN)/python -m pytest -q -n logical --dist loadfile --no-loadscope-reorder --durations 20 -m slow
 
 lint: .venv/.dev-stamp
 	$(BIN)/ruff check verifier encodings obligations tests tools bench docs

@@ -1,6 +1,7 @@
 """Questions to solvers in this process, with what they answered before."""
 
 import time
+from concurrent.futures import ThreadPoolExecutor
 from functools import cache
 from typing import Final
 
@@ -8,6 +9,7 @@ import sampling
 
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Answer, Cause, Outcome
+from tlaverify.solvers.cvc5_engine import Cvc5Engine
 from tlaverify.solvers.driver import load_driver
 from tlaverify.solvers.request import Engine, Request, request_key
 from tlaverify.solvers.schedule.cache import is_cacheable
@@ -74,11 +76,22 @@ class Z3InOneContext(Z3Engine):
         return self._context
 
 
+class Cvc5InThread(Cvc5Engine):
+    """Gives cvc5 its own thread, and so its own malloc arena.  Earlier tests have fragmented the main one."""
+
+    _thread = ThreadPoolExecutor(1, "cvc5")
+
+    def _solve(self, request: Request) -> Outcome:
+        return self._thread.submit(super()._solve, request).result()
+
+
 @cache
 def engine(solver: str) -> Engine:
     """The long runs, which have ``--all-cases``, use only the program's own engines."""
     driver = load_driver(solver)
-    return Z3InOneContext(driver) if solver == "z3" and not sampling.all_cases else make_engine(driver)
+    if sampling.all_cases:
+        return make_engine(driver)
+    return {"z3": Z3InOneContext, "cvc5": Cvc5InThread}[solver](driver)
 
 
 def answer(

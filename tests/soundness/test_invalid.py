@@ -95,10 +95,10 @@ def verdicts(
     budgets: dict[str, float],
 ) -> dict[tuple[str, str], dict[str, Verdict]]:
     """By strategy and solver, and then by obligation.  The strategies share their work on an obligation."""
-    # Encode first: each new solver context would push the encoder out of the processor's caches.
+    # Encode first, and ask one solver at a time: each would push the others out of the processor's caches.
     encoded = [(o, s, queries_or_verdict(o, s)) for t in found for o in t.obligations for s in strategies]
     out: dict[tuple[str, str], dict[str, Verdict]] = {way: {} for way in product(strategies, budgets)}
-    for (obligation, strategy, made), (solver, budget) in product(encoded, budgets.items()):
+    for (solver, budget), (obligation, strategy, made) in product(budgets.items(), encoded):
         verdict = proof(made, solver, budget, answers) if isinstance(made, tuple) else made
         out[strategy, solver][obligation.id] = verdict
     return out

@@ -99,6 +99,7 @@ def run_on(root: Path, *, shrink: bool = False) -> subprocess.CompletedProcess[s
     check = f"checking({THEOREMS}, {SEED}, shrink={shrink})"
     program = (
         "import fixed_examples; fixed_examples.ignore_literals()\n"
+        "import gc; gc.set_threshold(1_000_000)\n"  # as in a worker, frequent collections would be in vain
         f"import test_differential as t; t.{check}(); print(dict(t.FOUND))"
     )
     paths = os.pathsep.join((str(root), str(HERE), str(HERE.parent / "support")))

@@ -15,6 +15,7 @@ from unittest.mock import patch
 
 from tlaverify.kernel.memory import resident
 from tlaverify.solvers import pool
+from tlaverify.solvers import worker as worker_loop
 from tlaverify.solvers.schedule import sqlite_cache, tools
 from tlaverify.solvers.schedule.options import RUNNER
 from tlaverify.solvers.schedule.task import make_runner
@@ -23,6 +24,8 @@ from tlaverify.solvers.z3_engine import Z3Engine
 
 _MAX_MIB: Final = 300
 """A larger worker ends, because the next command would have less memory than it was promised."""
+_GC_THRESHOLD: Final = 4_000_000
+"""Allocations between collections.  Most workers reach ``_MAX_MIB`` first, and a new one is cheaper."""
 _start, _close = pool.Pool._start, pool.Pool.close
 _idle: Final[dict[int, Any]] = {}
 """By its limit of memory, the worker that waits for the next pool."""
@@ -36,6 +39,7 @@ class _NextCommand(NamedTuple):
 
 def make_handler(plan: tools.Plan) -> Handler:
     """Like ``make_runner``, but the handler also accepts a ``_NextCommand``."""
+    vars(worker_loop)["_GC_THRESHOLD"] = _GC_THRESHOLD
     runner = make_runner(plan)
 
     def handle(message: object, progress: Progress) -> object:

@@ -7,6 +7,7 @@ from functools import cache, partial
 from pathlib import Path
 
 import pytest
+from loaded_modules import read_theorems
 
 from tlaverify.encodings.finite.scope import SearchBounds
 from tlaverify.explain.counterexample.finite_search import (
@@ -293,11 +294,8 @@ THEOREM T == ASSUME {assumption} PROVE ~ENABLED (x' = 1 /\\ x' = x)
 
 @cache
 def suite(folder: str) -> tuple[Obligation, ...]:
-    out: list[Obligation] = []
-    for path in sorted((ROOT / "tests" / "soundness" / folder).glob("*.tla")):
-        program = load_module(path)
-        out.extend(o for t in obligations_of(program.main, program) for o in t.obligations)
-    return tuple(out)
+    paths = sorted((ROOT / "tests" / "soundness" / folder).glob("*.tla"))
+    return tuple(o for path in paths for theorem in read_theorems(path) for o in theorem.obligations)
 
 
 def refuted(obligations: Sequence[Obligation], models: bool) -> list[Obligation]:
