@@ -55,8 +55,10 @@ test: .venv/.dev-stamp
 	$(BIN)/python -m pytest $(PYTEST_ARGS) --durations 10 -m "not slow"
 
 # Each file stays in one process, so that its fixtures are made once, and its tests find each other's answers.
+# After a crash the run stops: xdist would give the same test to each new process, and then hang.
 test-slow: .venv/.dev-stamp
-	$(BIN)/python -m pytest -q -n logical --dist loadfile --no-loadscope-reorder --durations 20 -m slow
+	$(BIN)/python -m pytest -q -n logical --dist loadfile --no-loadscope-reorder --max-worker-restart 0 \
+		--durations 20 -m slow
 
 lint: .venv/.dev-stamp
 	$(BIN)/ruff check verifier encodings obligations tests tools bench docs

@@ -87,15 +87,18 @@ def _share_syntax_trees() -> None:
     parse_anew, trees = parse.parse_blanked, dict[object, ast.Module]()
 
     def parse_once(blanked: Blanked) -> ast.Module:
-        # Two files with the same text are two modules, and the program tells their nodes apart by identity.
-        key = Path(blanked.source.path).name, blanked.source.text, blanked.text, blanked.pragmas
         if not os.environ.get(ANSWERS):
             return parse_anew(blanked)
-        if key not in trees:
+        key = blanked.source.text, blanked.text, blanked.pragmas
+        # Two files with the same text are two modules, and the program tells modules apart by identity.
+        if known := trees.get(key):
+            return replace(known)
+        tree = parse_anew(blanked)
+        if not any(isinstance(unit, ast.Module) for unit in tree.units):
             if len(trees) >= _MAX_TREES:
                 trees.clear()
-            trees[key] = parse_anew(blanked)
-        return trees.get(key) or parse_anew(blanked)  # another thread may have cleared them
+            trees[key] = tree
+        return tree
 
     parse.parse_blanked = parse_once
 
