@@ -13,6 +13,7 @@ from contextlib import ExitStack
 from importlib import resources
 from multiprocessing import forkserver
 from pathlib import Path
+from typing import Any
 
 os.environ["TLAVERIFY_LINT"] = "1"  # before the program is imported: check terms after each trusted pass
 
@@ -80,6 +81,13 @@ def _mark_all_but_samples(items: list[pytest.Item]) -> None:
         if seen[id(mark)] % mark.args[0]:
             item.add_marker(pytest.mark.slow)
         seen[id(mark)] += 1
+
+
+@pytest.hookimpl(optionalhook=True)
+def pytest_testnodedown(node: Any, error: object) -> None:
+    """xdist counts no failure for a process that dies outside a test, and may then exit with 0."""
+    if error is not None:
+        node.config.pluginmanager.get_plugin("session").testsfailed += 1
 
 
 def pytest_sessionfinish() -> None:
