@@ -34,6 +34,7 @@ def repair(
     ledgers  the folder of the ledgers, whose digests identify renamed definitions.
     others   module files that may use this one.  The definitions that they use stay as they are.  The job's
              texts and the modules in the same folder or directly below it need not be listed.
+             Raises DiagnosticError if such a folder cannot be searched.
     """
     job = job or Job()
     path, workspace = job.workspace(module)
@@ -43,12 +44,11 @@ def repair(
         return ModuleRepair(path, "", "", errors=error.diagnostics, unreadable=True)
     digests = {} if ledgers is None else definition_digests(ledgers)
     texts = {Path(other.path): other.text for other in job.texts}
-    users = (*others, *(file for file in texts if file.is_file()))
     options = RepairOptions(
         renamed=rename or {},
         assumed=tuple(assume),
         digests=digests,
-        others=users,
+        others=(*others, *filter(Path.is_file, texts)),
         max_states=max_states,
         skipped=tuple(skip_models),
     )

@@ -103,6 +103,28 @@ def test_a_closed_folder_does_not_pass(verify: Verify) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("mode", [0, 0o111, 0o444])
+def test_a_repair_does_not_skip_a_model_in_a_closed_subfolder(
+    mode: int, verify: Verify, tmp_path: Path
+) -> None:
+    (tmp_path / "closed/MC.tla").write_text("---- MODULE MC ----\nEXTENDS Counter\n====\n", encoding="utf-8")
+    (tmp_path / "closed/MC.cfg").write_text(FALSE_MODEL, encoding="utf-8")
+    assert verify("repair", "Counter.tla", mode=0o700)[0] == 10
+    code, output = verify("repair", "Counter.tla", mode=mode)
+    assert code == 4 and "internal" not in output
+
+
+@pytest.mark.slow
+def test_a_repair_does_not_skip_a_link_into_a_closed_folder(verify: Verify, tmp_path: Path) -> None:
+    for folder in "open", "closed/models":
+        (tmp_path / folder).mkdir()
+    (tmp_path / "Counter.tla").move_into(tmp_path / "open")
+    (tmp_path / "open/.models").symlink_to(tmp_path / "closed/models")
+    code, output = verify("repair", "open/Counter.tla")
+    assert code == 4 and "models cannot be searched" in output
+
+
+@pytest.mark.slow
 def test_what_only_serves_for_advice_may_be_closed(verify: Verify, tmp_path: Path) -> None:
     (project := tmp_path / "project").mkdir()
     (project / "vendor").symlink_to(tmp_path)

@@ -35,6 +35,7 @@ from tlaverify.frontends.lsp.proposals import (
 from tlaverify.frontends.lsp.repair import propose_repair
 from tlaverify.frontends.lsp.state import ModuleState, StepCursor, find_cursor
 from tlaverify.frontends.lsp.text import path_of
+from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import replace
 from tlaverify.solvers.schedule.cancel import Cancellation
 
@@ -109,6 +110,8 @@ def _begin(
             new = work(Search(state, prover, job))
         except NothingFound as nothing:
             unless_stopped(partial(ls.say, str(nothing), nothing.shown, nothing.page, nothing.kind))
+        except DiagnosticError as error:
+            unless_stopped(partial(ls.say, str(error)))
         else:
             change = partial(merge_changes, state.lines, new, theorem=lines)
             unless_stopped(lambda: ls.begin(apply_change(ls, uri, title, change)))

@@ -16,7 +16,6 @@ from tlaverify.check.session.selection.project import Project, SelectedModule
 from tlaverify.check.session.vacuity.contexts import consistency_of_proof
 from tlaverify.frontends.lsp.reading import whole_module
 from tlaverify.frontends.lsp.state import ModuleState, StepCursor
-from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.obligations.generate import ProofContext
 from tlaverify.search.proof_search.citations import SufficientPremises, cite
 from tlaverify.search.proof_search.decompose import list_decompositions
@@ -76,10 +75,7 @@ def found_proof(search: Search, cursor: StepCursor, depth: int) -> str:
     module = SelectedModule(search.state.path, snapshot=snapshot, roots=snapshot.roots)
     standing = FactChecker(Project((module,)), prover.options, prover.pool)
     request = ProofRequest(module, step, prover.options, prover.pool, standing, prover=_searcher(prover))
-    try:
-        found = request.run(theorem, depth)
-    except DiagnosticError as error:
-        raise NothingFound(error.diagnostics[0].message) from None
+    found = request.run(theorem, depth)
     draft, left = found.attempt.draft, found.attempt.open(step)
     split = depth == 1 and left and step not in left
     # The editor's prover checks the leaves again, so that their results are known after the edit.

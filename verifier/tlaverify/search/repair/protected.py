@@ -15,7 +15,7 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.reachable import reachable
 from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Term
-from tlaverify.language.semantics.files import may_be_file
+from tlaverify.language.semantics.files import may_be_file, require_open
 from tlaverify.language.semantics.meaning import statement_digest
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.syntax import ast
@@ -45,8 +45,10 @@ def read_code(file: Path) -> str:
 def list_dependents(file: Path, others: Iterable[Path] = ()) -> list[Path]:
     """The modules that extend or instantiate the one in ``file``, directly or not.
 
-    They are sought in its folder, in the folders directly below it, and among ``others``.
+    They are sought beside it, one folder below, and among ``others``.  A closed folder is a DiagnosticError.
     """
+    for folder in sorted(file.parent.glob("*")):
+        require_open(folder)
     near = (f for pattern in ("*.tla", "*/*.tla") for f in sorted(file.parent.glob(pattern)))
     files = list({f.resolve(): f for f in (*others, *near)}.values())
     namesakes = {f.parent for f in files if f.stem == file.stem and f.resolve() != file.resolve()}
