@@ -39,6 +39,7 @@ def verify(installed: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> I
         if not shutil.which("setpriv") or subprocess.run([*limits, "true"], check=False).returncode:
             pytest.skip("root cannot drop its capabilities here")
     monkeypatch.chdir(tmp_path)
+    tmp_path.chmod(0o1700)  # as in /tmp, or else the closed folder alone would fail each check
     (closed := tmp_path / "closed").mkdir()
     (tmp_path / "Counter.tla").write_text(COUNTER, encoding="utf-8")
 
@@ -100,6 +101,20 @@ def test_a_closed_folder_does_not_pass(verify: Verify) -> None:
     for selector in "Counter.tla", "*.tla":
         code, output = verify("check", selector)
         assert code == 0 and "closed was not searched for models" in output
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("mode", [0, 0o111, 0o444])
+def test_a_check_does_not_skip_a_model_in_a_closed_subfolder(
+    mode: int, verify: Verify, tmp_path: Path
+) -> None:
+    tmp_path.chmod(0o700)
+    (tmp_path / "Counter.cfg").write_text("INIT Init NEXT Next", encoding="utf-8")
+    (tmp_path / "closed/Counter_big.cfg").write_text(FALSE_MODEL, encoding="utf-8")
+    assert verify("check", "Counter.tla", mode=0o700)[0] == 10
+    for flags in (), ("--only", "models"):
+        code, output = verify("check", "Counter.tla", *flags, mode=mode)
+        assert code == 4 and "closed" in output and "internal" not in output
 
 
 @pytest.mark.slow

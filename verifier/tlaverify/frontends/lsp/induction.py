@@ -67,14 +67,11 @@ def induction_table(
     flags = {name: choices[name] for name in ("only", "fail_fast", "fixed_constants") if name in choices}
     if file:
         _require_saved(module, *job.texts)
-    try:
-        target = ProofTarget.read(file) if file else None
-        result = api.inductive(module, invariants, cache=cache, proof_file=file, job=job, **flags)
-        table, last = result.table, None
-        if target and table and (table.proof or table.draft) and not table.interrupted:
-            last = [*target.write(table), *written_lines(table, target.path, _WIDTH)]
-    except DiagnosticError as error:
-        raise NothingFound(error.diagnostics[0].message) from None
+    target = ProofTarget.read(file) if file else None
+    result = api.inductive(module, invariants, cache=cache, proof_file=file, job=job, **flags)
+    table, last = result.table, None
+    if target and table and (table.proof or table.draft) and not table.interrupted:
+        last = [*target.write(table), *written_lines(table, target.path, _WIDTH)]
     if table is None:
         raise NothingFound("\n".join(d.message for d in result.diagnostics) or "the check was stopped")
     warnings = (f"{d.severity}: {d.message}" for d in result.diagnostics)
