@@ -2,6 +2,7 @@
 
 import os
 from collections.abc import Collection, Iterable, Iterator, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
@@ -10,7 +11,7 @@ from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.selection.folders import Folders
 from tlaverify.check.session.selection.project import Project
 from tlaverify.check.session.selection.selectors import PathSelector, parse_selector
-from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.files import expand_pattern, named_path
 from tlaverify.models.states.tlc.find import configurations_in, configurations_using, linked_folders
@@ -44,12 +45,13 @@ def unchecked_arguments(
 def left_out_models(texts: Sequence[str], folders: Folders, selected: Iterable[Path]) -> list[Path]:
     """The configurations that belong to the named modules and folders, but are not among the selected."""
     paths = named_modules(texts, folders)
-    found = list(configurations(paths, folders, ()).values()) if paths or not texts else []
+    found = [*configurations_using([Path(path) for path in paths if Path(path).is_file()])]
+    with suppress(DiagnosticError):  # a command that needs these models has already refused a closed folder
+        found += configurations(paths, folders, ()).values() if paths or not texts else ()
     if not texts:  # the settings may describe a model outside their paths
         found += (config for settings in settings_above(Path("tlaverify.toml")) for config in settings.models)
     for top in map(Path, paths) if texts else folders.paths or (Path(),):
         found += (config for link in linked_folders(top) for config in configurations_in(link, strict=False))
-    found += configurations_using([Path(path) for path in paths if Path(path).is_file()])
     return sorted({*map(named_path, found)} - {*map(named_path, selected)})
 
 

@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
-from stat import S_ISVTX
 
 from tlaverify.check.session.selection.find_modules import find_modules
 from tlaverify.check.session.selection.folders import Folders, is_inside
@@ -11,7 +10,7 @@ from tlaverify.check.session.selection.selectors import IdSelector, PathSelector
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import replace
-from tlaverify.language.semantics.files import expand_pattern, named_path, require_open
+from tlaverify.language.semantics.files import expand_pattern, named_path
 from tlaverify.models.states.tlc.find import (
     configurations_in,
     configurations_of,
@@ -35,9 +34,6 @@ def configurations(texts: Sequence[str], folders: Folders, skipped: Sequence[Pat
         if path.is_dir():
             own = configurations_in(path)
         else:
-            for folder in sorted(path.parent.glob("[!.]*")) if path.suffix == ".tla" else ():
-                if (folder.is_dir() or not folder.suffix) and not path.parent.stat().st_mode & S_ISVTX:
-                    require_open(folder)  # it may have a model, unless it lies in a shared folder like /tmp
             own = [path] if path.suffix == ".cfg" else list(configurations_of(path))
         found.update((named_path(c), c) for c in own if is_model(c) and not is_inside(c, skipped))
     return found

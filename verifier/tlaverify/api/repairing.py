@@ -33,8 +33,7 @@ def repair(
 
     ledgers  the folder of the ledgers, whose digests identify renamed definitions.
     others   module files that may use this one.  The definitions that they use stay as they are.  The job's
-             texts and the modules in the same folder or directly below it need not be listed.
-             Raises DiagnosticError if such a folder cannot be searched.
+             texts and the modules beside it or one folder below count, too; a closed folder raises an error.
     """
     job = job or Job()
     path, workspace = job.workspace(module)

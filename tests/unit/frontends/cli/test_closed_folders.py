@@ -118,6 +118,29 @@ def test_a_check_does_not_skip_a_model_in_a_closed_subfolder(
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("command", ["infer", "infer Other.tla", "inductive", "check"])
+def test_the_only_model_may_lie_behind_a_link(command: str, verify: Verify, tmp_path: Path) -> None:
+    for folder in "open", "closed/models":
+        (tmp_path / folder).mkdir()
+    (tmp_path / "Counter.tla").move_into(tmp_path / "open")
+    (tmp_path / "Other.tla").write_text(COUNTER.replace("Counter", "Other"), encoding="utf-8")
+    (tmp_path / "Other.cfg").write_text("INIT Init NEXT Next", encoding="utf-8")
+    (tmp_path / "open/models.v2").symlink_to(tmp_path / "closed/models")
+    code, output = verify(*command.split(), "open/Counter.tla")
+    assert code == 4 and "models.v2 cannot be searched" in output
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("flags", "expected"), [("--only proofs", 0), ("--config Counter.cfg", 10)])
+def test_a_closed_subfolder_is_no_error_if_no_model_is_sought(
+    flags: str, expected: int, verify: Verify, tmp_path: Path
+) -> None:
+    tmp_path.chmod(0o700)
+    (tmp_path / "Counter.cfg").write_text(FALSE_MODEL, encoding="utf-8")
+    assert verify("check", "Counter.tla", *flags.split())[0] == expected
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("mode", [0, 0o111, 0o444])
 def test_a_repair_does_not_skip_a_model_in_a_closed_subfolder(
     mode: int, verify: Verify, tmp_path: Path

@@ -100,7 +100,7 @@ class _Finder:
             self.found.unmatched.append(text)
         for file in files:
             self.add(file, file.parent).whole = True
-        # Subfolders may have models of these modules.  ``api.configurations`` refuses most closed ones.
+        # Subfolders may have models of these modules.  The search for them refuses most closed ones.
         for folder in sorted(sub for top in {file.parent for file in files} for sub in top.glob("[!.]*/")):
             if not os.access(folder, os.R_OK):
                 message = f"{folder} was not searched for models: Permission denied"

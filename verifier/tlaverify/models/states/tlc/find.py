@@ -49,7 +49,7 @@ def configurations_of(file: Path) -> Iterator[Path]:
     For ``Queue.tla`` they are ``Queue.cfg``; the file itself if it has a CONFIG part; ``MCQueue.cfg`` and
     other configurations whose module extends Queue; and those that ``module_for`` assigns to Queue or to a
     module that extends it, such as ``Queue_small.cfg`` and ``models/Queue.cfg``.  If the settings name
-    the module of a configuration, they decide.
+    the module of a configuration, they decide.  Raises DiagnosticError if a closed folder may hide one.
     """
     declared = declared_configurations(file, "module")
     for config in {named_path(c): c for c in (*_configurations_near(file), *declared)}.values():
@@ -74,6 +74,9 @@ def _configurations_near(file: Path) -> Iterator[Path]:
     others = [c for c in sorted(file.parent.glob("*.cfg")) if c != own and may_be_file(c.with_suffix(".tla"))]
     others.sort(key=lambda c: (c.stem != f"MC{file.stem}", not c.stem.startswith("MC")))
     yield from (c for c in others if _extends(c.with_suffix(".tla"), file.stem))
+    for entry in sorted(file.parent.glob("[!.]*")):  # not only folders: a link may hide what it is
+        if entry.suffix not in (".tla", ".cfg", ".toml") and not file.parent.stat().st_mode & 0o1000:
+            require_open(entry)  # the sticky bit marks folders like /tmp, where others have closed ones
     below = (c for c in sorted(file.parent.glob("*/*.cfg")) if not c.parent.name.startswith("."))
     rest = (c for c in (*sorted(file.parent.glob("*.cfg")), *below) if c != own and c not in others)
     modules = {c: m for c in rest if (m := module_for(c)).parent == file.parent and is_model(c)}
