@@ -131,6 +131,17 @@ def test_the_only_model_may_lie_behind_a_link(command: str, verify: Verify, tmp_
 
 
 @pytest.mark.slow
+def test_an_inherited_model_is_not_dropped(verify: Verify, tmp_path: Path) -> None:
+    (tmp_path / "lib").mkdir()
+    (tmp_path / "lib/more.cfg").mkdir(mode=0)  # a folder, despite its name
+    (tmp_path / "Counter.tla").move_into(tmp_path / "lib")
+    (tmp_path / "lib/Counter.cfg").write_text(FALSE_MODEL, encoding="utf-8")
+    (tmp_path / "Uses.tla").write_text("---- MODULE Uses ----\nEXTENDS Counter\n====\n", encoding="utf-8")
+    code, output = verify("infer", "Uses.tla", "-I", "lib", "-p", "Small")
+    assert code == 4 and "more.cfg cannot be searched" in output
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize(("flags", "expected"), [("--only proofs", 0), ("--config Counter.cfg", 10)])
 def test_a_closed_subfolder_is_no_error_if_no_model_is_sought(
     flags: str, expected: int, verify: Verify, tmp_path: Path

@@ -23,7 +23,7 @@ from tlaverify.frontends.lsp.reading import ModuleReader, ReadText, keep_whole, 
 from tlaverify.frontends.lsp.repair import outcomes_of
 from tlaverify.frontends.lsp.results import RememberingProver, Results
 from tlaverify.frontends.lsp.state import ModuleState, States
-from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Unknown
@@ -387,7 +387,7 @@ class DocumentChecker:
         """Find out whether a property is false, a proof needs repair, or only a meaning has changed."""
         if (state := self.state(run.path)) is None:
             return
-        with suppress(KeyboardInterrupt):
+        with suppress(KeyboardInterrupt, DiagnosticError):  # a closed folder; the failed steps stay marked
             outcomes = tuple(outcomes_of(state, self.texts, self.setup.ledgers, run.token))
             with self._changed:
                 if (document := self._documents.get(run.path)) is not None:

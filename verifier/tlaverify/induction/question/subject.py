@@ -182,9 +182,9 @@ def open_subject(question: Question, workspace: Workspace, roots: Sequence[Path]
             model.checks(model.examples(model.system()))  # only to learn whether the configuration fits
     except DiagnosticError as error:
         describes_model = question.configuration is not None or question.overrides != NO_OVERRIDES
-        if describes_model or not question.properties:
-            raise
         cause = error.diagnostics[0]
+        if describes_model or not question.properties or cause.code == "unreadable-file":
+            raise
         where = f" ({Path(cause.annotations[0].place.path).name})" if cause.annotations else ""
         message = f"searching without a TLC configuration: {cause.message}{where}"
         ignored = replace(cause, message=message, severity="warning")

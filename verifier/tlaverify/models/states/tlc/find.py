@@ -70,12 +70,12 @@ def _configurations_near(file: Path) -> Iterator[Path]:
         yield own
     if file.is_file() and _may_embed(file):
         yield file
-    require_open(file.parent)
+    require_open(folder := file.parent)
     others = [c for c in sorted(file.parent.glob("*.cfg")) if c != own and may_be_file(c.with_suffix(".tla"))]
     others.sort(key=lambda c: (c.stem != f"MC{file.stem}", not c.stem.startswith("MC")))
     yield from (c for c in others if _extends(c.with_suffix(".tla"), file.stem))
-    for entry in sorted(file.parent.glob("[!.]*")):  # not only folders: a link may hide what it is
-        if entry.suffix not in (".tla", ".cfg", ".toml") and not file.parent.stat().st_mode & 0o1000:
+    for entry in sorted(folder.glob("[!.]*")):  # not only folders: a link may hide what it is
+        if (entry.is_dir() or entry.suffix not in (".tla", ".cfg")) and not folder.stat().st_mode & 0o1000:
             require_open(entry)  # the sticky bit marks folders like /tmp, where others have closed ones
     below = (c for c in sorted(file.parent.glob("*/*.cfg")) if not c.parent.name.startswith("."))
     rest = (c for c in (*sorted(file.parent.glob("*.cfg")), *below) if c != own and c not in others)
