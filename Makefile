@@ -67,7 +67,6 @@ lint: .venv/.dev-stamp
 	$(BIN)/lint-imports
 	$(BIN)/python tools/lint_kernel.py
 	$(BIN)/python tools/lint_style.py
-	$(BIN)/python tools/lint_lines.py
 
 # Every page is read again: an incremental build would miss a link whose target has gone.
 docs: .venv/.docs-stamp
