@@ -3,8 +3,7 @@
 Source of the form ``Init /\\ [][Next]_v /\\ Fairness``: L. Lamport, "Specifying Systems", sections 8.1, 8.4.
 """
 
-from collections.abc import Iterator, Sequence
-from contextlib import suppress
+from collections.abc import Iterator
 
 from msgspec import Struct, field
 
@@ -35,7 +34,7 @@ from tlaverify.language.semantics.scope import Defined, Entry, InstanceEntry
 from tlaverify.language.semantics.table import Table
 from tlaverify.models.systems.actions import actions_of
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.models.systems.unfold import is_fairness, unfold_head
+from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.cite import stated
 from tlaverify.obligations.context import ContextFact
 
@@ -58,9 +57,9 @@ def read_system(module: ModuleInfo, name: str = "") -> TransitionSystem:
     Raises DiagnosticError if there is none, or if the formula does not specify a transition system.
     """
     if name:
-        return _read(module, *_named(module, name))
+        return read_formula(module, *_named(module, name))
     if claim := next(claims(module), None):
-        return _read(module, claim.specification, claim.theorem.place)
+        return read_formula(module, claim.specification, claim.theorem.place)
     systems = [read_system(module, n) for n in specifications(module)]
     if systems:  # ``max`` takes the first of equals, and the last one is wanted
         return max(reversed(systems), key=lambda system: (system.name == "Spec", system.covers_all))
@@ -95,7 +94,7 @@ def with_replacements(system: TransitionSystem, replaced: Definitions) -> Transi
     Raises DiagnosticError if the result specifies no transition system.
     """
     scope = replace(system.module.scope, definitions=Table(({**system.definitions, **replaced},)))
-    split = _read(replace(system.module, scope=scope), system.specification, system.place)
+    split = read_formula(replace(system.module, scope=scope), system.specification, system.place)
     return replace(
         system,
         init=split.init,
@@ -116,7 +115,7 @@ def specifications(module: ModuleInfo) -> tuple[str, ...]:
         name
         for name, entry in module.exports.items()
         if isinstance(entry, Defined) and not entry.definition.params and entry.info.level is Level.TEMPORAL
-        if _is_specification(module, ref(entry.definition.symbol), _place(module, entry))
+        if is_specification(module, ref(entry.definition.symbol), _place(module, entry))
     )
 
 
@@ -139,32 +138,13 @@ def read_claim(module: ModuleInfo, theorem: TheoremUnit) -> Claim | None:
         if not is_builtin(inner, "[]") or level_of(inner.args[0], module.definitions) > Level.STATE:
             return None
         invariants.append(inner.args[0])
-    if not _is_specification(module, sides[0], theorem.place):
+    if not is_specification(module, sides[0], theorem.place):
         return None
     return Claim(theorem, sides[0], conjunction(invariants))
 
 
-def read_premises(module: ModuleInfo, premises: Sequence[Term], place: Place) -> TransitionSystem | None:
-    """The specification among the premises of a theorem, with any WF and SF beside it; None without one.
-
-    Other premises are made for the sake of an argument.  So is ``Inv /\\ [][Next /\\ ~A]_v``, if the module
-    has named specifications, and none has these initial states and steps.
-    """
-    parts = list(premises)
-    named = [part for part in parts if _is_specification(module, part, place)][:1]
-    if named:
-        parts = [*named, *(part for part in parts if is_fairness(part, module.definitions))]
-    whole = conjunction(parts)
-    if named or _is_specification(module, whole, place):
-        with suppress(DiagnosticError):
-            system = _read(module, whole, place)
-            others = [] if named else [read_system(module, name) for name in specifications(module)]
-            if not others or any((s.init, s.next) == (system.init, system.next) for s in others):
-                return system
-    return None
-
-
-def _is_specification(module: ModuleInfo, term: Term, place: Place) -> bool:
+def is_specification(module: ModuleInfo, term: Term, place: Place) -> bool:
+    """Whether the formula has an initial predicate and a next-state relation."""
     try:
         _parts(module, term, place)
     except DiagnosticError:
@@ -297,7 +277,8 @@ def _is_liveness(module: ModuleInfo, term: Term) -> bool:
     return name in ("WF_", "SF_", "<>", "~>") or (name == "=>" and _is_liveness(module, args[1]))
 
 
-def _read(module: ModuleInfo, term: Term, place: Place) -> TransitionSystem:
+def read_formula(module: ModuleInfo, term: Term, place: Place) -> TransitionSystem:
+    """The system that the formula specifies.  Raises DiagnosticError if it specifies none."""
     return _system(module, _shown(module, term), term, _parts(module, term, place), place)
 
 

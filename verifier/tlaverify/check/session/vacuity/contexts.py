@@ -44,7 +44,7 @@ lazy from tlaverify.language.semantics.scope import FactEntry
 lazy from tlaverify.language.syntax.ast import Steps
 lazy from tlaverify.models.evaluate.evaluate import Interpretation, truth
 lazy from tlaverify.models.modelcheck.machine_closure import may_need_fairness
-lazy from tlaverify.models.systems.read import read_premises
+lazy from tlaverify.models.systems.premises import read_premises
 lazy from tlaverify.obligations.generate import ProofContext
 lazy from tlaverify.solvers.schedule.module_cache import ModuleCache
 lazy from tlaverify.solvers.schedule.options import Options
