@@ -86,6 +86,7 @@ class Caches(Struct, frozen=True):
                 before,
                 results={**record.results, **before.results},
                 meanings=replace(before.meanings, statements=statements),
+                premises={**before.premises, **record.premises},
                 searched={**before.searched, **record.searched},
             )
         self.modules.keep(module.path, module.roots, module.program.states, record)
@@ -124,6 +125,7 @@ def _record(module: SelectedModule, results: Mapping[str, Result]) -> ModuleReco
         whole=module.whole,
         notes=module.notes,
         meanings=_select_meanings(module),
+        premises=module.premises,
         searched=module.searched,
     )
 

@@ -17,6 +17,7 @@ from tlaverify.check.session.usage import usage_problems
 from tlaverify.check.session.vacuity.contexts import CODES, with_consistency
 from tlaverify.check.session.vacuity.idle import with_idle_actions
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.premise import UNEXAMINED
 from tlaverify.kernel.sequent import Obligation, Place
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Unknown
@@ -189,7 +190,8 @@ def _with_results(
         theorem = TheoremRun(part.outline, tuple(results[module.path][n] for n in part.ids), part.left_out)
         absurd = module.contradictions.get(part.outline.id, ())
         dependencies = graph.add(theorem, module.meanings, absurd)
-        theorems[module.path, part.outline.id] = replace(theorem, dependencies=dependencies)
+        premise = module.premises.get(part.outline.id, UNEXAMINED)
+        theorems[module.path, part.outline.id] = replace(theorem, dependencies=dependencies, premise=premise)
         for fact in dependencies.open:
             if fact.state == MISREAD and fact.place not in misread:
                 misread[fact.place] = explain_misreading(module, part.outline, fact, modules)

@@ -60,6 +60,7 @@ from tlaverify.induction.table.written.proof_file import ProofFile
 from tlaverify.induction.table.written.table_proof import TableProof
 from tlaverify.induction.table.written.theorems import UserTheorems
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.premise import HAS_EXAMPLE, UNEXAMINED, PremiseFindings, merge_findings
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, builtin, conjunction
 from tlaverify.kernel.verdict import Cause
@@ -192,7 +193,9 @@ class _Run:
         """The results for which ``--recheck`` has contradicted the cache."""
         self._asked = 0
         self._violated: dict[str, ModelAnswer] = {}
-        self._objection, self._vacuous, self._is_answered = "", "", False
+        self._objection = ""
+        self._is_answered = False
+        self._premise = UNEXAMINED
         self._warnings, self._in_model = context.subject.warnings, ModelOutcome()
         self._progress, self._next_look = "", 0.0
         # The table has its own search for counterexamples, which satisfy all conjuncts.
@@ -278,24 +281,30 @@ class _Run:
             a for key, a in self._fixed.answers.items() if key.column == INIT and self._fixed.suffices(key)
         ]
         has_state = initial[0].is_enabled if initial else None
+        self._premise = HAS_EXAMPLE
         # Nothing has evaluated the assumptions about unknown constants, unless a state is confirmed.
         is_doubtful = has_state is None and bool(self._fixed.decider.constants.unknowns)
         if is_doubtful or not self._has_given_constants:
             check = partial(require_consistent, self._problem, self._context.prover, work)
             if unmet := self._search_unless_failed("contradiction", check):
                 self._warnings += (possibly_vacuous(None, unmet),)
+                self._premise = PremiseFindings(doubts=("no constants were found for the assumptions",))
         if has_state is not None:
-            self._vacuous = "" if has_state else "no state satisfies the initial predicate"
+            if not has_state:
+                self._premise = PremiseFindings(("no state satisfies the initial predicate",), doubts=())
             return
         prover, system = self._context.prover, self._system
         found = VacuityCheck(prover.options, prover.pool, work).check(None, system)
+        if found:
+            self._premise = merge_findings([self._premise, found.as_findings()])
         if found and found.is_evidence:
-            self._vacuous = found.reason
-        elif found:
+            return
+        if found:
             self._warnings += (found.describe(system.name, system.place),)
         elif initial:  # the state that this check has found may need other constants
             message = "no initial state could be confirmed for these constants"
             self._warnings += (Diagnostic(UNDECIDED, message, severity="warning"),)
+            self._premise = PremiseFindings(doubts=(message,))
 
     def find_false_conjuncts(self) -> None:
         if self._options.fail_fast or (
@@ -372,7 +381,7 @@ class _Run:
         ending: Answered | Unanswered = Unanswered(self._objection, interrupted)
         if is_answered:
             proof = self._write_file() if is_proved and not in_model.violated else None
-            ending = Answered(proof, self._vacuous)
+            ending = Answered(proof, self._premise)
         return InductionTable(
             question,
             subject,

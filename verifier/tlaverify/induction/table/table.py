@@ -13,6 +13,7 @@ from tlaverify.induction.graph.cells import deduplicate
 from tlaverify.induction.question.subject import Question, Subject
 from tlaverify.induction.table.columns import Column
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.premise import UNEXAMINED, PremiseFindings
 from tlaverify.kernel.term import Term
 from tlaverify.models.modelcheck.decision import ModelAnswer
 
@@ -191,11 +192,11 @@ class Answered(Struct, frozen=True):
     """No cell is open or false, and the certificate holds for those that are proved.
 
     proof    the text of the proof module; None unless every cell is proved and the model has no violation.
-    vacuous  the evidence that the specification has no behaviour; empty if there is none.
+    premise  what is known of the assumptions and the specification.
     """
 
     proof: str | None
-    vacuous: str
+    premise: PremiseFindings
 
 
 class Unanswered(Struct, frozen=True):
@@ -232,6 +233,11 @@ class InductionTable(Struct, frozen=True):
     @property
     def proof(self) -> str | None:
         return self.ending.proof if isinstance(self.ending, Answered) else None
+
+    @property
+    def premise(self) -> PremiseFindings:
+        """What is known of the assumptions and the specification.  Only an answered table examines them."""
+        return self.ending.premise if isinstance(self.ending, Answered) else UNEXAMINED
 
     @property
     def objection(self) -> str:
@@ -282,6 +288,6 @@ class InductionTable(Struct, frozen=True):
             return Inductiveness.STEP_ONLY
         if self.in_model.failure:
             return Inductiveness.MODEL_NOT_CHECKED
-        if self.ending.vacuous:
+        if self.premise.evidence:
             return Inductiveness.VACUOUS
         return Inductiveness.HOLDS if self.scope.only_model else Inductiveness.INDUCTIVE

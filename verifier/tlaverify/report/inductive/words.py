@@ -56,7 +56,7 @@ def summary(table: InductionTable) -> str:
     """The conclusion in one sentence, with the numbers of cells."""
     scope = table.scope
     sizes = describe_sizes(scope.fixed_sizes, scope.guesses) if table.proof else describe_constants(table)
-    vacuous = table.ending.vacuous if isinstance(table.ending, Answered) else ""
+    vacuous = enumerated(table.premise.evidence) if table.premise.evidence else ""
     conclusion = {
         Inductiveness.INDUCTIVE: f"the invariant is inductive {sizes}",
         Inductiveness.HOLDS: _describe_holding(table),

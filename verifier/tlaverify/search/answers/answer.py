@@ -8,6 +8,7 @@ from msgspec import Struct
 
 from tlaverify.induction.question.subject import Question, Subject
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.premise import UNEXAMINED, PremiseFindings, merge_findings
 from tlaverify.kernel.term import Term
 from tlaverify.models.modelcheck.decision import ModelAnswer
 from tlaverify.models.modelcheck.results import CheckKind, Status, Violation
@@ -111,11 +112,13 @@ class CheckAnswer(ModelAnswer):
     attempt   the search for a proof; None if there was none.
     selected  whether the answer counts for the report's verdict.
     exhaustive  whether the model is the only one of the specification, and the check is true in all of it.
+    premise   what is known of the assumptions and the specification.  Only a proof has them examined.
     """
 
     attempt: ProofAttempt | None = None
     selected: bool = True
     exhaustive: bool = False
+    premise: PremiseFindings = UNEXAMINED
 
     @property
     def violation(self) -> Violation | None:
@@ -170,6 +173,11 @@ class InferReport(Struct, frozen=True):
     def proofs(self) -> dict[str, ProvedAttempt]:
         """The attempts that have a proof, by the names of their checks."""
         return {a.check.name: a.attempt for a in self.answers if a.attempt and a.attempt.proved}
+
+    @property
+    def premise(self) -> PremiseFindings:
+        """What is known of the premises of the selected checks that have a proof."""
+        return merge_findings(a.premise for a in self.answers if a.selected and a.proof is not None)
 
     @property
     def first_violation(self) -> Violation | None:

@@ -10,6 +10,7 @@ from tlaverify.induction.question.pacing import PacedExploration, has_assertions
 from tlaverify.induction.question.subject import Question, Subject
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.mentions import reached_subterms
+from tlaverify.kernel.premise import UNEXAMINED, PremiseFindings
 from tlaverify.kernel.term import Bind, Binder, Num, Str, Term, is_builtin
 from tlaverify.models.modelcheck.decision import Proof
 from tlaverify.models.modelcheck.exploration import MAX_STATES, Exploration
@@ -48,6 +49,7 @@ class RunFindings:
         self.small: dict[Check, Finding] = {}
         self.attempts: dict[Check, ProofAttempt] = {}
         self.proofs: dict[Check, Proof] = {}
+        self.premises: dict[Check, PremiseFindings] = {}
         self._announced: set[Check] = set()
         self.warnings: list[Diagnostic] = []
 
@@ -80,6 +82,7 @@ class RunFindings:
             proof=self.proofs.get(check),
             initial_only=is_about_initial_states(check, self.subject.system),
             exhaustive=self.is_exhaustive(check),
+            premise=self.premises.get(check, UNEXAMINED),
         )
 
     def is_exhaustive(self, check: Check) -> bool:

@@ -11,6 +11,7 @@ from tlaverify.induction.engine.turns import get_seconds_spent
 from tlaverify.induction.question.assertions import calls_assert, note_sample, sample_assertions
 from tlaverify.induction.question.pacing import RUN_SECONDS, open_exploration
 from tlaverify.induction.question.subject import Question, read_subject
+from tlaverify.kernel.premise import HAS_EXAMPLE
 from tlaverify.kernel.structs import replace
 from tlaverify.models.modelcheck.decision import contradiction
 from tlaverify.models.modelcheck.exploration import Exploration, ExplorationListener
@@ -253,12 +254,15 @@ class _Session:
         system = next(
             a.problem.system for a in self._known.attempts.values() if a.proved and a.problem is not None
         )
+        self._known.premises = dict.fromkeys(self._known.proofs, HAS_EXAMPLE)
         explored = self._known.exploration is not None and self._known.exploration.coverage.states
         if not explored and INITIAL not in self._known.list_problems():
             vacuity = VacuityCheck(self._prover.options, self._prover.pool, resources=self._options.resources)
             found = vacuity.check(
                 None, system, may_need_fairness((c.formula for c in self._known.proofs), system)
             )
+            if found:
+                self._known.premises = dict.fromkeys(self._known.proofs, found.as_findings())
             if found and found.is_evidence:
                 finding = Finding(Status.NOT_CHECKED, reason=found.reason, hints=(found.hint,))
                 self._known.vacuity[found.lacking] = finding

@@ -14,6 +14,7 @@ from typing import Any
 from msgspec import Struct, field
 
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.premise import PremiseFindings
 from tlaverify.kernel.sequent import Cited, Place
 from tlaverify.kernel.structs import list_fields, replace
 from tlaverify.kernel.verdict import (
@@ -69,6 +70,7 @@ class _ModuleFacts(Struct, frozen=True, kw_only=True):
     whole        false if only the theorems that other modules have cited have results.
     keys         by id, what each theorem's obligations depend on (``modules.unchanged.theorem_keys``).
     notes        by id, the notes about theorems whose assumptions could not be decided.
+    premises     by id, what is known of each theorem's premise.
     searched     by id, the digests of the assumptions among which no contradiction was found.
     """
 
@@ -81,6 +83,7 @@ class _ModuleFacts(Struct, frozen=True, kw_only=True):
     whole: bool = True
     keys: Mapping[str, str] = field(default_factory=dict)
     notes: Mapping[str, Diagnostic] = field(default_factory=dict)
+    premises: Mapping[str, PremiseFindings] = field(default_factory=dict)
     searched: Mapping[str, frozenset[str]] = field(default_factory=dict)
 
 

@@ -7,6 +7,7 @@ from msgspec import Struct, field
 
 from tlaverify.check.audit.dependencies import Dependencies, OpenFact
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.premise import UNEXAMINED, PremiseFindings
 from tlaverify.kernel.verdict import Error, Omitted, Proved, Refuted, Unknown, Verdict, word, worst
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.solvers.schedule.result import Result
@@ -68,12 +69,14 @@ class TheoremRun(Struct, frozen=True, dict=True):
 
     left_out    for each obligation that was not selected, the step that it belongs to.
     dependencies  its dependencies, direct ones and those of the theorems that it cites.
+    premise     what is known of its premise.  That matters only if the theorem has a proof.
     """
 
     outline: StepOutline
     results: tuple[Result, ...]
     left_out: tuple[str, ...] = ()
     dependencies: Dependencies = field(default_factory=Dependencies)
+    premise: PremiseFindings = UNEXAMINED
 
     @property
     def partial(self) -> bool:

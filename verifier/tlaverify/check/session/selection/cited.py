@@ -223,7 +223,9 @@ class _Citations:
     def _opened(self, path: Path, roots: tuple[Path, ...]) -> SelectedModule | None:
         record = None if self._find is None else self._find(path, roots)
         if record is not None:
-            return SelectedModule(path, record=record, roots=roots, searched=record.searched)
+            return SelectedModule(
+                path, record=record, roots=roots, premises=record.premises, searched=record.searched
+            )
         snapshot = self._project.workspace().snapshot(path, roots)
         if snapshot.program is None:
             return None

@@ -29,6 +29,7 @@ from tlaverify.check.session.selection.selectors import (
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.premise import PremiseFindings
 from tlaverify.kernel.sequent import Cited, Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Omitted
@@ -90,6 +91,7 @@ class SelectedModule(Struct, frozen=True):
     whole          all its obligations were selected.
     cited          theorems that were not selected, but on which selected ones depend (``selection.cited``).
     contradictions  by a theorem's id, the premises that make it vacuous (``vacuity.contexts``).
+    premises       by a theorem's id, what is known of its premise.  A missing one was not examined.
     notes          by a theorem's id, the diagnostic about its assumptions.
     unchanged      the proved theorems that an edit has not affected.  They keep their results and notes.
     searched       by a theorem's id, the digests of the assumptions that were searched for a contradiction.
@@ -104,6 +106,7 @@ class SelectedModule(Struct, frozen=True):
     whole: bool = False
     cited: tuple[SelectedTheorem, ...] = ()
     contradictions: Mapping[str, tuple[Cited, ...]] = field(default_factory=dict)
+    premises: Mapping[str, PremiseFindings] = field(default_factory=dict)
     notes: Mapping[str, Diagnostic] = field(default_factory=dict)
     unchanged: frozenset[str] = frozenset()
     searched: Mapping[str, frozenset[str]] = field(default_factory=dict)
@@ -307,7 +310,9 @@ class _Opener(Struct):
     def _restore_module(self, file: ModuleFile, record: ModuleRecord) -> SelectedModule:
         self._report(record.diagnostics)
         theorems = tuple(SelectedTheorem(o, (), (), record.results.get(o.id, ())) for o in record.outlines)
-        return SelectedModule(file.path, theorems, record=record, searched=record.searched)
+        return SelectedModule(
+            file.path, theorems, record=record, premises=record.premises, searched=record.searched
+        )
 
     def _report(self, diagnostics: Iterable[Diagnostic]) -> None:
         """Add new diagnostics. Skip duplicates, which arise when modules extend one another."""

@@ -40,6 +40,7 @@ from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.meter import METER
+from tlaverify.kernel.premise import PremiseFindings
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Place, Sequent
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, builtin, negation, ref
@@ -105,6 +106,12 @@ class Vacuity(Struct, frozen=True):
     @property
     def is_evidence(self) -> bool:
         return self.code != UNDECIDED
+
+    def as_findings(self) -> PremiseFindings:
+        names = name_facts(self.facts)
+        if self.is_evidence:
+            return PremiseFindings((self.reason or f"{names} cannot hold",), doubts=())
+        return PremiseFindings(doubts=(self.reason or f"no constants were found for {names}",))
 
     def describe(self, what: str, place: Place) -> Diagnostic:
         """An error for evidence, and a warning for a doubt.  ``what`` is the theorem or specification."""

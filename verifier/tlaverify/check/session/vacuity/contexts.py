@@ -22,6 +22,7 @@ from tlaverify.check.session.vacuity.consistency import (
     fact_label,
 )
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.premise import HAS_EXAMPLE, PremiseFindings, merge_findings
 from tlaverify.kernel.sequent import Cited, Hypothesis, Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, is_builtin
@@ -108,17 +109,34 @@ def with_consistency(
             if consistency[c.id].contradictory
         }
         said = dict(notes)
+        findings = {**module.premises}
+        if module.info is not None:
+            findings |= {t.outline.id: HAS_EXAMPLE for t in module.known}
+            findings |= dict.fromkeys(
+                notes, PremiseFindings(doubts=("no example of its assumptions was found",))
+            )
+        for name, facts in absurd.items():
+            findings[name] = PremiseFindings(
+                (f"{' and '.join(f.name for f in facts)} cannot hold",), doubts=()
+            )
         for name, premises, found in _check_premises(module, assumed, results, options, pool, skipped=absurd):
             is_doubted = found.facts and not found.is_evidence
             if is_doubted and _proves_falsehood(module, name, results) and not dependencies()[name].open:
                 found = replace(found, code=CONTRADICTORY)
             said[name] = premises.describe(found)
+            findings[name] = merge_findings([findings[name], found.as_findings()])
             if found.is_evidence:
                 absurd[name] = premises.blame(found)
         # Whoever only cites a theorem needs no note that nothing is known of its assumptions.
         diagnostics = dict.fromkeys(d for d in said.values() if module.theorems or d.severity == "error")
         out.append(
-            replace(module, warnings=(*module.warnings, *diagnostics), contradictions=absurd, notes=notes)
+            replace(
+                module,
+                warnings=(*module.warnings, *diagnostics),
+                contradictions=absurd,
+                premises=findings,
+                notes=notes,
+            )
         )
     return out
 
