@@ -1,6 +1,10 @@
 # In a workflow: `uses: PATH/tlaverify@COMMIT` after actions/checkout (docs/ci.md).
 name: tlaverify
 description: Checks TLA+ proofs against their committed ledgers, and reports them.
+inputs:
+  artifact-name:
+    description: The name of the artifact with the reports. Each job of a workflow needs its own.
+    default: ${{ strategy.job-total > 1 && format('proofs-{0}-{1}', github.job, strategy.job-index) || 'proofs' }}
 runs:
   using: composite
   steps:
@@ -31,11 +35,21 @@ runs:
     - name: Report
       if: ${{ !cancelled() }}
       shell: bash
-      run: cat "$RUNNER_TEMP/proofs.md" >> "$GITHUB_STEP_SUMMARY"
+      # GitHub drops a summary of more than 1 MiB.  The last line that fits may be incomplete.
+      run: |
+        report="$RUNNER_TEMP/proofs.md"
+        if [ ! -f "$report" ]; then
+          echo "The gate wrote no report: see the log of this job."
+        elif [ "$(wc -c < "$report")" -le 1000000 ]; then
+          cat "$report"
+        else
+          printf 'This is the beginning of a long report. The artifact has all of it.\n\n'
+          head -c 1000000 "$report" | LC_ALL=C sed '$d'
+        fi >> "$GITHUB_STEP_SUMMARY"
     - uses: actions/upload-artifact@v7
       if: ${{ !cancelled() }}
       with:
-        name: proofs
+        name: ${{ inputs.artifact-name }}
         path: |
           proofs.html
           proofs.xml

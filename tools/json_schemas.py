@@ -42,7 +42,7 @@ from tlaverify.api.documents.try_proofs import TryJson
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.structs import is_record
 from tlaverify.report.answers.json_types import ReportJson
-from tlaverify.report.document import Envelope
+from tlaverify.report.document import FORMAT, REVISION, Envelope
 from tlaverify.report.inductive.json_types import TableJson
 from tlaverify.report.json_report import RunJson
 from tlaverify.report.schemas import FOLDER
@@ -71,7 +71,10 @@ DOCUMENTS: Final[dict[str, tuple[type | None, str]]] = {
 }
 """The record type and the title of each schema."""
 
-_HEAD: Final = {"$schema": GenerateJsonSchema.schema_dialect}
+_HEAD: Final = {
+    "$schema": GenerateJsonSchema.schema_dialect,
+    "$comment": f"format {FORMAT}, revision {REVISION}",
+}
 _ROW: Final = re.compile(r"^(\w+) {2,}(.*(?:\n +.*)*)", re.MULTILINE)
 """A row ``name  meaning`` of a docstring, with its indented lines."""
 

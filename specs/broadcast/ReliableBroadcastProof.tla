@@ -627,4 +627,4 @@ THEOREM Safe == Spec => [](Agreement /\ Integrity /\ Relay /\ Inv)
 \* ae8f18ee77db 80f729e8944d ba8493f5bff1 d658c5a71781 c7c8644fd866 0ed8ec406728 71ef7b392d06
 \* 105a56e1bf09 64e0878d75fa 0c56a1411b29 49ab51b29767 c1f4d0ee8ac0 488c115d58cd 805aa8b46eb6
 \* cd0939d42485 5a338e2bbbea fc05243eba62 1e1c2006cca9
-\* (end of the digests)
+\* (end of the digests; format 2)

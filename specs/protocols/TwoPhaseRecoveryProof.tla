@@ -64,4 +64,4 @@ THEOREM AgreementHolds == Spec => []Agreement
 \* verify rewrites only the parts with these digests:
 \* a9caeafe17bb ce1427be8da4 b4033bda30ae 62db1599455e eed9749d5c11 da813793c353 805aa8b46eb6
 \* 12e3fa89bcbd e3e8a2723895 2c4798573f41 0eec3ad4584b
-\* (end of the digests)
+\* (end of the digests; format 2)

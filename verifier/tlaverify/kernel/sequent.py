@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import lru_cache
+from os import PathLike
 from typing import Protocol
 
 from tlaverify.kernel.term import Lambda, Level, Symbol, Term
@@ -20,6 +21,11 @@ class Place:
 
     def __reduce__(self) -> tuple[object, ...]:  # each obligation has dozens, and the default is slow
         return Place, (self.path, self.line, self.column, self.end_line, self.end_column)
+
+
+def start_of(file: str | PathLike[str]) -> Place:
+    """The place for what is about a whole file."""
+    return Place(str(file), 1, 1, 1, 1)
 
 
 @lru_cache(4096)

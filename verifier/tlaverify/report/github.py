@@ -5,7 +5,7 @@ Source: GitHub Docs, "Workflow commands for GitHub Actions" (error, warning, not
 
 from collections.abc import Iterable
 
-from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.files import repository_path
 from tlaverify.kernel.diagnostic import Diagnostic
 
 _COMMANDS = {"error": "error", "warning": "warning", "note": "notice"}
@@ -27,7 +27,7 @@ def _command(diagnostic: Diagnostic) -> str:
         place = diagnostic.annotations[0].place
         label = diagnostic.annotations[0].label
         properties += [
-            ("file", shown_path(place.path)),
+            ("file", repository_path(place.path)),
             ("line", str(place.line)),
             ("endLine", str(place.end_line)),
         ]

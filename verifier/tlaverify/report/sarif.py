@@ -1,6 +1,7 @@
 """SARIF, the format of code-scanning services.
 
-Source: OASIS, "Static Analysis Results Interchange Format (SARIF) Version 2.1.0".
+Source: OASIS, "Static Analysis Results Interchange Format (SARIF) Version 2.1.0".  GitHub asks for more
+than the standard does: GitHub Docs, "SARIF support for code scanning".
 """
 
 import hashlib
@@ -8,28 +9,32 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
-from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.files import repository_path
 from tlaverify.check.session.outcome.transcript import Transcript
 from tlaverify.kernel.codes import CODES
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.sequent import start_of
+from tlaverify.kernel.structs import replace
+from tlaverify.models.states.tlc.project import SETTINGS_FILES
 from tlaverify.report.document import to_json
 from tlaverify.report.failures import failures
 
 _SCHEMA = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/os/schemas/sarif-schema-2.1.0.json"
+_MAX_RESULTS = 25_000
+"""GitHub rejects a run with more."""
 
 
 def to_sarif(run: Transcript) -> str:
     """A log with one run.  It has a result for each diagnostic and for each unproved obligation."""
     diagnostics = [*run.diagnostics, *failures(run)]
+    if len(diagnostics) > _MAX_RESULTS:
+        diagnostics = sorted(diagnostics, key=lambda d: d.severity != "error")[:_MAX_RESULTS]
+    # GitHub rejects the whole file if one result has no location.
+    whole = (Annotation(start_of(_name_project(run))),)
+    diagnostics = [d if d.annotations else replace(d, annotations=whole) for d in diagnostics]
     codes = sorted({d.code for d in diagnostics})
     log = {
-        "tool": {
-            "driver": {
-                "name": "tlaverify",
-                "version": run.made.version,
-                "rules": [{"id": c, "shortDescription": {"text": CODES.get(c, c)}} for c in codes],
-            }
-        },
+        "tool": {"driver": {"name": "tlaverify", "version": run.made.version, "rules": [*map(_rule, codes)]}},
         "columnKind": "unicodeCodePoints",
         "invocations": [_invocation(run)],
         "artifacts": [
@@ -38,6 +43,22 @@ def to_sarif(run: Transcript) -> str:
         "results": [_result(d, codes.index(d.code)) for d in diagnostics],
     }
     return to_json({"$schema": _SCHEMA, "version": "2.1.0", "runs": [log]})
+
+
+def _name_project(run: Transcript) -> str:
+    """The file for a result that is about no place in particular."""
+    settings = (name for name in SETTINGS_FILES if Path(name).is_file())
+    return next(settings, run.sources[0].path if run.sources else ".")
+
+
+def _rule(code: str) -> dict[str, Any]:
+    meaning = CODES.get(code, code)
+    return {
+        "id": code,
+        "shortDescription": {"text": meaning},
+        "fullDescription": {"text": f"tlaverify reports `{code}` in this case: {meaning}."},
+        "help": {"text": "The message of each result has the details, and ends with hints on what to do."},
+    }
 
 
 def _invocation(run: Transcript) -> dict[str, Any]:
@@ -53,7 +74,7 @@ def _invocation(run: Transcript) -> dict[str, Any]:
 
 
 def _uri(path: str) -> str:
-    shown = shown_path(path)
+    shown = repository_path(path)
     return Path(shown).as_uri() if Path(shown).is_absolute() else quote(shown, errors="replace")
 
 
@@ -66,9 +87,8 @@ def _result(diagnostic: Diagnostic, rule: int) -> dict[str, Any]:
         "level": diagnostic.severity,
         "message": {"text": text},
         "partialFingerprints": {"statement/v1": _fingerprint(diagnostic)},
+        "locations": [_location(diagnostic.annotations[0])],
     }
-    if diagnostic.annotations:
-        out["locations"] = [_location(a) for a in diagnostic.annotations[:1]]
     if diagnostic.annotations[1:]:
         out["relatedLocations"] = [
             {"id": n, **_location(a)} for n, a in enumerate(diagnostic.annotations[1:], 1)
@@ -78,7 +98,7 @@ def _result(diagnostic: Diagnostic, rule: int) -> dict[str, Any]:
 
 def _fingerprint(diagnostic: Diagnostic) -> str:
     """A fingerprint of the problem that stays the same when lines are added above it."""
-    places = [f"{shown_path(a.place.path)} {a.label}" for a in diagnostic.annotations[:1]]
+    places = [f"{repository_path(a.place.path)} {a.label}" for a in diagnostic.annotations[:1]]
     text = "\n".join([diagnostic.code, diagnostic.message, *places])
     return hashlib.sha256(text.encode("utf-8", "replace")).hexdigest()[:32]
 

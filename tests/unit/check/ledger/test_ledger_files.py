@@ -63,13 +63,14 @@ def test_update_is_stable_and_removes_what_is_gone(workspace):
     assert workspace.verify("ledger", "check").returncode == 0
 
 
-def test_update_mends_a_damaged_ledger_and_refuses_a_newer_one(workspace):
+def test_update_mends_a_damaged_ledger_on_request_and_refuses_a_newer_one(workspace):
     good = workspace.file("record/Pairs.json").read_bytes()
     workspace.file("record/Pairs.json").write_text("<<<<<<< ours")
-    done = workspace.verify("ledger", "update", "specs/Pairs.tla")
+    assert workspace.verify("ledger", "update", "specs/Pairs.tla").returncode == 13
+    done = workspace.verify("ledger", "update", "specs/Pairs.tla", "--accept-regressions")
     assert done.returncode == 0
     assert workspace.file("record/Pairs.json").read_bytes() == good
-    workspace.edit("record/Pairs.json", '"format": 1', '"format": 7')
+    workspace.edit("record/Pairs.json", '"format": 2', '"format": 7')
     before = workspace.state()
     done = workspace.verify("ledger", "update", "specs/Pairs.tla")
     assert done.returncode == 2

@@ -151,12 +151,12 @@ FAIL = {
         ["is not a ledger"],
     ),
     "newer ledger": (
-        lambda w: w.edit("record/Lock.json", '"format": 1', '"format": 2'),
-        ["has format 2; this version of verify reads format 1", "= hint: install the version that wrote it"],
+        lambda w: w.edit("record/Lock.json", '"format": 2', '"format": 3'),
+        ["has format 3; this version of verify reads formats up to 2", "= hint: install the version"],
     ),
-    "older ledger": (
-        lambda w: w.edit("record/Lock.json", '"format": 1', '"format": 0'),
-        ["has format 0, which is older", "= hint: verify ledger update rewrites it"],
+    "ledger without a format": (
+        lambda w: w.edit("record/Lock.json", '"format": 2', '"format": 0'),
+        ["it has no format number", "= hint: restore a committed version"],
     ),
     "a line twice": (
         lambda w: w.file("record/Pairs.json").write_text(
@@ -165,7 +165,7 @@ FAIL = {
                 '"verdict": "proved", "rests_on": []},\n',
             )
         ),
-        ["does not fit format 1: Pairs!Swap is listed twice"],
+        ["does not fit format 2: Pairs!Swap is listed twice"],
     ),
     "module deleted": (delete(PAIRS), ["error[ledger-missing]: module Pairs is gone: specs/Pairs.tla"]),
     "theorem that cannot be read": (

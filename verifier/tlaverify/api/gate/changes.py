@@ -28,7 +28,7 @@ from tlaverify.check.ledger.violations import (
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.suggestions import repair_proofs, show_behaviour, write_ledgers
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.sequent import start_of
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.files import may_be_file, named_path
@@ -43,10 +43,7 @@ _FIRST_STATES: Final = 200
 
 def find_changes(work: GateRun) -> list[Change]:
     """All differences from the ledgers; those that make the check fail come first."""
-    out: list[Change] = []
-    for file, problem in (work.damaged | work.models.damaged | work.models.inductive.damaged).items():
-        message, place = f"the ledger {shown_path(file)} {problem}", Place(str(file), 1, 1, 1, 1)
-        out.append(Change("ledger", file.stem, message, (), place, hints=(problem.hint,)))
+    out = _describe_damaged(work)
     out += work.models.changes()
     if not work.ledger_count:
         out = [c for c in out if c.code != "ledger-model"]
@@ -63,17 +60,26 @@ def find_changes(work: GateRun) -> list[Change]:
     return sorted(out, key=lambda c: (not c.regression, not c.fails))
 
 
+def _describe_damaged(work: GateRun) -> list[Change]:
+    changes = []
+    for file, problem in work.all_damaged.items():
+        message = f"the ledger {shown_path(file)} {problem}"
+        changes.append(Change("ledger", file.stem, message, (), start_of(file), hints=(problem.hint,)))
+    return changes
+
+
 def find_regressions(work: GateRun) -> list[Change]:
     """The regressions that new ledgers would record.
 
     A module without a ledger has none, and a module with errors keeps its ledger.  A missing confirmation is
-    no regression against a ledger that was written without ``--confirm``.
+    no regression against a ledger that was written without ``--confirm``.  A ledger that cannot be read may
+    hide any regression, so it counts as one.
     """
     kept = {module.name for module in work.run.modules if module.refused or not module.readable}
     kept -= {module.name for module in work.run.modules if module.readable and not module.refused}
     confirmed = any(o.confirmed for one in work.listed for o in one.ledger.obligations)
     lost = (c for c in work.models.changes() if c.code in ("ledger-missing", "ledger-weaker"))
-    return [
+    return _describe_damaged(work) + [
         c
         for c in (*_compare_modules(work), *lost)
         if c.regression
@@ -95,24 +101,28 @@ def _compare_modules(work: GateRun) -> list[Change]:
     out = [_describe_missing(one, work.project.diagnostics) for one in work.missing]
     for path, now in work.new_ledgers:
         if path in work.old_ledgers:
-            out.extend(compare(work.old_ledgers[path], now))
+            changes = compare(work.old_ledgers[path], now)
+            out += (replace(change, place=change.place or start_of(path)) for change in changes)
     seen = {(now.ledger.module, path) for path, now in work.new_ledgers}
     for one in work.listed:
         if one not in work.missing and (one.ledger.module, one.module) not in seen:
             message = f"module {one.ledger.module} was renamed, or has no theorems left"
-            out.append(Change("ledger-missing", one.ledger.module, message))
+            out.append(Change("ledger-missing", one.ledger.module, message, (), start_of(one.module)))
     return out
 
 
 def _describe_missing(one: Listed, diagnostics: Sequence[Diagnostic]) -> Change:
-    path, how = shown_path(one.module), "cannot be read" if may_be_file(one.module) else "is gone"
+    path = shown_path(one.module)
+    how = "cannot be read" if may_be_file(one.module) else "is gone"
     message = f"module {one.ledger.module} {how}: {path}"
     notes = (f"{shown_path(one.file)} lists {plural(len(one.ledger.theorems), 'theorem')} of it",)
     name_errors = (d for d in diagnostics if d.code in ("unknown-identifier", "redefinition"))
     places = [a.place for d in name_errors for a in d.annotations[:1]]
     place = next((p for p in places if Path(p.path).resolve() == one.module), None)
     hints = () if place is None else (f"{NEEDS_REPAIR}: {repair_proofs(path)}",)
-    return Change("ledger-missing", one.ledger.module, message, notes, place, hints=hints)
+    return Change(
+        "ledger-missing", one.ledger.module, message, notes, place or start_of(one.file), hints=hints
+    )
 
 
 class Explanations(Struct):

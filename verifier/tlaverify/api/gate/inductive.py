@@ -9,21 +9,25 @@ from msgspec import Struct, field
 from tlaverify.api.check_observer import GateObserver
 from tlaverify.api.job import Job
 from tlaverify.api.settings import Settings
-from tlaverify.api.tables import answer_table, describe_failure, find_tables
+from tlaverify.api.tables import answer_table, describe_failure, find_tables, report_table
 from tlaverify.check.ledger.compare import Change
 from tlaverify.check.ledger.files import LedgerProblem, read_ledgers
+from tlaverify.check.ledger.first_format import LIMIT, is_claim
 from tlaverify.check.ledger.inductive import compare_inductive
 from tlaverify.check.ledger.model import InductiveLedger, InductiveLine
 from tlaverify.check.ledger.record import relative_path
 from tlaverify.check.session.exits import Exit, first_of
 from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.outcome.transcript import CheckTable
 from tlaverify.check.session.selection.folders import is_inside
 from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.sequent import start_of
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.words import plural
-from tlaverify.language.semantics.files import named_path
+from tlaverify.language.semantics.files import may_be_file, named_path
 from tlaverify.models.states.tlc.record import InductiveRecord
+lazy from tlaverify.api.gate.claims import describe_claim
 lazy from tlaverify.induction.table.table import InductionTable
 
 
@@ -31,6 +35,8 @@ class InductiveSelection(Struct):
     """The selected ``[[inductive]]`` tables, and by module their old and new ledgers.
 
     damaged   the ledgers that cannot be read.
+    claims    by module and title, the answers in the terms of a ledger that records only claims.
+    tables    the answers as the reports show them.
     failures  an error for each table that does not pass.  No ledger excuses it.
     """
 
@@ -38,6 +44,8 @@ class InductiveSelection(Struct):
     listed: dict[Path, tuple[Path, InductiveLedger]] = field(default_factory=dict)
     recorded: dict[Path, InductiveLedger] = field(default_factory=dict)
     damaged: dict[Path, LedgerProblem] = field(default_factory=dict)
+    claims: dict[tuple[Path, str], InductiveLine] = field(default_factory=dict)
+    tables: list[CheckTable] = field(default_factory=list)
     failures: list[Diagnostic] = field(default_factory=list)
     exit_code: Exit = Exit.PROVED
 
@@ -46,9 +54,15 @@ class InductiveSelection(Struct):
 
     def changes(self) -> Iterator[Change]:
         for module in dict.fromkeys((*self.listed, *self.recorded)):
-            old = self.listed[module][1].checks if module in self.listed else ()
-            new = self.recorded[module].checks if module in self.recorded else ()
-            yield from compare_inductive(shown_path(module), old, new)
+            lines = self.recorded[module].checks if module in self.recorded else ()
+            new = [self.claims.get((module, line.check), line) for line in lines]
+            file = module if may_be_file(module) or module not in self.listed else self.listed[module][0]
+            for change in compare_inductive(shown_path(module), self.list_lines(module), new):
+                yield replace(change, place=start_of(file))
+
+    def list_lines(self, module: Path) -> Sequence[InductiveLine]:
+        """The entries in the module's ledger."""
+        return self.listed[module][1].checks if module in self.listed else ()
 
     def summary(self) -> list[str]:
         words = {"holds": "for fixed constants", "bounded": "within bounds"}
@@ -78,14 +92,34 @@ def check_inductive(selection: InductiveSelection, settings: Settings, observer:
             result = answer_table(record, Job(options, settings.roots, on_progress=observer.on_status))
         observer.warn(result.diagnostics)
         selection.exit_code = first_of([selection.exit_code, result.exit_code])
+        selection.tables.append(report_table(record, result).table)
+        before = next((old for old in selection.list_lines(record.module) if old.check == record.title), None)
         if result.exit_code is Exit.PROVED and result.table is not None:
             line = InductiveLine(record.title, _name_strength(result.table), result.table.record)
+            if before and is_claim(before):
+                claim = describe_claim(record, result.table, line.strength)
+                selection.claims[record.module, record.title] = claim
         else:
             line = InductiveLine(record.title, "failed")
-            selection.failures.append(describe_failure(record, result))
+            failure = describe_failure(record, result)
+            if before and result.table is not None:
+                failure = _with_lost_assumptions(failure, before, result.table)
+            selection.failures.append(failure)
         empty = InductiveLedger(record.module.stem, relative_path(record.module, settings.ledger_folder))
         ledger = selection.recorded.get(record.module, empty)
         selection.recorded[record.module] = replace(ledger, checks=(*ledger.checks, line))
+
+
+def _with_lost_assumptions(failure: Diagnostic, before: InductiveLine, table: InductionTable) -> Diagnostic:
+    """Name what only the ledger's answer assumes.  An earlier version may have guessed it from a model."""
+    assumed = {part.meaning for part in table.record}
+    listed = (part for part in before.question if part.kind in ("assumption", LIMIT) and part.meaning)
+    lost = [part.name.removeprefix("ASSUME ") for part in listed if part.meaning not in assumed]
+    if not lost:
+        return failure
+    note = f"the answer in the ledger assumes {' and '.join(lost)}, but this table does not"
+    hint = "a table guesses nothing from a TLC model: state that in an ASSUME, or with the setting assume"
+    return replace(failure, notes=(*failure.notes, note), hints=(hint, *failure.hints))
 
 
 def _name_strength(table: InductionTable) -> str:

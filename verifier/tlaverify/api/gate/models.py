@@ -23,12 +23,15 @@ from tlaverify.check.session.exits import Exit, first_of
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.modules.find_model import resources_of
 from tlaverify.check.session.outcome.results import Run
+from tlaverify.check.session.outcome.transcript import CheckTable
 from tlaverify.check.session.selection.folders import is_inside
 from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
+from tlaverify.kernel.sequent import start_of
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.files import may_be_file, named_path
 from tlaverify.models.states.tlc.find import module_for
+lazy from tlaverify.report.answers.explored import explored_table
 
 SKIP: Final = "if this model is not meant to be checked, add it to the skip_models setting"
 
@@ -83,15 +86,19 @@ class ModelSelection(Struct):
     def changes(self) -> Iterator[Change]:
         yield from self.inductive.changes()
         for real, problem in self.unreadable.items():
-            name, place = shown_path(real), next((a.place for a in problem.annotations), None)
-            message, hints = f"the model {name} cannot be read", (*problem.hints, SKIP)
+            name = shown_path(real)
+            place = next((a.place for a in problem.annotations), start_of(real))
+            message = f"the model {name} cannot be read"
+            hints = (*problem.hints, SKIP)
             yield Change("ledger-missing", name, message, (problem.message,), place, hints=hints)
         for real, now in self.recorded.items():
             yield from compare_models(self.listed[real][1] if real in self.listed else None, now)
         for file, old in self.gone:
             name = shown_path(file.parent.parent / old.path)
             notes = (f"its checks were: {', '.join(c.check for c in old.checks)}",)
-            yield Change("ledger-model", name, f"the model {name} is gone", notes, hints=(ACCEPT,))
+            yield Change(
+                "ledger-model", name, f"the model {name} is gone", notes, start_of(file), hints=(ACCEPT,)
+            )
 
     def summary(self) -> list[str]:
         """One line that counts the checks by their verdicts; none without models."""
@@ -107,6 +114,11 @@ class ModelSelection(Struct):
         sentences += self.inductive.summary()
         sentences += (note.message for note in notes)
         return ["; ".join(sentences)] if sentences else []
+
+    def tabulate(self, width: int) -> tuple[CheckTable, ...]:
+        """The checks of each model and each inductive invariant, with traces of this width."""
+        explored = (explored_table(m.name, m.model.system, m.outcomes, width) for m in self.recorded.values())
+        return (*explored, *self.inductive.tables)
 
     def warnings(self) -> list[Diagnostic]:
         return [warning for recorded in self.recorded.values() for warning in recorded.model.warnings]

@@ -62,6 +62,11 @@ class GateRun(Struct, dict=True):
         return [t.outline.id for m in self.run.modules for t in m.theorems if t.verdict != "proved"]
 
     @property
+    def all_damaged(self) -> dict[Path, LedgerProblem]:
+        """The unusable ledgers of all three kinds."""
+        return self.damaged | self.models.damaged | self.models.inductive.damaged
+
+    @property
     def ledger_count(self) -> int:
         return sum(map(len, (self.listed, self.damaged, self.models.listed, self.models.inductive.listed)))
 

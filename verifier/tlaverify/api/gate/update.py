@@ -64,8 +64,14 @@ def run_exit(work: GateRun) -> Exit:
 def plan_update(work: GateRun, accept_regressions: bool = False) -> UpdatePlan:
     """Decide whether the run may replace the ledgers.
 
-    accept_regressions  whether to record also lost proofs, new assumptions and false properties.
+    accept_regressions  whether to record also lost proofs, new assumptions and false properties, and
+                        whether to replace ledgers that cannot be read.
+
+    Raises UsageProblem if a newer version of the program has written a ledger.
     """
+    for path, problem in work.all_damaged.items():
+        if problem.newer:
+            raise UsageProblem(f"{shown_path(path)} {problem}", problem.hint)
     code = run_exit(work)
     if code is Exit.INTERRUPTED:
         return UpdatePlan(work, code, is_refused=True)
@@ -110,16 +116,13 @@ def write_ledgers(plan: UpdatePlan, hints: Hints | None = None) -> Iterator[Ledg
 
     hints  the result of ``find_hints``; None leaves the hint files of existing modules alone.
 
-    Raises UsageProblem if a file cannot be written, or if a newer version of the program has written it.
+    Raises UsageProblem if a file cannot be written.
     """
     if plan.is_refused:
         raise ValueError("no ledger may be written")
     work = plan.work
     with_errors = {relative_path(Path(m.path), work.folder): m.name for m in work.run.modules if m.refused}
     ledgers = [now.ledger for _, now in work.new_ledgers if now.ledger.path not in with_errors]
-    for path in (ledger_file(work.folder, ledger.module, ledger.path) for ledger in ledgers):
-        if (problem := work.damaged.get(path)) is not None and problem.newer:
-            raise UsageProblem(f"{shown_path(path)} {problem}", problem.hint)
     try:
         written = set()
         for ledger in ledgers:

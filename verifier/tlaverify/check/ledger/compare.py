@@ -72,7 +72,15 @@ def _follow_unnamed(old: Ledger, new: Ledger) -> Ledger:
         if same := next((other for other in fresh if other.statement == line.statement), None):
             names[line.theorem] = same.theorem
             fresh.remove(same)
-    theorems = tuple(replace(t, theorem=rename_id(t.theorem, names)) for t in old.theorems)
+
+    def rename_support(rest: str) -> str:
+        kind, _, name = rest.partition(" ")
+        return f"{kind} {rename_id(name, names)}"
+
+    theorems = tuple(
+        replace(t, theorem=rename_id(t.theorem, names), rests_on=tuple(map(rename_support, t.rests_on)))
+        for t in old.theorems
+    )
     obligations = tuple(replace(o, step=rename_id(o.step, names)) for o in old.obligations)
     return replace(old, theorems=theorems, obligations=obligations)
 

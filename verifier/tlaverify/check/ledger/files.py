@@ -1,19 +1,21 @@
 """Ledgers as JSON files.  Each entry has its own line, and the lines are sorted, so that diffs are readable.
 
-``ledger.schema.json`` in this folder describes format 1 (JSON Schema 2020-12) for modules.  The ledgers of
-TLC models are in the subfolder ``models``, and those of inductive invariants in ``inductive``.
+``ledger.schema.json`` in this folder describes the current format (JSON Schema 2020-12) for modules.
+The ledgers of TLC models are in the subfolder ``models``, and those of inductive invariants in ``inductive``.
 """
 
 import json
+import re
 from collections import Counter
 from collections.abc import Collection
 from contextlib import suppress
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
 
 from msgspec import Struct
 from msgspec.structs import asdict
 
+from tlaverify.check.ledger.first_format import escape_values, read_claims
 from tlaverify.check.ledger.model import FORMAT, STRENGTHS, InductiveLedger, Ledger, ModelLedger
 from tlaverify.check.session.files import write_atomically
 from tlaverify.check.session.outcome.results import VERDICTS
@@ -23,7 +25,10 @@ from tlaverify.language.semantics.files import may_be_file, require_open
 from tlaverify.solvers.schedule.hints import render_hints
 from tlaverify.solvers.schedule.stored import list_omissible, structure
 
-REWRITE: Final = "verify ledger update rewrites it; review the diff before you commit it"
+_RESTORE: Final = (
+    "restore a committed version, for example with git checkout --ours after a merge, and run verify ledger "
+    "update; only --accept-regressions replaces it without a comparison"
+)
 
 _SUBFOLDERS: Final = {Ledger: "", ModelLedger: "models", InductiveLedger: "inductive"}
 
@@ -31,7 +36,7 @@ _SUBFOLDERS: Final = {Ledger: "", ModelLedger: "models", InductiveLedger: "induc
 class LedgerProblem(Exception):
     """A ledger is unusable.  ``hint`` says what to do; ``newer``: a later version of the program wrote it."""
 
-    def __init__(self, message: str, hint: str = REWRITE, newer: bool = False) -> None:
+    def __init__(self, message: str, hint: str = _RESTORE, newer: bool = False) -> None:
         super().__init__(message)
         self.hint: Final = hint
         self.newer: Final = newer
@@ -64,7 +69,7 @@ def model_ledger_file(folder: Path, ledger: ModelLedger | InductiveLedger) -> Pa
 def read_ledger[L: (Ledger, ModelLedger, InductiveLedger)](file: Path, kind: type[L]) -> L:
     """The ledger of a module, of a TLC model or of inductive invariants.  Raises LedgerProblem."""
     try:
-        text = file.read_text(encoding="utf-8")
+        text = file.read_text(encoding="utf-8-sig")
     except PermissionError:
         raise  # the ledger is not damaged, so no update may replace it
     except (OSError, UnicodeDecodeError) as error:
@@ -99,38 +104,44 @@ def definition_digests(folder: Path) -> dict[str, str]:
 
 
 def parse_ledger[L: (Ledger, ModelLedger, InductiveLedger)](text: str, kind: type[L]) -> L:
-    """Parse a ledger.  Raises LedgerProblem for anything but a complete ledger of this format."""
+    """Parse a ledger.  Raises LedgerProblem for anything but a complete ledger of a known format."""
     try:
         data = json.loads(text)
     except ValueError as error:
+        if re.search(r"^<{7}", text, re.MULTILINE):
+            raise LedgerProblem("has the marks of a merge conflict") from None
         raise LedgerProblem(f"is not valid JSON: {error}") from None
     except RecursionError:
         raise LedgerProblem("is nested too deeply") from None
     if not isinstance(data, dict):
         raise LedgerProblem("is not a ledger: no JSON object")
-    number = data.pop("format", None)
-    if isinstance(number, bool) or not isinstance(number, int):
+    number = data.get("format")
+    if isinstance(number, bool) or not isinstance(number, int) or number < 1:
         raise LedgerProblem("is not a ledger: it has no format number")
     if number > FORMAT:
         raise LedgerProblem(
-            f"has format {number}; this version of verify reads format {FORMAT}",
+            f"has format {number}; this version of verify reads formats up to {FORMAT}",
             "install the version that wrote it; or delete the file, and let verify ledger update write it",
             newer=True,
         )
-    if number < FORMAT:
-        raise LedgerProblem(f"has format {number}, which is older than this version's {FORMAT}")
     try:
-        ledger = structure(data, kind, sparse=True)
+        ledger = _read_first_format(data, kind) if number == 1 else structure(data, kind, sparse=True)
         _validate(ledger)
-    except ValueError as error:
-        raise LedgerProblem(f"does not fit format {FORMAT}: {error}") from None
+    except (ValueError, RecursionError) as error:
+        raise LedgerProblem(f"does not fit format {number}: {error}") from None
     return ledger
+
+
+def _read_first_format[L: (Ledger, ModelLedger, InductiveLedger)](data: dict[str, Any], kind: type[L]) -> L:
+    if isinstance(claims := read_claims(data), kind):
+        return claims
+    return structure(escape_values(data), kind, sparse=True)
 
 
 def _validate(ledger: Ledger | ModelLedger | InductiveLedger) -> None:
     """Raise ValueError for what the types allow, but the format does not."""
-    for section in list_fields(ledger)[2:]:
-        names = Counter(getattr(line, list_fields(line)[0]) for line in getattr(ledger, section))
+    for section in (part for part in asdict(ledger).values() if isinstance(part, tuple)):
+        names = Counter(getattr(line, list_fields(line)[0]) for line in section)
         if twice := [name for name, count in names.items() if count > 1]:
             raise ValueError(f"{min(twice)} is listed twice")
     if isinstance(ledger, InductiveLedger) and (odd := {c.strength for c in ledger.checks} - {*STRENGTHS}):
@@ -145,7 +156,7 @@ def _validate(ledger: Ledger | ModelLedger | InductiveLedger) -> None:
 
 def render_ledger(ledger: Ledger | ModelLedger | InductiveLedger) -> str:
     """The ledger as text.  Equal ledgers have the same text."""
-    fields = {"format": FORMAT, **asdict(ledger)}
+    fields = {"format": ledger.format, **asdict(ledger)}
     return "{\n" + ",\n".join(f'"{name}": {_json(value, "")}' for name, value in fields.items()) + "\n}\n"
 
 

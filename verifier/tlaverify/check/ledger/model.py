@@ -7,8 +7,14 @@ from msgspec import Struct, field
 
 from tlaverify.kernel.sequent import Place
 
-FORMAT = 1
+FORMAT = 2
 """The format's number.  It changes whenever the content or the meaning of an entry changes."""
+
+
+class Stored(Struct, frozen=True, kw_only=True):
+    """A ledger of any kind.  ``format`` is that of the file from which it was read."""
+
+    format: int = FORMAT
 
 
 class AssumptionRecord(Struct, frozen=True):
@@ -56,7 +62,7 @@ class ObligationLine(Struct, frozen=True):
     confirmed: str = ""
 
 
-class Ledger(Struct, frozen=True):
+class Ledger(Stored, frozen=True):
     """One file; ``path`` is the module's file, relative to the ledger's folder."""
 
     module: str
@@ -86,7 +92,7 @@ class CheckLine(Struct, frozen=True):
     theorem: str = ""
 
 
-class ModelLedger(Struct, frozen=True):
+class ModelLedger(Stored, frozen=True):
     """The ledger of a TLC model; ``path`` is the configuration's file, relative to the ledgers' folder."""
 
     module: str
@@ -129,7 +135,7 @@ class InductiveLine(Struct, frozen=True):
         return sha256(ascii(self.question).encode()).hexdigest()[:24] if self.question else ""
 
 
-class InductiveLedger(Struct, frozen=True):
+class InductiveLedger(Stored, frozen=True):
     """The inductive invariants of the module in ``path``, which is relative to the ledgers' folder."""
 
     module: str

@@ -9,6 +9,7 @@ from typing import Final
 from tlaverify.check.session.files import shown_path, write_atomically
 from tlaverify.check.session.usage import UsageProblem, writing
 from tlaverify.kernel.verdict import text_digest
+from tlaverify.language.syntax.source import source_of
 
 _MODULE_NAME: Final = re.compile(r"[A-Za-z0-9_]*[A-Za-z][A-Za-z0-9_]*\Z")
 _BOM: Final = b"\xef\xbb\xbf"
@@ -70,10 +71,21 @@ def require_generated(path: Path) -> None:
         return
     except OSError as problem:
         raise UsageProblem(f"cannot write {path}: {problem.strerror}", "name another file") from None
-    head, mark, digest = data.decode("utf-8", "replace").rpartition(_MARK)
-    if not mark or digest.strip() != _digest(head):
-        what = "has changed since verify wrote it" if mark else "was not written by verify"
+    text = source_of(path, data.decode("utf-8-sig", "replace")).text
+    if not is_sealed(text):
+        what = "has changed since verify wrote it" if _MARK in text else "was not written by verify"
         raise UsageProblem(f"{path} {what}: it is not replaced", "name another file, or move that one")
+
+
+def is_sealed(text: str) -> bool:
+    """Whether the text is as ``write_generated`` wrote it."""
+    head, mark, digest = text.rpartition(_MARK)
+    return bool(mark) and digest.strip() == _digest(head)
+
+
+def remove_seal(text: str) -> str:
+    """The text without the line that ``write_generated`` adds."""
+    return re.sub(rf"^{re.escape(_MARK)}[0-9a-f]+ *$\n?", "", text, flags=re.MULTILINE)
 
 
 def write_generated(path: Path, text: str) -> None:

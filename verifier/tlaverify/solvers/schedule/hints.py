@@ -33,6 +33,10 @@ from tlaverify.encodings.stating import DIGITS, Digests, Hint
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
+FORMAT: Final = 1
+"""The number of the files' format.  A file without a number has the first."""
+
+_NUMBER: Final = re.compile(r"^# format (\d{1,9})$", re.MULTILINE)
 _HEAD: Final = "# What proofs need, so that they are found again faster.  Written by: verify ledger update"
 _LINE: Final = re.compile(r"([\w-]{8}) ([\w,.-]+)(?: =([\w-]*))?")
 _PASS: Final = re.compile(r"([\w-]{8}) @([\w -]+(?:\[.*\])?)")
@@ -129,6 +133,8 @@ class Hints:
 def _read_file(file: Path, size: int, changed: int) -> _File:
     """The time of the last change is an argument, so that a changed file is read again."""
     text = file.read_text(encoding="utf-8", errors="replace") if size <= _MAX_FILE_BYTES else ""
+    if any(int(number) > FORMAT for number in _NUMBER.findall(text)):
+        return _File({}, {})
     return _File(parse_hints(text), _passes(text))
 
 
@@ -184,4 +190,4 @@ def render_hints(lines: Iterable[str]) -> str:
     common = (f"= {''.join(sorted(d for d in known if d[0] == initial))}" for initial in initials)
     own = (hint_line(key, Hint(hint.used)) for key, hint in hints.items())
     passes = (pass_line(key, name) for key, name in _passes(text).items())
-    return "\n".join([_HEAD, *sorted([*common, *own, *passes])]) + "\n"
+    return "\n".join([_HEAD, f"# format {FORMAT}", *sorted([*common, *own, *passes])]) + "\n"

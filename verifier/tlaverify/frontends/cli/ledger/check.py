@@ -14,7 +14,13 @@ from tlaverify.frontends.cli.ledger.console import BriefGateObserver
 from tlaverify.frontends.cli.ledger.flags import CheckFlags, LedgerFlags, gate_settings
 from tlaverify.frontends.cli.output.console import MAX_REMARKS, open_console
 from tlaverify.frontends.cli.output.reply import reply
-from tlaverify.frontends.cli.output.reports import formats_of, sequents_of, transcript_of, write_text
+from tlaverify.frontends.cli.output.reports import (
+    formats_of,
+    reporting_refusals,
+    sequents_of,
+    transcript_of,
+    write_text,
+)
 from tlaverify.frontends.cli.signals import final_exit, reporting
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.structs import replace
@@ -57,16 +63,19 @@ def _print_comparison(selectors: Sequence[str], flags: LedgerFlags) -> int:
     """
     brief = isinstance(flags, CheckFlags) and not flags.verbose
     reports = flags.reports if isinstance(flags, CheckFlags) else None
-    settings, wanted = gate_settings(flags), formats_of(reports or ())
-    console = open_console(settings, "text", "json", "github")
-    console.limit_remarks(MAX_REMARKS if brief else None)
-    observer = BriefGateObserver(settings, console)
-    work = run_gate(selectors, settings, observer)
+    wanted = formats_of(reports or ())
+    with reporting_refusals(wanted):
+        settings = gate_settings(flags)
+        console = open_console(settings, "text", "json", "github")
+        console.limit_remarks(MAX_REMARKS if brief else None)
+        observer = BriefGateObserver(settings, console)
+        work = run_gate(selectors, settings, observer)
     comparison = compare_with_ledgers(work, settings.strict)
     comparison = replace(comparison, exit=final_exit(comparison.exit, [work.models.exit_code]))
     failures = comparison.failures
     transcript = transcript_of(CheckResult(work.run, work.project), settings, comparison.exit)
-    reported = replace(transcript, diagnostics=(*transcript.diagnostics, *failures))
+    tables = work.models.tabulate(console.text_width) if wanted else ()
+    reported = replace(transcript, diagnostics=(*transcript.diagnostics, *failures), models=tables)
     with reporting():
         for name, file in wanted:
             write_text(file, document(name, reported, lambda: sequents_of(work.project, settings)))

@@ -39,7 +39,9 @@ class CheckFlags(ReportFlags, LedgerFlags):
 class UpdateFlags(LedgerFlags):
     """The flags of ``update``."""
 
-    accept_regressions: bool = switch("Also record lost proofs, removed theorems and new assumptions.")
+    accept_regressions: bool = switch(
+        "Also record lost proofs, removed theorems and new assumptions; replace damaged ledgers."
+    )
 
 
 def gate_settings(flags: LedgerFlags) -> Settings:

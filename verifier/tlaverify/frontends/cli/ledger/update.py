@@ -35,9 +35,9 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
 
     The ledgers of deleted files are removed.
 
-    If the run is worse than a ledger, nothing is written and the exit code is 13, unless
-    --accept-regressions is given.  Otherwise the exit code is that of verify all: a ledger can list unproved
-    theorems.
+    If the run is worse than a ledger, or a ledger cannot be read, nothing is written and the exit code is 13,
+    unless --accept-regressions is given.  Otherwise the exit code is that of verify all: a ledger can list
+    unproved theorems.
     """
     settings = gate_settings(flags)
     console = open_console(settings, "text", "json")
@@ -89,8 +89,13 @@ def _summary_lines(work: GateRun, transcript: Transcript, quiet: bool) -> Iterat
 
 def _refusal_lines(plan: UpdatePlan) -> Iterator[str]:
     if plan.violations:
-        reason, remedy = "a property is false", "fix the specification"
+        reason = "a property is false"
+        remedy = "fix the specification"
+    elif damaged := plan.work.all_damaged:
+        reason = f"{plural(len(damaged), 'ledger')} cannot be read, so a regression could go unnoticed"
+        remedy = "restore what cannot be read"
     else:
-        reason, remedy = plural(plan.regressions, "regression"), "fix the specification or repair the proofs"
+        reason = plural(plan.regressions, "regression")
+        remedy = "fix the specification or repair the proofs"
     yield f"no ledger was written: {reason}"
     yield f"hint: {remedy}; only --accept-regressions records a weaker ledger"

@@ -5,8 +5,8 @@ They are made from the transcript of a command's run, with its command line and 
 
 import shlex
 import sys
-from collections.abc import Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
@@ -14,6 +14,8 @@ from tlaverify.api.settings import Settings
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.files import write_atomically
 from tlaverify.check.session.internal import version
+from tlaverify.check.session.outcome.results import Run
+from tlaverify.check.session.outcome.transcribe import transcribe
 from tlaverify.check.session.outcome.transcript import Circumstances, Transcript
 from tlaverify.check.session.selection.project import Project, open_project
 from tlaverify.check.session.usage import UsageProblem, writing
@@ -21,6 +23,7 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.language.syntax.source import read_source
 lazy from tlaverify.api.checking import CheckResult
+lazy from tlaverify.report.formats import document
 
 ENDINGS = {
     ".html": "html",
@@ -60,6 +63,19 @@ def write_text(file: Path, text: str) -> None:
     with writing(file):
         file.parent.mkdir(parents=True, exist_ok=True)
         write_atomically(file, (text.removesuffix("\n") + "\n").encode("utf-8", "replace"))
+
+
+@contextmanager
+def reporting_refusals(wanted: Sequence[tuple[str, Path]]) -> Iterator[None]:
+    """If bad input ends the command, write the reports with its errors.  CI expects these files."""
+    try:
+        yield
+    except DiagnosticError as error:
+        code = Exit.USAGE if isinstance(error, UsageProblem) else Exit.UNREADABLE
+        run = transcribe(Run((), tuple(error.diagnostics)), circumstances(0.0, Settings(), code))
+        for name, file in wanted:
+            write_text(file, document(name, run))
+        raise
 
 
 def transcript_of(result: CheckResult, settings: Settings, code: Exit) -> Transcript:

@@ -5,6 +5,6 @@ repos:
         name: Check TLA+ proofs
         entry: verify ledger check --trust-cache --quiet
         language: system
-        files: '\.tla$|\.cfg$|tlaverify\.toml$|pyproject\.toml$|\.json$'
+        always_run: true  # pre-commit lists no deleted files
         pass_filenames: false
         require_serial: true

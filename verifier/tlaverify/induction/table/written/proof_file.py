@@ -11,11 +11,19 @@ from typing import Final
 
 from msgspec import Struct
 
-from tlaverify.check.proofs.digests import digest_part, read_listed_digests, remove_digests, write_digests
+from tlaverify.check.proofs.digests import (
+    FORMAT,
+    read_digest_test,
+    read_format,
+    remove_digests,
+    remove_first_header,
+    write_digests,
+)
 from tlaverify.check.proofs.module import ProofModule
 from tlaverify.check.proofs.rename import words_in
 from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.kernel.diagnostic import error_at
+from tlaverify.kernel.sequent import start_of
 from tlaverify.kernel.structs import replace
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.ast import Span
@@ -79,9 +87,9 @@ class ProofFile(Struct, frozen=True):
         new = read_proof_file(source)
         reserved = {piece.name for piece in new.pieces if piece.name}
         kept = select_kept(self.pieces, reserved)
-        retired = [piece for piece in kept if piece.name in reserved]
+        retired = [p for p in kept if p.name in reserved and f"\n{p.text}\n" not in source.text]
         body = source.text.removeprefix(new.head.text).removesuffix(new.tail).strip("\n")
-        texts = [body, *(piece.text for piece in kept if piece not in retired)]
+        texts = [body, *(piece.text for piece in kept if piece.name not in reserved)]
         generated = [piece.text for piece in new.pieces]
         text = self._assemble(new.head.text, new.extends, texts, generated, (old.text for old in retired))
         return text, [piece.name for piece in retired]
@@ -155,10 +163,17 @@ def mark_generated(before: Source, after: Source) -> str:
 
 
 def read_proof_file(source: Source) -> ProofFile:
-    """Raises DiagnosticError for a syntax error."""
-    digests = read_listed_digests(source.text)
-    tree, blanked = parse_module(source), blank(source)
-    lines, code = source.text.split("\n"), [line.rstrip() for line in blanked.text.split("\n")]
+    """Raises DiagnosticError for a syntax error, and for a newer format."""
+    is_listed = read_digest_test(source.text)
+    if (number := read_format(source.text)) > FORMAT:
+        message = f"this proof has format {number}; this version of verify reads formats up to {FORMAT}"
+        raise error_at(
+            "unreadable-file", message, start_of(source.path), hints=("install the version that wrote it",)
+        )
+    tree = parse_module(source)
+    blanked = blank(source)
+    lines = source.text.split("\n")
+    code = [line.rstrip() for line in blanked.text.split("\n")]
     head_end = max([tree.span.line, *(span.end_line for _, span in tree.extends)])
     spans = (Span(1, 1, head_end, 1), *(unit.span for unit in tree.units), *blanked.blocks)
     continued = {number for span in spans for number in range(span.line, span.end_line)}
@@ -168,8 +183,9 @@ def read_proof_file(source: Source) -> ProofFile:
         raise error_at("syntax", message, source.place(Span(end, 1, end, 2)))
     pieces = []
     for first, last in pairwise(number for number in range(end) if number not in continued):
-        text, own = "\n".join(lines[first:last]), "\n".join(code[first:last])
-        piece = Piece(text, own, own, is_generated=digest_part(text) in digests)
+        text = "\n".join(lines[first:last])
+        own = "\n".join(code[first:last])
+        piece = Piece(text, own, own, is_generated=is_listed(text))
         units = [unit for unit in tree.units if first < unit.span.line <= last]
         unit = units[0] if len(units) == 1 else None
         piece = replace(piece, name=getattr(unit, "name", "") or "", is_theorem=isinstance(unit, ast.Theorem))
@@ -185,4 +201,5 @@ def read_proof_file(source: Source) -> ProofFile:
         elif not piece.is_generated:
             pieces[number] = replace(piece, above=following)
     tail = remove_digests("\n".join(lines[end - 1 :]))
-    return ProofFile(pieces[0], tuple(name for name, _ in tree.extends), tuple(pieces[1:]), tail)
+    head = replace(pieces[0], text=remove_first_header(pieces[0].text))
+    return ProofFile(head, tuple(name for name, _ in tree.extends), tuple(pieces[1:]), tail)

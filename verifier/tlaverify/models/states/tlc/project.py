@@ -19,17 +19,19 @@ from tlaverify.language.semantics.files import may_be_file, named_path, require_
 from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.models.states.tlc.record import InductiveRecord, ModelRecord
 
-KEYS: Final = ("models", "inductive", "edited_translations")
-_TYPES: Final[dict[str, type]] = {
+FORMAT: Final = 1
+"""The number of the settings' format.  A file without the key ``format`` has the first."""
+KEYS: Final = ("format", "models", "inductive", "edited_translations")
+MODEL_TYPES: Final[dict[str, type]] = {
     "config": str, "module": str, "include": list, "deadlock": bool, "set": dict, "properties": list,
     "env": dict, "data": list, "writable": list, "expect_violation": str,
 }  # fmt: skip
-_INDUCTIVE_TYPES: Final[dict[str, type]] = {
+INDUCTIVE_TYPES: Final[dict[str, type]] = {
     "module": str, "invariants": list, "name": str, "config": str, "set": dict, "init": str, "next": str,
     "cinit": str, "spec": str, "assume": list, "fixed_constants": bool,
 }  # fmt: skip
 _WORDS: Final = {str: "a string", list: "a list of strings", bool: "true or false", dict: "a table"}
-_FILES: Final = ("tlaverify.toml", "pyproject.toml")
+SETTINGS_FILES: Final = ("tlaverify.toml", "pyproject.toml")
 _READ: Final[dict[tuple[Path, str], ProjectSettings]] = {}
 
 
@@ -54,6 +56,7 @@ class ProjectSettings:
         if file.name == "pyproject.toml":
             table = table.get("tool", {}).get("tlaverify", {})
         table = self._table("tlaverify", table)
+        self._require_format(table.get("format", 1))
         if "model" in table:  # the other keys are checked only in the settings of the working directory
             raise self._refuse("there is no setting model", "model", "each model begins with [[models]]")
         edited, tables = table.get("edited_translations", []), table.get("models", [])
@@ -97,7 +100,7 @@ class ProjectSettings:
                 yield file
 
     def _add(self, table: Mapping[str, Any]) -> None:
-        self._require_keys("a model", table, _TYPES)
+        self._require_keys("a model", table, MODEL_TYPES)
         for key, value in table.items():
             if key in ("properties", "expect_violation") and not (value and all(value)):
                 raise self._refuse(f"{key} names no check", key, "name one, or remove the setting")
@@ -123,7 +126,7 @@ class ProjectSettings:
             raise self._refuse(f"two models have the configuration {name}", name, "give each its own .cfg")
 
     def _add_inductive(self, table: Mapping[str, Any]) -> None:
-        self._require_keys("[[inductive]]", table, _INDUCTIVE_TYPES)
+        self._require_keys("[[inductive]]", table, INDUCTIVE_TYPES)
         if not (table.get("module") and table.get("invariants")):
             raise self._refuse(
                 '[[inductive]] needs module = "Spec.tla" and invariants = ["Inv"]', "inductive"
@@ -147,6 +150,18 @@ class ProjectSettings:
         if any((other.module, other.title) == (record.module, record.title) for other in self.inductive):
             raise self._refuse(f"two tables check {record.title}", table["module"], "give each its own name")
         self.inductive.append(record)
+
+    def _require_format(self, number: object) -> None:
+        if type(number) is not int or number < 1:
+            hint = "the format of the output has the setting output_format"
+            raise self._refuse(
+                f"format: expected the number of the settings' format, {FORMAT}", "format", hint
+            )
+        if number > FORMAT:
+            message = (
+                f"these settings have format {number}; this version of verify reads formats up to {FORMAT}"
+            )
+            raise self._refuse(message, "format", "install a newer version")
 
     def _require_keys(self, owner: str, table: Mapping[str, Any], types: Mapping[str, type]) -> None:
         for key, value in table.items():
@@ -183,7 +198,9 @@ def settings_above(file: Path) -> Iterator[ProjectSettings]:
     has_settings, file = False, named_path(file)
     require_open(file.parent, listed=False)  # then the folders above it are open, too
     for folder in file.parents:
-        names = (name for name in _FILES if os.path.lexists(f"{folder}/{name}"))  # quicker than with a Path
+        names = (
+            name for name in SETTINGS_FILES if os.path.lexists(f"{folder}/{name}")
+        )  # quicker than with a Path
         own = next(filter(may_be_file, map(folder.joinpath, names)), None)
         try:
             text = own.read_text(encoding="utf-8", errors="replace") if own else ""
