@@ -177,11 +177,11 @@ def test_json_lines_end_with_the_summary():
     assert value["summary"]["proved"] == 2
 
 
-def test_markdown_escapes_what_would_break_the_table():
+def test_markdown_escapes_no_bar_outside_a_table():
     run = example(Unknown("a|b"))
     text = document("markdown", run, lambda _: "x | y")
     assert "| `M` | `T` | unknown | 0 of 1 | `Lemma` |" in text
-    assert "x \\| y" in text
+    assert "`x | y`" in text
 
 
 def test_markdown_tells_first_what_is_not_proved_and_keeps_a_counterexample_s_lines(sample):

@@ -12,6 +12,7 @@ from tlaverify.check.session.selection.folders import Folders
 from tlaverify.check.session.selection.project import Project
 from tlaverify.check.session.selection.selectors import PathSelector, parse_selector
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.escapes import quote_path
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.files import expand_pattern, named_path
 from tlaverify.models.states.tlc.find import configurations_in, configurations_using, linked_folders
@@ -37,7 +38,7 @@ def unchecked_arguments(
             is_meant = name == text or path.suffix == ".tla"
             if is_meant and not any(file.is_relative_to(path) for file in reached):
                 config = next((t for t in texts if t.endswith(".cfg")), "FILE.cfg")
-                hint = f"to give it a model: verify check {name} --config {config}"
+                hint = f"to give it a model: verify check {quote_path(name)} --config {quote_path(config)}"
                 message = f"{name} was not checked: no selected proof or model uses it"
                 yield text, Diagnostic("nothing-selected", message, hints=() if path.is_dir() else (hint,))
 

@@ -9,6 +9,7 @@ from tlaverify.check.session.selection.folders import Folders, is_inside
 from tlaverify.check.session.selection.selectors import IdSelector, PathSelector, parse_selector
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.escapes import quote_path
 from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.files import expand_pattern, named_path
 from tlaverify.models.states.tlc.find import (
@@ -88,7 +89,7 @@ def selected_records(
         modules = named_modules(texts, folders) or [text for text in texts if text.endswith(".tla")]
         if texts and (len(texts) > 1 or len(modules) != 1 or Path(modules[0]).is_dir()):
             raise UsageProblem(
-                "--config needs a single module", f"verify check Spec.tla --config {flags.config}"
+                "--config needs a single module", f"verify check Spec.tla --config {quote_path(flags.config)}"
             )
         return {texts[0]: [replace(flags, module=Path(modules[0]))]} if texts else {"": [flags]}
     found = selected_models(texts, folders, skipped)

@@ -9,19 +9,26 @@ from pathlib import Path
 from tlaverify.check.ledger.files import LedgerProblem, read_ledger
 from tlaverify.check.ledger.model import Ledger, ModelLedger
 from tlaverify.check.session.caching import user_cache_folder
-from tlaverify.check.session.files import shown_path, write_atomically
+from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.usage import UsageProblem, describe_failure
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.escapes import quote_path
+from tlaverify.kernel.writing import append_whole, write_atomically
 from tlaverify.models.modelcheck.exploration import Exploration
 from tlaverify.models.states.overrides.files import DATA_SUFFIXES, Output
 from tlaverify.models.states.tlc.project import settings_above
 
 
 def save_output(exploration: Exploration, ledgers: Path) -> dict[Path, str]:
-    """Write the model's files.  Returns for each why it was not written, or "".
+    """Write the model's files.  Returns for each why the model may not write it, or "".
 
     ledgers  the ledger folder of the command.  Those of other projects are protected, too.
+
+    Raises UsageProblem if the writing fails.
     """
-    files, model, problems = exploration.files, exploration.model, {}
+    files = exploration.files
+    model = exploration.model
+    problems = {}
     for file, output in files.written.items():
         try:
             if not files.is_visible_data(file) or (file.exists() and not file.is_file()):
@@ -33,7 +40,7 @@ def save_output(exploration: Exploration, ledgers: Path) -> dict[Path, str]:
             else:
                 problems[file] = _save(file, output, _Receipt(model.module.path, file), model.record.writable)
         except OSError as error:
-            problems[file] = str(error.strerror)
+            raise UsageProblem(f"cannot write {file}: {describe_failure(error)}") from None
         except DiagnosticError as error:
             problems[file] = f"the settings above it cannot be read: {error}"
     return problems
@@ -65,11 +72,15 @@ def _save(file: Path, output: Output, receipt: _Receipt, writable: Sequence[Path
     own = 0 if old is None else receipt.count_own_bytes(old)
     is_all_own = old is None or own == len(old)
     if not (is_all_own or (output.appends and own) or _is_below(file, writable)):
-        folder = shown_path(file.parent)
+        folder = quote_path(shown_path(file.parent))
         return f"it has text that is not from this model; to allow the change, add --writable {folder}"
     file.parent.mkdir(parents=True, exist_ok=True)
-    with file.open("ab" if output.appends else "wb") as stream:
-        stream.write(new)
+    if output.appends:
+        append_whole(file, new)
+    elif old is None or os.access(file, os.W_OK):
+        write_atomically(file, new)
+    else:
+        raise PermissionError(0, "the file is read-only")
     if is_all_own:
         receipt.keep(file.read_bytes())
     return ""

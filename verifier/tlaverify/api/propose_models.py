@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Final
 
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.text_files import read_text
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.models.states.tlc.find import (
     files_below,
@@ -49,7 +50,7 @@ def _tlc_commands(top: Path) -> Iterator[list[str]]:
     """The words of each line of a script that may run TLC."""
     for file in (*files_below(top, _SCRIPTS), *files_below(top / ".github", _SCRIPTS)):
         with suppress(OSError):
-            for line in file.read_text(encoding="utf-8", errors="replace").replace("\\\n", " ").splitlines():
+            for line in read_text(file).replace("\\\n", " ").splitlines():
                 if _RUNS_TLC.search(line) and not line.lstrip().startswith("#"):
                     yield re.findall(r"[^\s\"'`;()]+", line)
 

@@ -9,10 +9,11 @@ from tlaverify.api.tables import find_tables
 from tlaverify.check.session.module_files import create_file, replace_file
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.induction.table.table import InductionTable
+from tlaverify.kernel.text_files import decode_text, encode_text
 from tlaverify.language.semantics.files import named_path
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
-from tlaverify.models.states.tlc.project import ProjectSettings
+from tlaverify.models.states.tlc.project import read_project
 
 
 def find_obstacle(table: InductionTable) -> str:
@@ -54,8 +55,8 @@ def add_entry(table: InductionTable, settings: Path) -> str:
     title = "[[tool.tlaverify.inductive]]" if settings.name == "pyproject.toml" else "[[inductive]]"
     entry = "\n".join([title, *_list_lines(table, settings.parent), ""])
     before = settings.read_bytes() if settings.exists() else b""
-    after = (before + b"\n" * (2 - before.endswith(b"\n")) if before else b"") + entry.encode()
-    ProjectSettings(settings, after.decode("utf-8", "replace"))
+    after = (before + b"\n" * (2 - before.endswith(b"\n")) if before else b"") + encode_text(entry)
+    read_project(settings, decode_text(after))
     if settings.exists():
         replace_file(settings, before, after)
     else:

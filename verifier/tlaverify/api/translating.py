@@ -10,10 +10,11 @@ from typing import Literal
 from msgspec import Struct
 
 from tlaverify.check.session.exits import Exit
-from tlaverify.check.session.files import write_atomically, write_new
 from tlaverify.check.session.selection.find_modules import find_modules
 from tlaverify.check.session.selection.folders import Folders
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
+from tlaverify.kernel.text_files import decode_text, encode_text
+from tlaverify.kernel.writing import write_atomically, write_new
 from tlaverify.language.semantics.translations import STALE, check_translation
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.pluscal.insert import insert_translation, may_be_edited
@@ -56,8 +57,10 @@ def _translate_file(file: Path) -> TranslatedFile | None:
 
     Raises DiagnosticError or OSError, and then leaves the file as it is.
     """
-    source, node = read_source(file), None
-    data, located = file.read_bytes(), locate(source.text)
+    source = read_source(file)
+    node = None
+    data = file.read_bytes()
+    located = locate(source.text)
     if located is None:
         return None
     if is_edited_translation(file):
@@ -70,12 +73,12 @@ def _translate_file(file: Path) -> TranslatedFile | None:
             return TranslatedFile(file, "up to date", warnings)
     _require_place(source, located, node)
     translation = translate(source, located)
-    encoding = "utf-8-sig" if data.startswith(codecs.BOM_UTF8) else "utf-8"
-    text = insert_translation(data.decode(encoding), located, translation.text)
+    mark = codecs.BOM_UTF8 if data.startswith(codecs.BOM_UTF8) else b""
+    text = insert_translation(decode_text(data), located, translation.text)
     if not os.access(file, os.W_OK):
         raise PermissionError(0, "the file is read-only")
-    backup = _back_up(file, data.decode()) if may_be_edited(source, located) else None
-    write_atomically(file.resolve(), text.encode(encoding))
+    backup = _back_up(file, data) if may_be_edited(source, located) else None
+    write_atomically(file.resolve(), mark + encode_text(text))
     return TranslatedFile(file, "translated", translation.departures, backup=backup)
 
 
@@ -95,6 +98,6 @@ def _require_place(source: Source, located: Located, node: ast.Module | None) ->
     raise error_at("pluscal", problem, source.place(located.span), hints=(hint,))
 
 
-def _back_up(file: Path, text: str) -> Path:
+def _back_up(file: Path, data: bytes) -> Path:
     names = (file.with_suffix(f".{number}.old" if number > 1 else ".old") for number in count(1))
-    return next(name for name in names if write_new(name, text))
+    return next(name for name in names if write_new(name, data))

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from tlaverify.check.session.outcome.transcript import CheckTable
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.report.diagnostics import render_diagnostic
+from tlaverify.report.markdown_text import fenced_block, plain_text
 from tlaverify.report.serialise import serialise
 
 
@@ -42,15 +43,11 @@ def checks_json_lines(tables: Sequence[CheckTable], code: int) -> Iterator[str]:
 def checks_markdown(tables: Sequence[CheckTable]) -> Iterator[str]:
     """A table for each model, followed by its diagnostics and traces."""
     for table in tables:
-        yield from (f"### {table.title}", "")
+        yield from (f"### {plain_text(table.title)}", "")
         if table.rows:
             yield from ("| check | answer |", "|---|---|")
-            yield from (f"| {_cell(row.name)} | {_cell(row.summary)} |" for row in table.rows)
+            yield from (f"| {plain_text(row.name)} | {plain_text(row.summary)} |" for row in table.rows)
         blocks = [*map(render_diagnostic, table.diagnostics), *(row.trace for row in table.rows if row.trace)]
         for block in blocks:
-            yield from ("", "````text", block, "````")
+            yield from ("", fenced_block(block))
         yield ""
-
-
-def _cell(text: str) -> str:
-    return "".join(f"\\{c}" if c in "\\|*_<>[]`" else c for c in text)

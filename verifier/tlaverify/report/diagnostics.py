@@ -4,11 +4,12 @@ import textwrap
 import unicodedata
 from collections.abc import Callable, Sequence
 from itertools import accumulate
-from pathlib import Path
 
 from tlaverify.check.session.files import shown_place
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.escapes import as_inert, as_one_line
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.text_files import read_text
 
 Lines = Callable[[str], Sequence[str]]
 """Returns the lines of a file, or none if it cannot be read."""
@@ -18,10 +19,16 @@ _MAX_COLUMNS = 500
 _COLOURS = {"error": "31", "warning": "33", "note": "36"}
 
 
+class Painted(str):
+    """Text whose only escape codes are our colours.  The console makes all other text inert."""
+
+    __slots__ = ()
+
+
 def source_lines(path: str) -> Sequence[str]:
     """The lines of a file as diagnostics count them; none if the file is not readable text."""
     try:
-        text = Path(path).read_text(encoding="utf-8-sig", errors="replace")
+        text = read_text(path)
     except OSError, ValueError:
         return ()
     return text.split("\n")
@@ -42,11 +49,11 @@ def render_diagnostic(
     code = _COLOURS[diagnostic.severity]
     gutter = max([3, *(len(str(a.place.line)) for a in diagnostic.annotations)])
     head = paint_text(f"{diagnostic.severity}[{diagnostic.code}]", f"1;{code}", colour)
-    out = [f"{head}{paint_text(f': {diagnostic.message}', '1', colour)}"]
+    out = [f"{head}{paint_text(f': {as_inert(diagnostic.message)}', '1', colour)}"]
     previous = None
     for number, annotation in enumerate(diagnostic.annotations):
         place = annotation.place
-        where = f"{shown_place(place)}:{place.column}"
+        where = as_inert(as_one_line(f"{shown_place(place)}:{place.column}"))
         if previous != (place.path, place.line, place.column):
             out.append(f"  {paint_text('-->' if number == 0 else ':::', '1;34', colour)} {where}")
         out.extend(
@@ -73,7 +80,7 @@ def _wrap_note(text: str, width: int | None, gutter: int) -> str:
 
 
 def _attach_to_gutter(text: str, gutter: int) -> list[str]:
-    first, *rest = text.split("\n")
+    first, *rest = as_inert(text).split("\n")
     return [f"{' ' * gutter}= {first}", *(f"{' ' * gutter}  {line}".rstrip() for line in rest)]
 
 
@@ -99,7 +106,7 @@ def _plain(text: str) -> str:
     Control characters could move the terminal's cursor.
     """
     spaced = text.replace("\t", " " * _TAB)
-    return "".join("\ufffd" if unicodedata.category(c) == "Cc" else c for c in spaced)
+    return "".join("\ufffd" if unicodedata.category(c) in ("Cc", "Cs") else c for c in spaced)
 
 
 def _excerpt(
@@ -108,16 +115,16 @@ def _excerpt(
     place = annotation.place
     source = lines(place.path)
     if not 0 < place.line <= len(source):
-        return [f"{' ' * gutter} = {annotation.label}"] if annotation.label else []
+        return [f"{' ' * gutter} = {as_inert(annotation.label)}"] if annotation.label else []
     text = source[place.line - 1]
     start, stop = _range(place, text)
     before, marked, after = _plain(text[:start]), _plain(text[start:stop]), _plain(text[stop:])
     before, marked, after = _fit(before, marked, after, max(12, (width or _MAX_COLUMNS) - gutter - 3))
     bar = paint_text("|", "1;34", colour)
     carets = "^" * max(1, _cells(marked))
-    label = f" {annotation.label}" if annotation.label else ""
+    label = f" {as_inert(annotation.label)}" if annotation.label else ""
     return [
-        f"{place.line:>{gutter}} {bar} {before}{marked}{after}".rstrip(),
+        f"{place.line:>{gutter}} {bar} {as_inert(before + marked + after)}".rstrip(),
         f"{'':>{gutter}} {bar} {' ' * _cells(before)}{paint_text(carets + label, code, colour)}",
     ]
 

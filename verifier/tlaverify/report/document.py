@@ -29,7 +29,7 @@ _FALLBACKS: Final = {
     Exit.NOTHING: "name a module, a theorem or a model that exists",
 }
 _COMMAND: Final = re.compile(
-    r"(?<![\w-])verify (?:ledger )?[a-z]+(?: (?:'[^']*')\S*| [^\s']+)*?"
+    r"(?<![\w-])verify (?:ledger )?[a-z]+(?: (?:'[^']*'|\"'\"|[^\s'])++)*?"
     r"(?= (?:shows|looks|finds|searches|writes|makes|accepts|checks) )"
 )
 """A command in a sentence of ``session.suggestions``: it ends before the sentence's verb."""

@@ -7,6 +7,7 @@ from collections.abc import Iterable
 
 from tlaverify.check.session.files import repository_path
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.escapes import escape_controls
 
 _COMMANDS = {"error": "error", "warning": "warning", "note": "notice"}
 
@@ -41,7 +42,7 @@ def _command(diagnostic: Diagnostic) -> str:
 
 
 def _data(text: str) -> str:
-    return text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A")
+    return escape_controls(text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A"))
 
 
 def _property(text: str) -> str:

@@ -15,7 +15,7 @@ from tlaverify.kernel.codes import CODES
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.sequent import start_of
 from tlaverify.kernel.structs import replace
-from tlaverify.models.states.tlc.project import SETTINGS_FILES
+from tlaverify.models.states.tlc.settings_file import SETTINGS_FILES
 from tlaverify.report.document import to_json
 from tlaverify.report.failures import failures
 

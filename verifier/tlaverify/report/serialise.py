@@ -19,6 +19,7 @@ from typing import Any, Final, TypedDict
 from tlaverify.check.session.files import shown_path
 from tlaverify.kernel.diagnostic import Diagnostic, Severity
 from tlaverify.kernel.structs import is_record, list_fields
+from tlaverify.kernel.text_files import FOREIGN
 
 type JsonObject = dict[str, Any]
 """An object that is plain already, such as a trace in ITF."""
@@ -57,7 +58,9 @@ class DiagnosticJson(TypedDict):
 def serialise(value: Any) -> Any:
     """The value as dicts, lists, strings, numbers, Booleans and None."""
     if isinstance(value, Diagnostic):
-        return _serialise_diagnostic(value)
+        return serialise(_serialise_diagnostic(value))
+    if isinstance(value, str) and not value.isascii():
+        return FOREIGN.sub("\ufffd", value)  # many readers of JSON refuse the stand-ins for foreign bytes
     if isinstance(value, Enum):
         return value.value
     if isinstance(value, list | tuple):

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from tlaverify.kernel.escapes import as_one_line
 from tlaverify.models.evaluate.values import to_text
 from tlaverify.models.modelcheck.graph import LabelledGraph
 
@@ -24,4 +25,4 @@ def dot_lines(graph: LabelledGraph, title: str) -> Iterator[str]:
 
 
 def _escape(text: str) -> str:
-    return text.replace("\\", "\\\\").replace('"', '\\"')
+    return as_one_line(text).replace("\\", "\\\\").replace('"', '\\"')

@@ -19,8 +19,9 @@ from tlaverify.check.session.outcome.results import (
 from tlaverify.check.session.outcome.transcribe import depth_of, step_title
 from tlaverify.check.session.outcome.transcript import CheckedModule, CheckTable, Transcript
 from tlaverify.check.session.selection.project import SelectedModule
+from tlaverify.kernel.escapes import as_inert, as_one_line
 from tlaverify.kernel.words import plural
-from tlaverify.report.diagnostics import cut_text, paint_text
+from tlaverify.report.diagnostics import Painted, cut_text, paint_text
 
 COLOURS = {
     "proved": "32",
@@ -52,16 +53,16 @@ class Line(Struct, frozen=True):
 
     def text(self, width: int | None = None, colour: bool = False) -> str:
         """The line, cut to ``width`` columns if given."""
-        body = f"{'  ' * self.depth}{self.name}"
+        body = f"{'  ' * self.depth}{as_inert(as_one_line(self.name))}"
         if width is not None:
             body = cut_text(body, max(8, width - self.column - 3))
-        figures = f"  {self.figures}" if self.figures else ""
+        figures = f"  {as_inert(self.figures)}" if self.figures else ""
         if width is not None and self.column + 3 + len(body) + len(figures) > width:
             figures = ""
         verdict = self.verdict.ljust(self.column)
         if self.verdict in COLOURS:
             verdict = paint_text(verdict, COLOURS[self.verdict], colour)
-        return f"  {verdict} {body}{paint_text(figures, _DIM, colour)}"
+        return Painted(f"  {verdict} {body}{paint_text(figures, _DIM, colour)}")
 
 
 def theorem_lines(theorem: TheoremRun, failing_only: bool = False) -> Iterator[Line]:

@@ -71,14 +71,15 @@ def test_10_modules_nested_in_two_files_may_have_one_name(tmp_path):
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="there is no /dev/full")
 @pytest.mark.parametrize("output", [">&-", ">&- 2>&-", "> /dev/full", "--json > /dev/full"])
 def test_never_0_or_unlisted_where_nothing_can_be_written(output):
-    """A closed stream is nobody's fault; one that takes nothing is an internal error."""
+    """A closed stream is nobody's fault; one that takes nothing has its own message."""
     for module, code in (("Counter.tla", 0), ("../bad/Truncated.tla", 4)):
         command = f"{VERIFY[0]} all {module} {output}"
         done = subprocess.run(
             ["/bin/sh", "-c", command], cwd=HERE, env=environment(), capture_output=True, text=True,
             timeout=120, check=False,
         )  # fmt: skip
-        assert done.returncode in ((code,) if "&-" in output else (3, 4)), done.stderr
+        assert done.returncode == (code if "&-" in output else code or 2), done.stderr
+        assert "&-" in output or code or "cannot write the output: the disk is full" in done.stderr
         assert "Traceback" not in done.stderr
 
 

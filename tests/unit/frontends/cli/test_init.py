@@ -1,7 +1,6 @@
 """``verify init``, and what it writes: the workflow with this repository's action, and the hook, are run."""
 
 import os
-import re
 import shlex
 import subprocess
 from pathlib import Path
@@ -77,7 +76,7 @@ def test_a_repository_is_set_up_and_its_workflow_finds_a_regression(loaded: str,
     assert outputs and all((folder / name).stat().st_size for name in outputs)
 
     (hook,) = read(folder / WRITTEN[1])["repos"][0]["hooks"]
-    assert all(re.search(hook["files"], name) for name in ("Sum.tla", "tlaverify.toml", "ledgers/Sum.json"))
+    assert hook["always_run"]
     assert typed(loaded, folder, hook["entry"]).returncode == 0
 
     (folder / "Sum.tla").write_text(MODULE.replace("n + 1 > n", "n - 1 > n"), encoding="utf-8")

@@ -27,9 +27,9 @@ def test_byte_order_mark_and_line_ends(tmp_path: Path) -> None:
 
 
 def test_not_utf8_names_line_and_byte(tmp_path: Path) -> None:
-    path = write(tmp_path, b"---- MODULE M ----\r\n\\* caf\xe9\r\n====\r\n")
+    path = write(tmp_path, b'---- MODULE M ----\r\nA ==\t"\xe9"\r\n====\r\n')
     with pytest.raises(DiagnosticError) as caught:
-        read_source(path)
+        parse_module(read_source(path))
     (diagnostic,) = caught.value.diagnostics
     assert diagnostic.code == "not-utf8" and "0xe9" in diagnostic.message
     assert diagnostic.annotations[0].place == Place(str(path), 2, 7, 2, 8)

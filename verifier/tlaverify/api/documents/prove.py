@@ -1,6 +1,5 @@
 """The document of ``verify prove``."""
 
-import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
@@ -9,6 +8,7 @@ from msgspec import Struct
 from tlaverify.api.proving import FoundProof, ProveResult
 from tlaverify.check.session.exits import Exit, exit_for
 from tlaverify.explain.render.json_types import CounterexampleObject
+from tlaverify.kernel.escapes import join_words
 from tlaverify.report.document import INTERRUPTED, Document, Suggestion
 from tlaverify.report.sequent import sequent_formula
 
@@ -70,7 +70,7 @@ def prove_document(result: ProveResult) -> Document:
 
 def _next(proof: FoundProof) -> Iterator[Suggestion]:
     if proof.confirmed and not proof.written and not proof.not_written:
-        command = shlex.join(["verify", "prove", proof.step, "--write"])
+        command = join_words(["verify", "prove", proof.step, "--write"])
         yield Suggestion(f"{command} inserts the proof", command)
     yield from (Suggestion(f"prove {name}, which is {state}") for name, state in proof.unproved)
     for step, refuted in () if proof.attempt.interrupted else proof.attempt.open(proof.step).items():

@@ -1,6 +1,5 @@
 """The document of ``verify repair``."""
 
-import shlex
 from collections.abc import Iterator, Sequence
 
 from msgspec import Struct
@@ -10,6 +9,7 @@ from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.module_files import diff_lines
 from tlaverify.check.session.outcome.transcribe import checked
 from tlaverify.explain.render.trace_text import PrintedTrace, print_trace
+from tlaverify.kernel.escapes import join_words, quote_path
 from tlaverify.language.semantics.printing import show
 from tlaverify.report.document import INTERRUPTED, Document, Suggestion
 from tlaverify.report.json_report import OpenStepJson, describe_open_step
@@ -81,10 +81,10 @@ def _next(result: ModuleRepair, written: bool) -> Iterator[Suggestion]:
     for violation in result.violations:
         yield Suggestion(f"{violation.check.name} is false: the specification needs a fix, not the proof")
     if result.after != result.before and not written:
-        command = shlex.join(["verify", "repair", shown_path(result.path), "--write"])
+        command = f"verify repair {quote_path(shown_path(result.path))} --write"
         yield Suggestion(f"{command} makes these changes", command)
     for step in _open(result):
-        command = shlex.join(["verify", "explain", step])
+        command = join_words(["verify", "explain", step])
         yield Suggestion(f"{command} shows why the step stays open", command)
 
 

@@ -14,7 +14,7 @@ from tlaverify.check.ledger.outcomes import condense_changes
 from tlaverify.check.ledger.record import relative_path
 from tlaverify.check.session.exits import Exit, exit_code, first_of
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.usage import UsageProblem
+from tlaverify.check.session.usage import UsageProblem, describe_failure
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.words import plural
@@ -136,7 +136,9 @@ def write_ledgers(plan: UpdatePlan, hints: Hints | None = None) -> Iterator[Ledg
         yield from _write_models(work)
         yield from _write_inductive(work)
     except OSError as error:
-        raise UsageProblem(f"cannot write the ledgers: {error}", f"they are in {work.folder}") from None
+        raise UsageProblem(
+            f"cannot write the ledgers: {describe_failure(error)}", f"they are in {work.folder}"
+        ) from None
 
 
 def _write(file: Path, ledger: Ledger | ModelLedger | InductiveLedger, note: str) -> LedgerFile:

@@ -17,10 +17,11 @@ from msgspec.structs import asdict
 
 from tlaverify.check.ledger.first_format import escape_values, read_claims
 from tlaverify.check.ledger.model import FORMAT, STRENGTHS, InductiveLedger, Ledger, ModelLedger
-from tlaverify.check.session.files import write_atomically
 from tlaverify.check.session.outcome.results import VERDICTS
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import list_fields
+from tlaverify.kernel.text_files import encode_text, read_text
+from tlaverify.kernel.writing import write_atomically
 from tlaverify.language.semantics.files import may_be_file, require_open
 from tlaverify.solvers.schedule.hints import render_hints
 from tlaverify.solvers.schedule.stored import list_omissible, structure
@@ -69,10 +70,10 @@ def model_ledger_file(folder: Path, ledger: ModelLedger | InductiveLedger) -> Pa
 def read_ledger[L: (Ledger, ModelLedger, InductiveLedger)](file: Path, kind: type[L]) -> L:
     """The ledger of a module, of a TLC model or of inductive invariants.  Raises LedgerProblem."""
     try:
-        text = file.read_text(encoding="utf-8-sig")
+        text = read_text(file)
     except PermissionError:
         raise  # the ledger is not damaged, so no update may replace it
-    except (OSError, UnicodeDecodeError) as error:
+    except OSError as error:
         raise LedgerProblem(f"cannot be read: {error}") from None
     return parse_ledger(text, kind)
 
@@ -174,7 +175,7 @@ def _json(value: object, indent: str) -> str:
 
 def write_ledger(file: Path, ledger: Ledger | ModelLedger | InductiveLedger) -> bool:
     """Write the ledger atomically.  Returns whether the file changed.  Raises OSError."""
-    return _write(file, render_ledger(ledger).encode())
+    return _write(file, encode_text(render_ledger(ledger)))
 
 
 def write_hints(file: Path, lines: Collection[str]) -> None:

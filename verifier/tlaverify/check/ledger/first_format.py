@@ -11,7 +11,7 @@ from typing import Any, Final
 from msgspec import Struct
 
 from tlaverify.check.ledger.model import InductiveLedger, InductiveLine, QuestionPart
-from tlaverify.kernel.escapes import escape_controls
+from tlaverify.kernel.escapes import WHITESPACE
 from tlaverify.solvers.schedule.stored import structure
 
 CLAIM: Final = "claim"
@@ -37,7 +37,7 @@ class ClaimLine(Struct, frozen=True):
         parts = (
             QuestionPart(CLAIM, "", self.statement),
             *(QuestionPart("invariant", name) for name in self.invariants),
-            *(QuestionPart("constants", escape_controls(values)) for values in self.constants),
+            *(QuestionPart("constants", values.translate(WHITESPACE)) for values in self.constants),
             *map(_read_limit, self.limits),
         )
         return InductiveLine(self.check, self.strength, tuple(sorted(parts)) if self.statement else ())
@@ -53,7 +53,7 @@ class _ClaimLedger(Struct, frozen=True):
 def _read_limit(text: str) -> QuestionPart:
     """An assumption ends with the digest of its meaning, in parentheses."""
     if not text.startswith("ASSUME "):
-        return QuestionPart(LIMIT, escape_controls(text))
+        return QuestionPart(LIMIT, text.translate(WHITESPACE))
     formula, _, digest = text.rpartition(" (")
     return QuestionPart(LIMIT, " ".join(formula.split()), digest.removesuffix(")"))
 
@@ -73,12 +73,12 @@ def read_claims(data: dict[str, Any]) -> InductiveLedger | None:
 
 
 def escape_values(data: Any) -> Any:
-    """Format 1 has the control characters of strings as they are, and format 2 has their escapes."""
+    """Format 1 has the tabs and line ends of strings as they are, and format 2 has their escapes."""
     if isinstance(data, list):
         return [*map(escape_values, data)]
     if not isinstance(data, dict):
         return data
     key = "name" if data.get("kind") == "constants" else "value"
     if isinstance(data.get(key), str):
-        return {**data, key: escape_controls(data[key])}
+        return {**data, key: data[key].translate(WHITESPACE)}
     return {name: escape_values(part) for name, part in data.items()}

@@ -7,7 +7,6 @@ theorems, and ended the file with one digest of the whole text.  So all of such 
 is edited, and all of it is the user's afterwards.
 """
 
-import hashlib
 import re
 from collections.abc import Callable, Iterable
 from textwrap import wrap
@@ -18,6 +17,7 @@ from msgspec import Struct
 from tlaverify.check.proofs.recipe import GENERATED, UNPROVED, is_generated, read_digests
 from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.check.session.module_files import is_sealed, remove_seal
+from tlaverify.kernel.verdict import text_digest
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import nodes
 
@@ -90,7 +90,7 @@ def read_format(text: str) -> int:
 
 
 def digest_part(text: str) -> str:
-    return hashlib.sha256("\n".join(map(str.rstrip, text.split("\n"))).encode()).hexdigest()[:12]
+    return text_digest("\n".join(map(str.rstrip, text.split("\n"))))[:12]
 
 
 def read_digest_test(text: str) -> Callable[[str], bool]:

@@ -1,42 +1,10 @@
-"""Write files atomically or without overwriting, and shorten their paths for messages."""
+"""Shorten the paths of files for messages."""
 
 import os
 from pathlib import Path
 
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.files import named_path
-
-
-def write_atomically(file: Path, data: bytes) -> None:
-    """Write all data, or leave the file unchanged.  It keeps its permissions.  Raises OSError."""
-    part = file.with_name(f".{file.name}.{os.urandom(4).hex()}.part")
-    try:
-        part.touch(exist_ok=False)
-        with part.open("wb") as stream:
-            if file.is_file() and not file.is_symlink():
-                part.chmod(file.stat().st_mode & 0o7777)
-            stream.write(data)
-            stream.flush()
-            os.fsync(stream.fileno())
-        part.replace(file)
-    finally:
-        part.unlink(missing_ok=True)
-
-
-def write_new(file: Path, text: str) -> bool:
-    """Create ``file`` and its folder, unless the file exists. Returns whether it was written.
-
-    An existing file or dangling link is never replaced. Raises OSError.
-    """
-    if os.path.lexists(file):
-        return False
-    file.parent.mkdir(parents=True, exist_ok=True)
-    try:
-        with file.open("xb") as new:
-            new.write(text.encode())
-    except FileExistsError:
-        return False
-    return True
 
 
 def shown_path(path: str | Path) -> str:

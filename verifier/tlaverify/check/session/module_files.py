@@ -6,10 +6,11 @@ from difflib import SequenceMatcher, unified_diff
 from pathlib import Path
 from typing import Final
 
-from tlaverify.check.session.files import shown_path, write_atomically
+from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.usage import UsageProblem, writing
+from tlaverify.kernel.text_files import decode_text, encode_text, with_line_feeds
 from tlaverify.kernel.verdict import text_digest
-from tlaverify.language.syntax.source import source_of
+from tlaverify.kernel.writing import write_atomically
 
 _MODULE_NAME: Final = re.compile(r"[A-Za-z0-9_]*[A-Za-z][A-Za-z0-9_]*\Z")
 _BOM: Final = b"\xef\xbb\xbf"
@@ -24,7 +25,7 @@ def edited(before: bytes, text: str) -> bytes:
     text  has plain line feeds; new lines get the line ending that most lines of the file have.
     """
     mark = _BOM if before.startswith(_BOM) else b""
-    old = [*_lines(before.removeprefix(_BOM).decode("utf-8"))]
+    old = [*_lines(decode_text(before))]
     new = [*_lines(text)]
     ends = [end for _, end in old if end]
     usual = max(dict.fromkeys(ends), key=ends.count, default="\n")
@@ -38,7 +39,7 @@ def edited(before: bytes, text: str) -> bytes:
             )
         else:
             out += (line + (usual if end else "") for line, end in new[start:stop])
-    return mark + "".join(out).encode("utf-8")
+    return mark + encode_text("".join(out))
 
 
 def replace_file(path: Path, before: bytes, after: bytes) -> None:
@@ -71,7 +72,7 @@ def require_generated(path: Path) -> None:
         return
     except OSError as problem:
         raise UsageProblem(f"cannot write {path}: {problem.strerror}", "name another file") from None
-    text = source_of(path, data.decode("utf-8-sig", "replace")).text
+    text = with_line_feeds(decode_text(data))
     if not is_sealed(text):
         what = "has changed since verify wrote it" if _MARK in text else "was not written by verify"
         raise UsageProblem(f"{path} {what}: it is not replaced", "name another file, or move that one")
@@ -95,7 +96,7 @@ def write_generated(path: Path, text: str) -> None:
     """
     require_generated(path)
     with writing(path, "name another file"):
-        write_atomically(path.resolve(), f"{text}{_MARK}{_digest(text)}\n".encode())
+        write_atomically(path.resolve(), encode_text(f"{text}{_MARK}{_digest(text)}\n"))
 
 
 def _lines(text: str) -> Iterator[tuple[str, str]]:

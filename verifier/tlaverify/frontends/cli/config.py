@@ -2,17 +2,20 @@
 
 import os
 import re
-import tomllib
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
 from tlaverify.api.settings import Settings
+from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import list_fields, replace
+from tlaverify.kernel.text_files import read_text
 from tlaverify.language.semantics.files import may_be_file, require_open
 from tlaverify.models.states.tlc.project import KEYS, settings_above
+from tlaverify.models.states.tlc.settings_file import SETTINGS_FILES, parse_settings
 
 FORMATS = ("text", "json", "jsonl", "github", "junit", "sarif", "markdown")
 """The values of ``--output-format``."""
@@ -35,14 +38,9 @@ def find_configuration(folder: Path, confined: bool = False) -> tuple[Path, Mapp
 
     require_open(folder, listed=False)
     for place in (folder,) if confined else (folder, *folder.parents):
-        own = place / "tlaverify.toml"
-        if counts(own):
-            return own, _read_toml(own)
-        project = place / "pyproject.toml"
-        if counts(project):
-            table = _read_toml(project).get("tool", {}).get("tlaverify")
-            if table is not None:
-                return project, table
+        for file in filter(counts, map(place.joinpath, SETTINGS_FILES)):
+            if (table := _read_table(file)) is not None:
+                return file, table
     return None
 
 
@@ -73,13 +71,12 @@ def read_settings(
     return _apply(settings, said, lambda key: _FLAGS.get(key, f"--{key.replace('_', '-')}"))
 
 
-def _read_toml(file: Path) -> dict[str, Any]:
+def _read_table(file: Path) -> Any:
     try:
-        return tomllib.loads(file.read_text(encoding="utf-8"))
-    except (OSError, UnicodeDecodeError) as error:
+        with _as_usage_problem():
+            return parse_settings(Path(shown_path(file)), read_text(file))
+    except OSError as error:
         raise UsageProblem(f"cannot read {file}: {error}", code="configuration") from None
-    except tomllib.TOMLDecodeError as error:
-        raise UsageProblem(f"{file} is not TOML: {error}", code="configuration") from None
 
 
 def _from_file(settings: Settings, file: Path, table: Mapping[str, Any]) -> Settings:
@@ -87,7 +84,8 @@ def _from_file(settings: Settings, file: Path, table: Mapping[str, Any]) -> Sett
         raise UsageProblem(f"{file}: tool.tlaverify is not a table", code="configuration")
     values = {key.replace("-", "_"): value for key, value in table.items()}
     if any(key in values for key in KEYS):
-        _check_models(file)
+        with _as_usage_problem():  # each model reads its settings, but mistakes are reported at once
+            next(settings_above(file)).require_files()
         values = {key: value for key, value in values.items() if key not in KEYS}
     for key in _PATH_LISTS:
         if key in values:
@@ -98,10 +96,10 @@ def _from_file(settings: Settings, file: Path, table: Mapping[str, Any]) -> Sett
     return _apply(settings, values, lambda key: f"{file.name}: {key}", "configuration")
 
 
-def _check_models(file: Path) -> None:
-    """Report mistakes in the settings of models at once.  Each model reads them when it is loaded."""
+@contextmanager
+def _as_usage_problem() -> Iterator[None]:
     try:
-        next(settings_above(file)).require_files()
+        yield
     except DiagnosticError as error:
         problem = UsageProblem(str(error))
         problem.diagnostics = error.diagnostics

@@ -5,10 +5,11 @@ from collections.abc import Callable, Sequence
 
 from tlaverify.check.session.exits import Exit
 from tlaverify.frontends.cli.output.reply import has_reply, take_reply
+from tlaverify.frontends.cli.output.streams import report_lost_output, write_line
 from tlaverify.frontends.cli.signals import final_exit, one_command, reporting, timed_out
 from tlaverify.kernel.structs import replace
 lazy from tlaverify.check.session.internal import internal_error
-lazy from tlaverify.check.session.usage import UsageProblem
+lazy from tlaverify.check.session.usage import UsageProblem, describe_failure, is_out_of_space
 lazy from tlaverify.frontends.cli.output.console import make_console
 lazy from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 lazy from tlaverify.report.document import Document, to_json, unanswered_document
@@ -20,7 +21,9 @@ def run_guarded(command: Callable[[], int], schema: Callable[[], str | None]) ->
     schema  returns the name of the schema if standard output must contain a document even after an error.
     """
     with one_command():
-        return _run(command, schema)
+        code = _run(command, schema)
+        is_output_lost = report_lost_output()
+    return Exit.USAGE if is_output_lost and code == Exit.PROVED else code
 
 
 def _run(command: Callable[[], int], schema: Callable[[], str | None]) -> int:
@@ -37,27 +40,34 @@ def _run(command: Callable[[], int], schema: Callable[[], str | None]) -> int:
         found = problem.diagnostics
         ended = Exit.USAGE if isinstance(problem, UsageProblem) else Exit.UNREADABLE
     except KeyboardInterrupt:
-        found, ended = (Diagnostic("interrupted", "interrupted before there was a result"),), Exit.INTERRUPTED
+        found = (Diagnostic("interrupted", "interrupted before there was a result"),)
+        ended = Exit.INTERRUPTED
     except Exception as error:
-        cluster = sys.modules.get("tlaverify.solvers.schedule.cluster")  # loaded only with --cluster
-        if cluster is not None and isinstance(error, cluster.ClusterProblem):
-            found, ended = UsageProblem(str(error)).diagnostics, Exit.USAGE
-        elif isinstance(error, PermissionError) and error.filename:
-            message = f"cannot open {error.filename}: {error.strerror}"
-            found, ended = (Diagnostic("unreadable-file", message),), Exit.UNREADABLE
-        else:
-            found, ended = (internal_error(error, "while running verify"),), Exit.INTERNAL
-    try:
-        with reporting():
-            _mention_time_limit()
-            return _report_failure(found, final_exit(ended), schema())
-    except OSError:  # the output cannot be written, as on a full disk
-        return Exit.INTERNAL
+        found, ended = _diagnose(error)
+    with reporting():
+        _mention_time_limit()
+        return _report_failure(found, final_exit(ended), schema())
+
+
+def _diagnose(error: Exception) -> tuple[tuple[Diagnostic, ...], Exit]:
+    cluster = sys.modules.get("tlaverify.solvers.schedule.cluster")  # loaded only with --cluster
+    if cluster is not None and isinstance(error, cluster.ClusterProblem):
+        return UsageProblem(str(error)).diagnostics, Exit.USAGE
+    if isinstance(error, PermissionError) and error.filename:
+        return (
+            Diagnostic("unreadable-file", f"cannot open {error.filename}: {error.strerror}"),
+        ), Exit.UNREADABLE
+    if isinstance(error, OSError) and is_out_of_space(error):
+        message = (
+            f"cannot write {error.filename or 'the output or a temporary file'}: {describe_failure(error)}"
+        )
+        return (Diagnostic("output", message),), Exit.USAGE
+    return (internal_error(error, "while running verify"),), Exit.INTERNAL
 
 
 def _mention_time_limit() -> None:
     if timed_out():
-        print("stopped by --time-limit", file=sys.stderr)
+        write_line(sys.stderr, "stopped by --time-limit")
 
 
 def print_reply(code: int) -> None:

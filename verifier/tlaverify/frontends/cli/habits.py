@@ -6,13 +6,13 @@ Before and after::
     verify Paxos.tla --threads 4 --line 120   verify check Paxos.tla:120 --jobs 4
 """
 
-import shlex
 from collections.abc import Sequence
 from typing import Final
 
 from msgspec import Struct, field
 
 from tlaverify.frontends.cli.modes import current_spelling
+from tlaverify.kernel.escapes import join_words
 
 _WITH_VALUE: Final = {
     "--threads": "--jobs", "-j": "--jobs", "--stretch": "--budget", "-I": "-I",
@@ -45,7 +45,7 @@ class _Line(Struct):
     def text(self) -> str:
         chosen = [f"{f}:{n}" for f in self.files for n in self.lines] or self.files
         command = "check" if self.lines else self.command
-        return shlex.join([*current_spelling(f"verify {command}").split(), *chosen, *self.flags])
+        return join_words([*current_spelling(f"verify {command}").split(), *chosen, *self.flags])
 
 
 def instead(arguments: Sequence[str], commands: Sequence[str]) -> str | None:

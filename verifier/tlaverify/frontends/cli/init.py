@@ -3,7 +3,6 @@
 ``verify init --new NAME`` writes a module to begin with.
 """
 
-import shlex
 from collections.abc import Iterator
 from importlib import resources
 from pathlib import Path
@@ -15,12 +14,15 @@ from tlaverify.api.configurations import configurations
 from tlaverify.api.documents.short import FileJson, FilesJson
 from tlaverify.api.propose_models import propose_models
 from tlaverify.check.session.exits import Exit
-from tlaverify.check.session.files import shown_path, write_new
+from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.usage import UsageProblem, writing
 from tlaverify.frontends.cli.config import find_configuration, read_settings
 from tlaverify.frontends.cli.output.console import make_console
 from tlaverify.frontends.cli.output.reply import reply
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.escapes import quote_path
+from tlaverify.kernel.text_files import encode_text, read_text
+from tlaverify.kernel.writing import append_whole, write_new
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.syntax.parse import parse_module
 from tlaverify.language.syntax.source import Source
@@ -60,8 +62,8 @@ def command(
         text = _read_starter(starter)
         name = (file.relative_to(top) if file.is_relative_to(top) else file).as_posix()
         with writing(file):
-            written = write_new(file, text)
-            texts[name] = file.read_text(encoding="utf-8", errors="replace")
+            written = write_new(file, text.encode())
+            texts[name] = read_text(file)
         console.text(f"{'wrote' if written else 'kept '} {name}: {purpose}")
         files.append(FileJson(name, "written" if written else "unchanged"))
         if "verify" not in texts[name]:
@@ -100,8 +102,8 @@ def _propose_models(top: Path, configurations: list[Path], settings: FileJson) -
     if not tables:
         return []
     if settings.action == "written":
-        with (top / name).open("a", encoding="utf-8") as file:
-            file.write(tables)
+        with writing(top / name):
+            append_whole(top / name, encode_text(tables))
         return ["", f"review the [[models]] in {name}, and remove the # before each guess that is right"]
     if name == "pyproject.toml":
         tables = tables.replace("[[models]]", "[[tool.tlaverify.models]]")
@@ -134,13 +136,13 @@ def write_example(
     file = Path(f"{name.removesuffix('.tla')}.tla")
     _demand_module_name(file.stem)
     with writing(file, "name another folder"):
-        written = write_new(file, _read_starter("Tickets.tla").replace("Tickets", file.stem))
+        written = write_new(file, _read_starter("Tickets.tla").replace("Tickets", file.stem).encode())
     if not written:
         raise UsageProblem(f"{file} already exists", "choose another name")
     console = make_console(json)
     shown = shown_path(file)
     console.text(f"wrote {shown}, a small system with a mistake")
-    infer = f"verify infer {shlex.quote(shown)} --property SoldOnce"
+    infer = f"verify infer {quote_path(shown)} --property SoldOnce"
     console.text(f"next: {infer}")
     if json:
         step = Suggestion(f"{infer} finds the mistake", infer)

@@ -13,6 +13,7 @@ from tlaverify.frontends.cli.flags import with_flags
 from tlaverify.frontends.cli.habits import instead
 from tlaverify.frontends.cli.help import GroupedCommands, GroupedOptions
 from tlaverify.frontends.cli.modes import MODES, current_spelling
+from tlaverify.frontends.cli.output.streams import give_up, write_line
 
 
 def build_app(only: str | None = None) -> typer.Typer:
@@ -71,6 +72,11 @@ def dispatch(arguments: Sequence[str]) -> int:
         return _usage(error, arguments)
     except typer.Abort:
         raise KeyboardInterrupt from None
+    except SystemExit as ending:
+        if not isinstance(ending.__context__, BrokenPipeError):  # that is how typer ends in a closed pipe
+            raise
+        give_up(sys.stdout, ending.__context__)
+        return Exit.USAGE
     return int(code or 0)
 
 
@@ -78,7 +84,7 @@ def _usage(error: Any, arguments: Sequence[str]) -> int:
     context = error.ctx
     message = error.format_message()
     if "\n" in message:  # without a command, the message is the help text
-        print(message, file=sys.stderr)
+        write_line(sys.stderr, message)
         return Exit.USAGE
     path = current_spelling(context.command_path) if context is not None else "verify"
     meant = instead(arguments, [*COMMANDS])

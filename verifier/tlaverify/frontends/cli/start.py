@@ -9,6 +9,7 @@ from pathlib import Path
 
 from tlaverify.frontends.cli.guard import run_guarded
 from tlaverify.frontends.cli.modes import resolve_mode
+from tlaverify.frontends.cli.output.streams import write_line
 from tlaverify.kernel.deep import more_recursion
 from tlaverify.kernel.garbage import rarely_collected
 lazy from tlaverify.frontends.cli.config import read_settings
@@ -58,7 +59,7 @@ def _with_current_flags(arguments: Sequence[str]) -> Sequence[str]:
         renamed["--strict"] = "--require-confirmed"
     words = [word.partition("=") for word in arguments]
     for old in dict.fromkeys(flag for flag, _, _ in words if flag in renamed):
-        print(f"note: {old} is now called {renamed[old]}", file=sys.stderr)
+        write_line(sys.stderr, f"note: {old} is now called {renamed[old]}")
     return [renamed.get(flag, flag) + equals + value for flag, equals, value in words]
 
 

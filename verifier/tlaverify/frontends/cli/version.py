@@ -9,6 +9,7 @@ import typer
 from tlaverify.api.documents.short import VersionJson
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.internal import version
+from tlaverify.frontends.cli.output.console import make_console
 from tlaverify.frontends.cli.output.reply import reply
 from tlaverify.report.document import Document
 
@@ -19,10 +20,11 @@ def command(json: Annotated[bool, typer.Option("--json", help="Print a JSON docu
     if json:
         body = VersionJson(version(), platform.python_version(), solvers)
         return reply(Document("version", Exit.PROVED, body))
-    print(f"verify {version()}")
-    print(f"Python {platform.python_version()}")
+    console = make_console()
+    console.text(f"verify {version()}")
+    console.text(f"Python {platform.python_version()}")
     for name, found in solvers.items():
-        print(f"{name} {found or 'is not installed'}")
+        console.text(f"{name} {found or 'is not installed'}")
     return 0
 
 

@@ -1,6 +1,5 @@
 """The quick fix that finds an inductive invariant."""
 
-import shlex
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import Path
 
@@ -13,6 +12,7 @@ from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.explain.render.trace_text import PrintedAction, PrintedTrace, print_trace
 from tlaverify.frontends.lsp.proposals import NothingFound, Search
 from tlaverify.frontends.lsp.state import EditorStatus, StepCursor, StepState
+from tlaverify.kernel.escapes import join_words
 from tlaverify.kernel.shapes import is_call
 from tlaverify.kernel.term import Term, is_builtin
 from tlaverify.language.semantics.program import TheoremUnit
@@ -139,7 +139,7 @@ def shown_behaviour(why: str, trace: Trace, path: Path, *flags: str) -> NothingF
     path, flags  the arguments with which ``verify infer`` finds the behaviour.
     """
     picture = picture_of(trace)
-    made = Circumstances(version(), shlex.join(["verify", "infer", path.name, *flags]), exit=10)
+    made = Circumstances(version(), join_words(["verify", "infer", path.name, *flags]), exit=10)
     page = document("html", behaviour_transcript(trace, picture, made, 0.0), dict, None, picture)
     return NothingFound(why, "\n".join(behaviour_lines(print_trace(trace))) + "\n", page)
 

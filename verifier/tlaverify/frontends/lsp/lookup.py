@@ -12,6 +12,7 @@ from tlaverify.frontends.lsp.names import list_around, occurrences, step_list, w
 from tlaverify.frontends.lsp.state import ModuleState
 from tlaverify.frontends.lsp.text import TextLines
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.text_files import read_text
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.scope import Declared, Defined, FactEntry, place_of
 from tlaverify.models.systems.read import find_entry
@@ -69,7 +70,7 @@ def definition_text(state: ModuleState, position: types.Position) -> str:
         return ""
     try:
         here = place.path == str(state.path)
-        text = state.text if here else Path(place.path).read_text(encoding="utf-8", errors="replace")
+        text = state.text if here else read_text(place.path)
     except OSError:
         return ""
     lines = TextLines(text).lines[place.line - 1 : place.end_line]

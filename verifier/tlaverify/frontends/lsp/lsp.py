@@ -26,6 +26,8 @@ from tlaverify.frontends.lsp.messages import Marked, Messages, details
 from tlaverify.frontends.lsp.search_paths import SearchPaths, own_modules
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState
 from tlaverify.frontends.lsp.text import path_of
+from tlaverify.kernel.text_files import encode_text
+from tlaverify.kernel.writing import write_atomically
 
 _LOG: Final = logging.getLogger(__name__)
 
@@ -239,8 +241,8 @@ class Server(LanguageServer):
         if shown:
             text_file, page_file = self.folder / f"{kind}.txt", self.folder / f"{kind}.html"
             in_text, in_page = _VIEWS[kind]
-            text_file.write_text(shown, encoding="utf-8")
-            page_file.write_text(page, encoding="utf-8")
+            write_atomically(text_file, encode_text(shown))
+            write_atomically(page_file, encode_text(page))
             if self.supports("window.show_document.support"):
                 self.window_show_document(types.ShowDocumentParams(text_file.as_uri(), take_focus=False))
                 self.begin(self._offer_page(text, f"Show the {in_page}", page_file))

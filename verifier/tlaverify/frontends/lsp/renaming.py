@@ -18,6 +18,7 @@ from tlaverify.frontends.lsp.names import Word, occurrences, replace_words, step
 from tlaverify.frontends.lsp.state import ModuleState
 from tlaverify.frontends.lsp.text import TextLines, text_of
 from tlaverify.kernel.reachable import reachable
+from tlaverify.kernel.text_files import read_text
 from tlaverify.language.semantics.scope import Declared, Defined, FactEntry, place_of
 
 _NAME: Final = re.compile(r"[A-Za-z0-9_]*[A-Za-z][A-Za-z0-9_]*")
@@ -75,7 +76,7 @@ def _name_for_step(state: ModuleState, word: Word, given: str) -> str:
 def _beside(path: Path) -> dict[Path, str]:
     """The module files in the same folder."""
     files = (file for file in path.parent.glob("*.tla") if file != path)
-    return {file: file.read_text(encoding="utf-8", errors="surrogateescape") for file in files}
+    return {file: read_text(file) for file in files}
 
 
 def _collect_edits(

@@ -7,6 +7,7 @@ from tempfile import mkdtemp
 from typing import Final
 from urllib.parse import unquote
 
+from tlaverify.kernel.writing import write_atomically
 from tlaverify.language.semantics.load import library_modules
 
 OWN_MODULES: Final = (
@@ -86,7 +87,7 @@ class SearchPaths:
                     folder, _, file = name.rpartition("/")
                     module = file.removesuffix(".tla")
                     if folder == inner and module != file and module.isidentifier() and module not in known:
-                        (out / file).write_bytes(opened.read(name))
+                        write_atomically(out / file, opened.read(name))
                 return out
         except OSError, zipfile.BadZipFile, RuntimeError:
             return None

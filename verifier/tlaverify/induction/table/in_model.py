@@ -12,6 +12,7 @@ from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.table.conjuncts import CandidateInvariant
 from tlaverify.induction.table.table import ModelOutcome
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.escapes import quote_path
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, conjunction
 from tlaverify.models.evaluate.values import to_text
@@ -73,7 +74,8 @@ def check_in_model(
         exploration.finish(paced.limit, proofs, until_violated=True)
         notes = paced.list_notes()
         if not is_covered:
-            hint = f"the proof does not cover that model; --config {exploration.model.name} explores it all"
+            config = quote_path(exploration.model.name)
+            hint = f"the proof does not cover that model; --config {config} explores it all"
             notes = tuple(replace(note, hints=(hint,)) for note in notes)
     else:
         exploration.finish(max_states or MAX_STATES, proofs, until_violated=True)

@@ -11,6 +11,7 @@ from itertools import groupby
 from typing import Final
 
 from tlaverify.kernel.binders import fresh
+from tlaverify.kernel.escapes import quote_string
 from tlaverify.kernel.operators import STANDARD_MODULE
 from tlaverify.kernel.sequent import Path
 from tlaverify.kernel.term import (
@@ -66,9 +67,6 @@ _POSTFIX: Final = frozenset(n for n, o in OPERATORS.items() if o.fix is Fix.POST
 _WORD: Final = re.compile(r"[A-Za-z0-9_]*[A-Za-z][A-Za-z0-9_]*\Z")
 _FIELD: Final = re.compile(r"[A-Za-z][A-Za-z0-9_]*\Z")
 _LIKE_A_FILTER: Final = re.compile(r"(\w+|<<.*>>) \\in ")
-_ESCAPES: Final = str.maketrans(
-    {"\\": "\\\\", '"': '\\"', "\t": "\\t", "\n": "\\n", "\f": "\\f", "\r": "\\r"}
-)
 
 
 def plain(name: str) -> str:
@@ -128,7 +126,7 @@ class OneLine:
         if isinstance(term, Num):
             return str(term.value), ATOM
         if isinstance(term, Str):
-            return f'"{term.value.translate(_ESCAPES)}"', ATOM
+            return quote_string(term.value), ATOM
         if isinstance(term, Decimal):
             return term.text, ATOM
         if isinstance(term, Bind):

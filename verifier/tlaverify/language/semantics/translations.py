@@ -10,6 +10,7 @@ from typing import Final
 from weakref import WeakKeyDictionary
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
+from tlaverify.kernel.escapes import quote_path
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.program import ModuleInfo, Program
@@ -127,7 +128,7 @@ def _compare(written: Sequence[ast.Unit], source: Source, located: Located) -> t
         places.append(Annotation(source.place(first.actual), "the translation"))
     notes = [f"they differ in {', '.join(names[:5])}" + (" and more" if names[5:] else "")]
     notes += (f"line {d.annotations[0].place.line}: {d.message}" for d in translation.departures)
-    hints = [f"verify translate {source.path}"]
+    hints = [f"verify translate {quote_path(source.path)}"]
     if names == ["Spec"]:
         notes[0] += ", which states the fairness"
         hints.append("if a flag of the translator gave the fairness, add the comment `PlusCal options (-wf)`")

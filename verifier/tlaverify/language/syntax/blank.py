@@ -18,6 +18,7 @@ from msgspec import Struct
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.structs import replace
+from tlaverify.kernel.text_files import FOREIGN, refuse_foreign
 from tlaverify.language.syntax.ast import Span
 from tlaverify.language.syntax.source import Source
 
@@ -88,6 +89,8 @@ def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -
     view = Blanked(source, text, find_line_starts(text), tabs)
     header = _HEADER.search(text)
     if header is None:
+        if foreign := FOREIGN.search(source.text):  # as in a file in UTF-16
+            raise refuse_foreign(source.path, source.text, foreign.start())
         raise view.refuse(
             0,
             0,
@@ -139,6 +142,14 @@ def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -
                 break
     pieces.append(to_blanks(text[at:]))
     return replace(view, text="".join(pieces), blocks=tuple(blocks), pragmas=tuple(pragmas))
+
+
+def require_utf8(blanked: Blanked) -> None:
+    """Raises DiagnosticError (code ``not-utf8``) for a foreign byte in the module, outside its comments."""
+    if foreign := FOREIGN.search(blanked.text):
+        source = blanked.source
+        line, column = blanked.position(foreign.start())
+        raise refuse_foreign(source.path, source.text, find_line_starts(source.text)[line - 1] + column - 1)
 
 
 def to_blanks(text: str) -> str:

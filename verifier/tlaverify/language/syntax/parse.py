@@ -6,7 +6,7 @@ from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.garbage import uncollected
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.syntax import ast
-from tlaverify.language.syntax.blank import Blanked, blank
+from tlaverify.language.syntax.blank import Blanked, blank, require_utf8
 from tlaverify.language.syntax.labels import check_labels
 from tlaverify.language.syntax.layout import NOTHING, end_lists
 from tlaverify.language.syntax.limits import check_limits
@@ -25,7 +25,7 @@ def parse_module(source: Source) -> ast.Module:
     """Parse the first module in the text: all of TLA+2, with proofs.
 
     Raises DiagnosticError (codes ``syntax``, ``reserved-word``, ``precedence``, ``proof-structure``,
-    ``label``, ``nesting``) with place and hint if the text is not TLA+.
+    ``label``, ``nesting``, ``not-utf8``) with place and hint if the text is not TLA+.
     """
     return parse_blanked(blank(source))
 
@@ -35,6 +35,7 @@ def parse_blanked(blanked: Blanked) -> ast.Module:
 
     Raises DiagnosticError, as ``parse_module``.
     """
+    require_utf8(blanked)
     check_limits(blanked)
     rewritten = rewrite(blanked.text)
     root = parse_tree(rewritten)

@@ -6,6 +6,7 @@ from pathlib import Path
 
 from tlaverify.kernel.diagnostic import error_at
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.text_files import decode_text, with_line_feeds
 lazy from tlaverify.language.syntax.ast import Span
 
 
@@ -32,11 +33,7 @@ class Source:
 
 
 def read_source(path: str | Path) -> Source:
-    """Read a module file as UTF-8.
-
-    Raises DiagnosticError: with code ``unreadable-file`` if the file cannot be opened, and with ``not-utf8``
-    and the line of the first invalid byte if it is not UTF-8.
-    """
+    """Read a module file.  Raises DiagnosticError (code ``unreadable-file``) if it cannot be opened."""
     shown = str(path)
     try:
         data = Path(path).read_bytes()
@@ -44,24 +41,9 @@ def read_source(path: str | Path) -> Source:
         reason = (error.strerror if isinstance(error, OSError) else str(error)) or "it cannot be opened"
         place = Place(shown, 1, 1, 1, 1)
         raise error_at("unreadable-file", f"cannot read {shown}: {reason}", place) from None
-    digest = hashlib.sha256(data).hexdigest()
-    data = data.removeprefix(b"\xef\xbb\xbf")
-    try:
-        text = data.decode("utf-8")
-    except UnicodeDecodeError as error:
-        before = data[: error.start].decode("utf-8").replace("\r\n", "\n").replace("\r", "\n")
-        line = before.count("\n") + 1
-        column = len(before) - (before.rfind("\n") + 1) + 1
-        raise error_at(
-            "not-utf8",
-            f"{shown} is not UTF-8: byte 0x{data[error.start]:02x}",
-            Place(shown, line, column, line, column + 1),
-            "this byte",
-            ("save the module as UTF-8 (plain ASCII is UTF-8 too)",),
-        ) from None
-    return source_of(path, text, digest)
+    return source_of(path, decode_text(data), hashlib.sha256(data).hexdigest())
 
 
 def source_of(path: str | Path, text: str, digest: str = "") -> Source:
     """The source of a text with any line ends; it may differ from the content of the file ``path``."""
-    return Source(str(path), text.replace("\r\n", "\n").replace("\r", "\n"), digest)
+    return Source(str(path), with_line_feeds(text), digest)

@@ -26,6 +26,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, Final, Self
 
 from msgspec import Struct
 
+from tlaverify.kernel.escapes import quote_string
 lazy from tlaverify.models.evaluate.work import Work
 
 
@@ -347,8 +348,7 @@ ORDER: Final[Order] = Order()
 def to_text(value: Value) -> str:
     """The value as a TLA+ expression: ``{1, 2}``, ``<<a, b>>``, ``[f |-> 1]``, ``(k :> v @@ ...)``."""
     if isinstance(value, str):
-        escaped = value.replace("\\", "\\\\").replace('"', '\\"')
-        return f'"{escaped}"'
+        return quote_string(value)
     if isinstance(value, frozenset):
         return "{" + ", ".join(map(to_text, ORDER.sorted(value))) + "}"
     if isinstance(value, tuple):

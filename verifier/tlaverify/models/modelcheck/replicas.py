@@ -12,6 +12,8 @@ from typing import Final, NamedTuple
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
+from tlaverify.kernel.text_files import encode_text
+from tlaverify.kernel.writing import write_atomically
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.meaning import exact_digest
 from tlaverify.models.evaluate.values import Value
@@ -90,7 +92,7 @@ def _read_model(texts: _ModelTexts) -> tuple[FiniteModel, list[Check]]:
     """Raises ValueError unless the result is the sender's model."""
     with tempfile.TemporaryDirectory() as folder:
         for name, text in texts.files.items():
-            Path(folder, name).write_text(text, encoding="utf-8")
+            write_atomically(Path(folder, name), encode_text(text))
         program = load_module(Path(folder, texts.main), refused=True)
     model = TlcModel(program, texts.configuration, texts.place)
     system = model.system()

@@ -3,7 +3,6 @@
 The text and the JSON show the same suggestions.
 """
 
-import shlex
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
@@ -12,6 +11,7 @@ from msgspec import Struct
 from tlaverify.induction.assumptions.missing_assumptions import guess_assumptions, state_disjoint
 from tlaverify.induction.graph.graph import Conjunct
 from tlaverify.induction.problem.problem import Problem
+from tlaverify.kernel.escapes import quote_word
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Cause, Unknown
@@ -138,7 +138,7 @@ def _assume_finite_sets(name: str, attempt: ProofAttempt) -> list[Retry]:
 
 
 def _assume_options(formulas: Iterable[str]) -> str:
-    return " ".join(f"--assume {shlex.quote(formula)}" for formula in formulas)
+    return " ".join(f"--assume {quote_word(formula)}" for formula in formulas)
 
 
 def missing_assumptions(problem: Problem, found: Synthesised) -> list[Term]:

@@ -12,6 +12,7 @@ from tlaverify.check.session.outcome.results import covers
 from tlaverify.check.session.selection.project import SelectedModule
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
+from tlaverify.kernel.text_files import decode_text
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.extends import extending
@@ -40,7 +41,7 @@ def insert_proof(
     """
     below = step.removeprefix(theorem.id)  # the id of an unnamed theorem changes with its line
     workspace, before = Workspace(), module.path.read_bytes()
-    source = source_of(module.path, before.decode("utf-8-sig", "replace"))
+    source = source_of(module.path, decode_text(before))
     now = workspace.change(module.path, source.text, module.roots)
     found = None if module.snapshot is None else _find_counterpart(theorem, module.snapshot, now)
     if now.program is None or found is None:

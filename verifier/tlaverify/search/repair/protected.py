@@ -15,6 +15,7 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.reachable import reachable
 from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Term
+from tlaverify.kernel.text_files import read_text
 from tlaverify.language.semantics.files import may_be_file, require_open
 from tlaverify.language.semantics.meaning import statement_digest
 from tlaverify.language.semantics.program import ModuleInfo
@@ -34,7 +35,7 @@ _IMPORT: Final = re.compile(r"\b(?:EXTENDS|INSTANCE)\s+(\w+(?:\s*,\s*\w+)*)")
 def read_code(file: Path) -> str:
     """The text of a module or a configuration without its comments.  Raises PermissionError."""
     try:
-        text = file.read_text(encoding="utf-8-sig", errors="replace") if may_be_file(file) else ""
+        text = read_text(file) if may_be_file(file) else ""
     except PermissionError:
         if not os.access(file, os.R_OK):
             raise

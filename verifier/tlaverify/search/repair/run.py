@@ -1,7 +1,6 @@
 """Repair modules: the cheapest repairs first, and none while a property is false."""
 
 import os
-import shlex
 from collections.abc import Callable, Mapping, Sequence, Set
 from contextlib import suppress
 from pathlib import Path
@@ -31,6 +30,7 @@ from tlaverify.check.session.selection.find_modules import ModuleFile, ModuleFil
 from tlaverify.check.session.selection.project import open_files
 from tlaverify.induction.table.table import CellStatus
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.escapes import join_words
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
@@ -483,4 +483,4 @@ def _strip_proofs(version: Version, kept: str = "") -> str:
 
 
 def _suggest_command(formulas: Sequence[Term]) -> str:
-    return shlex.join(["verify", "repair", *(w for f in formulas for w in ("--assume", show(f, ONE_LINE)))])
+    return join_words(["verify", "repair", *(w for f in formulas for w in ("--assume", show(f, ONE_LINE)))])

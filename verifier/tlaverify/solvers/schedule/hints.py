@@ -31,6 +31,7 @@ from typing import Final, NamedTuple
 from tlaverify.encodings.encode import form_digest
 from tlaverify.encodings.stating import DIGITS, Digests, Hint
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.text_files import read_text
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 FORMAT: Final = 1
@@ -132,7 +133,7 @@ class Hints:
 @lru_cache(1024)
 def _read_file(file: Path, size: int, changed: int) -> _File:
     """The time of the last change is an argument, so that a changed file is read again."""
-    text = file.read_text(encoding="utf-8", errors="replace") if size <= _MAX_FILE_BYTES else ""
+    text = read_text(file) if size <= _MAX_FILE_BYTES else ""
     if any(int(number) > FORMAT for number in _NUMBER.findall(text)):
         return _File({}, {})
     return _File(parse_hints(text), _passes(text))

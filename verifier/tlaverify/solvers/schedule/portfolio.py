@@ -26,6 +26,7 @@ from typing import Annotated, Literal
 from msgspec import Meta, Struct, ValidationError, convert, field
 
 from tlaverify.kernel.structs import replace
+from tlaverify.kernel.text_files import read_text
 from tlaverify.solvers.driver import Driver, OptionValue, load_driver
 from tlaverify.solvers.schedule.options import Options
 
@@ -79,8 +80,8 @@ def load_portfolio(name: str) -> Portfolio:
     """
     file = Path(name) if name.endswith(".toml") else Path(__file__).with_name("portfolios") / f"{name}.toml"
     try:
-        return _parse(file.read_text(encoding="utf-8"))
-    except (OSError, UnicodeDecodeError) as problem:
+        return _parse(read_text(file))
+    except OSError as problem:
         raise PortfolioError(f"cannot read the portfolio {name!r}: {problem}") from problem
     except (ValidationError, KeyError, TypeError, ValueError, AttributeError) as problem:
         raise PortfolioError(f"bad portfolio {name}: {problem}") from problem

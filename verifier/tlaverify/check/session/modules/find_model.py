@@ -7,6 +7,7 @@ from pathlib import Path
 from tlaverify.check.session.modules.translations import require_current_translations
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
+from tlaverify.kernel.escapes import quote_path
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.files import may_be_file
@@ -61,7 +62,8 @@ def find_model(
     target, roots = record.module, tuple(dict.fromkeys((*record.include, *roots)))
     snapshot = workspace.snapshot(target, roots if target == file else (file.parent, *roots))
     if snapshot.program is None and not may_be_file(target) and target == record.config.with_suffix(".tla"):
-        hint = f"name it: MODULE.tla --config {record.config}, or in a [[models]] table of the settings"
+        config = quote_path(str(record.config))
+        hint = f"name it: MODULE.tla --config {config}, or in a [[models]] table of the settings"
         raise error_at("configuration", f"no module was found for {record.config}", place, hints=(hint,))
     if snapshot.program is None:
         raise DiagnosticError(snapshot.diagnostics)

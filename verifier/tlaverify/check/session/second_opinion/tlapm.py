@@ -24,6 +24,7 @@ from tlaverify.check.session.selection.project import Project, SelectedModule
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
+from tlaverify.kernel.text_files import encode_text, read_text
 from tlaverify.language.syntax import ast
 from tlaverify.obligations.outline import walk_steps
 from tlaverify.solvers.schedule.options import Options
@@ -127,7 +128,7 @@ def _in_bytes(span: ast.Span | Place, lines: Sequence[str]) -> ast.Span:
     """The span with columns as tlapm counts them."""
 
     def column(line: int, characters: int) -> int:
-        return len(lines[line - 1][: characters - 1].encode()) + 1
+        return len(encode_text(lines[line - 1][: characters - 1])) + 1
 
     return ast.Span(
         span.line, column(span.line, span.column), span.end_line, column(span.end_line, span.end_column)
@@ -135,8 +136,8 @@ def _in_bytes(span: ast.Span | Place, lines: Sequence[str]) -> ast.Span:
 
 
 def _text_of(path: Path) -> str:
-    with suppress(OSError, UnicodeError):
-        return path.read_text(encoding="utf-8-sig")
+    with suppress(OSError):
+        return read_text(path)
     return ""
 
 

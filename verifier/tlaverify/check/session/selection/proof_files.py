@@ -8,6 +8,7 @@ from itertools import takewhile
 from pathlib import Path
 from typing import Final
 
+from tlaverify.kernel.text_files import read_text
 from tlaverify.language.semantics.files import stays_inside
 
 _THEOREM: Final = re.compile(r"\b(?:THEOREM|LEMMA|PROPOSITION|COROLLARY)\s+(\w+)\b(?!\s*=>)")
@@ -48,7 +49,7 @@ def _files_in(folder: Path) -> list[Path]:
 def _names_in(file: Path) -> frozenset[str] | None:
     """The file's theorems and, for a file called proof, its imports; None if it has no proof."""
     with suppress(OSError):
-        if file.is_file() and _PROOF.search(text := file.read_text(encoding="utf-8", errors="replace")):
+        if file.is_file() and _PROOF.search(text := read_text(file)):
             imported = re.findall(r"\w+", " ".join(_IMPORTS.findall(text)))
             return frozenset((*_THEOREM.findall(text), *(imported if "proof" in file.stem.lower() else ())))
     return None

@@ -34,6 +34,7 @@ from tlaverify.kernel.deep import more_recursion
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.garbage import rarely_collected
 from tlaverify.kernel.structs import replace
+from tlaverify.kernel.writing import write_atomically
 from tlaverify.models.states.tlc.find import (
     configurations_in,
     configurations_of,
@@ -269,7 +270,7 @@ def _unpack_task(task: _Task, root: Path) -> _Task:
 
     for path, content in (task.files or {}).items():
         moved(path).parent.mkdir(parents=True, exist_ok=True)
-        moved(path).write_bytes(content)
+        write_atomically(moved(path), content)
     moved(task.folder).mkdir(parents=True, exist_ok=True)
     flags = replace(task.flags, config=task.flags.config and moved(task.flags.config))
     settings = replace(task.settings, roots=tuple(map(moved, task.settings.roots)))

@@ -18,9 +18,11 @@ from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.output.console import Console
 from tlaverify.induction.question.subject import Question, read_subject
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.escapes import quote_path
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Term
+from tlaverify.kernel.text_files import read_text
 from tlaverify.language.semantics.meaning import statement_digest
 from tlaverify.language.syntax.source import source_of
 from tlaverify.models.modelcheck.results import CheckKind, Status
@@ -58,7 +60,7 @@ def proof_file(module: Path, flags: InferFlags) -> Path | None:
 
 def _is_for_other_model(file: Path, model: Path) -> bool:
     """Whether a generated module belongs to a table, or to another configuration that still exists."""
-    text = file.read_text(encoding="utf-8", errors="replace")
+    text = read_text(file)
     if is_from_table(text):
         return True
     named = recipe_of(text).values("--config")
@@ -69,7 +71,7 @@ def _is_for_other_model(file: Path, model: Path) -> bool:
 
 
 def is_generated_file(file: Path) -> bool:
-    return file.is_file() and is_generated(file.read_text(encoding="utf-8", errors="replace"))
+    return file.is_file() and is_generated(read_text(file))
 
 
 def read_target(file: Path) -> ProofTarget:
@@ -174,9 +176,8 @@ def write_proofs(
         is_broken = not version.readable or version.errors or bench.has_failure(version)
         console.status()
         if is_broken:
-            console.text(
-                f"{file} is not written, because your own text in it would fail: verify repair {file}"
-            )
+            repair = f"verify repair {quote_path(file)}"
+            console.text(f"{file} is not written, because your own text in it would fail: {repair}")
             return None
     if text == target.text:
         console.text(f"unchanged: {file}")
@@ -204,7 +205,8 @@ def write_partial_proofs(report: InferReport, file: Path, console: Console) -> N
             except UsageProblem as problem:  # the user may have gone on with an earlier one
                 console.text(f"the unfinished proof of {answer.check.name} is not saved: {problem}")
                 continue
-            console.text(f"the unfinished proof of {answer.check.name} is in {own}; next: verify prove {own}")
+            prove = f"verify prove {quote_path(own)}"
+            console.text(f"the unfinished proof of {answer.check.name} is in {own}; next: {prove}")
 
 
 def _command(report: InferReport, file: Path) -> tuple[str, ...]:

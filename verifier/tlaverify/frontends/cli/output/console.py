@@ -13,10 +13,12 @@ from typing import TYPE_CHECKING, Final, TextIO
 from msgspec import Struct, field
 
 from tlaverify.check.session.usage import UsageProblem
+from tlaverify.frontends.cli.output.streams import write_line
 from tlaverify.frontends.cli.signals import check_stop
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.escapes import as_inert, as_one_line
 from tlaverify.kernel.words import plural
-from tlaverify.report.diagnostics import Lines, render_diagnostic, source_lines
+from tlaverify.report.diagnostics import Lines, Painted, render_diagnostic, source_lines
 lazy from tlaverify.api.settings import Settings
 
 if TYPE_CHECKING:
@@ -71,7 +73,7 @@ class Console(Struct):
     def progress(self, line: str) -> None:
         """Print a progress message on standard error, so that a pipe contains only the result."""
         if self._waiting is not None:
-            self._waiting.print(line)
+            self._waiting.print(line if isinstance(line, Painted) else as_inert(line))
         elif not self.quiet:
             self._write(sys.stderr, line)
 
@@ -87,13 +89,14 @@ class Console(Struct):
         if not line:
             if self._waiting is not None:
                 self._waiting.end()
-            self._waiting = self._silent_since = None
+            self._waiting = None
+            self._silent_since = None
         elif not self.quiet and sys.stderr.isatty() and os.environ.get("TERM", "") != "dumb":
             if self._waiting is None:
                 from tlaverify.frontends.cli.output.waiting import Waiting
 
                 self._waiting = Waiting()
-            self._waiting.show(line, [*above])
+            self._waiting.show(as_one_line(line), [*map(as_one_line, above)])
         elif self._silent_since is None:
             self._silent_since = time.monotonic()
         elif time.monotonic() - self._silent_since >= STATUS_SECONDS:
@@ -115,8 +118,8 @@ class Console(Struct):
             self.status()
 
     def document(self, text: str) -> None:
-        """Print the machine-readable document on standard output."""
-        self._write(sys.stdout, text)
+        """Print the machine-readable document on standard output.  Its format has escaped the text."""
+        write_line(sys.stdout, text)
 
     def diagnostics(self, diagnostics: Iterable[Diagnostic]) -> None:
         """Print diagnostics on standard error, each followed by an empty line."""
@@ -165,22 +168,11 @@ class Console(Struct):
         lines = cache(source)
         terminal = (stream or self.text_stream).isatty()
         width = self.width if terminal else None
-        return [render_diagnostic(d, lines, width, self.colour and terminal) + "\n" for d in diagnostics]
+        texts = (render_diagnostic(d, lines, width, self.colour and terminal) for d in diagnostics)
+        return [Painted(f"{text}\n") for text in texts]
 
     def _write(self, stream: TextIO, text: str) -> None:
-        """Write and flush.  A closed pipe, as in ``verify all | head``, does not change the exit code."""
-        try:
-            stream.write(text + "\n")
-            stream.flush()
-        except BrokenPipeError:
-            _silence(stream)
-
-
-def _silence(stream: TextIO) -> None:
-    """Redirect a broken stream to the null device, so that closing it at exit causes no error."""
-    nowhere = os.open(os.devnull, os.O_WRONLY)
-    os.dup2(nowhere, stream.fileno())
-    os.close(nowhere)
+        write_line(stream, text if isinstance(text, Painted) else as_inert(text))
 
 
 def make_console(machine: bool = False, quiet: bool = False, colour: bool = True) -> Console:

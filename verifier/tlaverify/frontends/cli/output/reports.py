@@ -3,7 +3,6 @@
 They are made from the transcript of a command's run, with its command line and the texts of its modules.
 """
 
-import shlex
 import sys
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
@@ -12,7 +11,6 @@ from pathlib import Path
 
 from tlaverify.api.settings import Settings
 from tlaverify.check.session.exits import Exit
-from tlaverify.check.session.files import write_atomically
 from tlaverify.check.session.internal import version
 from tlaverify.check.session.outcome.results import Run
 from tlaverify.check.session.outcome.transcribe import transcribe
@@ -20,7 +18,9 @@ from tlaverify.check.session.outcome.transcript import Circumstances, Transcript
 from tlaverify.check.session.selection.project import Project, open_project
 from tlaverify.check.session.usage import UsageProblem, writing
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.escapes import join_words
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.writing import write_atomically
 from tlaverify.language.syntax.source import read_source
 lazy from tlaverify.api.checking import CheckResult
 lazy from tlaverify.report.formats import document
@@ -87,7 +87,7 @@ def circumstances(seconds: float, settings: Settings, code: Exit) -> Circumstanc
     began = datetime.now(UTC) - timedelta(seconds=seconds)
     return Circumstances(
         version=version(),
-        command=shlex.join(["verify", *sys.argv[1:]]),
+        command=join_words(["verify", *sys.argv[1:]]),
         began=began.isoformat(timespec="seconds"),
         seed=settings.seed,
         budget=settings.budget,

@@ -6,6 +6,7 @@ from pathlib import Path
 from tlaverify.check.session.module_files import check_module_name, require_generated, write_generated
 from tlaverify.check.session.usage import writing
 from tlaverify.explain.render.trace_text import trace_itf
+from tlaverify.kernel.writing import write_atomically
 from tlaverify.models.traces.trace import Trace
 lazy from tlaverify.explain.render.trace_tlc import trace_module
 
@@ -36,4 +37,8 @@ def write_trace(trace: Trace, itf: Path | None, tla: Path | None, extended: str 
 def write_file(path: Path, text: str) -> None:
     """Write the file.  Raises UsageProblem if this is impossible."""
     with writing(path, "name another file"):
-        path.write_text(text, encoding="utf-8")
+        data = text.encode("utf-8", "replace")
+        if path.exists() and not path.is_file():  # a device or a pipe cannot be replaced
+            path.write_bytes(data)
+        else:
+            write_atomically(path.resolve(), data)

@@ -1,6 +1,5 @@
 """``verify prove --minimise STEP|MODULE``: find the facts and definitions that the proofs need."""
 
-import shlex
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
@@ -19,7 +18,9 @@ from tlaverify.frontends.cli.flags import ProofFlags, switch
 from tlaverify.frontends.cli.output.reply import reply
 from tlaverify.frontends.cli.selected import open_selected
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.escapes import join_words
 from tlaverify.kernel.structs import replace
+from tlaverify.kernel.text_files import decode_text
 from tlaverify.language.syntax.parse import parse_module
 from tlaverify.language.syntax.source import Source, source_of
 from tlaverify.report.document import INTERRUPTED, Document, next_steps
@@ -90,7 +91,7 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
         body = MinimiseJson(MinimiseSummary(total, unused, flags.write), failed, list(absurd), proofs)
         hints = [explain_failure(name) for name in failed]
         if unused and not flags.write:
-            hints.append(f"{shlex.join(['verify', 'minimise', *selectors])} --write makes these changes")
+            hints.append(f"{join_words(['verify', 'minimise', *selectors])} --write makes these changes")
         unanswered = ((name, INTERRUPTED) for m in left for t in m.theorems for name in t.ids)
         problems = (*project.diagnostics, *absurd.values())
         not_checked = (*project.unread, *unanswered)
@@ -126,6 +127,6 @@ def _write(module: SelectedModule, found: Sequence[NeededCitations]) -> None:
     if written != wanted:
         raise RuntimeError("the edited module has an unexpected meaning; nothing was written")
     before = path.read_bytes()
-    if source_of(path, before.decode("utf-8-sig", "replace")).text != source.text:
+    if source_of(path, decode_text(before)).text != source.text:
         raise UsageProblem(f"{path} was changed in the meantime", "run it again")
     replace_file(path, before, edited(before, text))

@@ -6,7 +6,6 @@ The earlier module is not elaborated, because the specification may have changed
 
 import os
 import re
-import shlex
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Final
@@ -24,6 +23,8 @@ from tlaverify.check.session.usage import UsageProblem
 from tlaverify.induction.graph.outline import THEOREMS
 from tlaverify.induction.table.table import InductionTable, InvarianceClaim
 from tlaverify.induction.table.written.proof_file import list_changed_meanings
+from tlaverify.kernel.escapes import join_words
+from tlaverify.kernel.text_files import decode_text, encode_text, with_line_feeds
 from tlaverify.language.syntax.source import source_of
 from tlaverify.models.systems.read import claims
 lazy from tlaverify.check.ledger.violations import describe_false_lemmas, models_of
@@ -44,10 +45,8 @@ class ProofTarget(Struct, frozen=True):
     def read(cls, path: Path) -> ProofTarget:
         """Raises UsageProblem if the file is somebody else's."""
         before = path.read_bytes() if path.is_file() and os.access(path, os.R_OK) else None
-        if before is None or not is_proof_file(before.decode("utf-8", "replace")):
+        if before is None or not is_proof_file(cls(path, before).text):
             require_generated(path)
-        elif before.decode("utf-8", "replace").encode() != before:
-            raise UsageProblem(f"{path} is not replaced: it is not in UTF-8", "save it in that encoding")
         return cls(path, before)
 
     @property
@@ -57,7 +56,7 @@ class ProofTarget(Struct, frozen=True):
 
     @property
     def text(self) -> str:
-        return (self.before or b"").decode("utf-8", "replace").replace("\r\n", "\n")
+        return with_line_feeds(decode_text(self.before or b""))
 
     def write(self, table: InductionTable) -> list[str]:
         """Write the table's proof or draft, as ``replace`` does."""
@@ -71,7 +70,7 @@ class ProofTarget(Struct, frozen=True):
         Raises UsageProblem if a claim would be lost or weakened, or if the file has changed meanwhile.
         """
         if self.before is None:
-            create_file(self.path, text.encode())
+            create_file(self.path, encode_text(text))
             return []
         earlier = self.text
         if self.is_finished:
@@ -145,7 +144,7 @@ def find_lost_assumption(earlier: str, new: str, record: Sequence[QuestionPart])
     for flag in ("--assume", "--cinit"):
         for text in before.values(flag):
             if text not in now.values(flag):
-                return shlex.join([flag, text])
+                return join_words([flag, text])
     return ""
 
 

@@ -4,6 +4,7 @@ import re
 import zlib
 from typing import Final
 
+from tlaverify.kernel.text_files import encode_text
 from tlaverify.language.syntax.pluscal.locate import Located, locate
 from tlaverify.language.syntax.pluscal.translate import translate
 from tlaverify.language.syntax.source import Source
@@ -56,4 +57,4 @@ def translated_source(source: Source) -> Source:
 
 
 def _checksum(translation: str) -> str:
-    return format(zlib.crc32(translation.replace("\n", "").encode()), "x")
+    return format(zlib.crc32(encode_text(translation.replace("\n", ""))), "x")

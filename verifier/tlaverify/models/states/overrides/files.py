@@ -8,6 +8,8 @@ from typing import Final
 from msgspec import Struct, field
 
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.structs import replace
+from tlaverify.kernel.text_files import FOREIGN, decode_text, refuse_foreign
 from tlaverify.language.semantics.files import DISK, may_be_file
 from tlaverify.models.evaluate.values import Unlisted, Value, function
 
@@ -127,13 +129,14 @@ class DataFiles(Struct):
                 return None
             raise DataError(f"{file.name} is not a regular file", "check the name")
         try:
-            return file.read_bytes().decode("utf-8-sig")
+            text = decode_text(file.read_bytes())
         except OSError as error:
             raise DataError(f"cannot read {file.name}: {error.strerror}", "check its permissions") from None
-        except UnicodeDecodeError as error:
-            line = error.object.count(b"\n", 0, error.start) + 1
-            place = Place(str(file), line, 1, line, 1)
-            raise DataError(f"{file.name} is not UTF-8", "convert the file", place) from None
+        if foreign := FOREIGN.search(text):
+            (problem,) = refuse_foreign(file.name, text, foreign.start()).diagnostics
+            place = replace(problem.annotations[0].place, path=str(file))
+            raise DataError(problem.message, problem.hints[0], place)
+        return text
 
     def write(self, name: str, text: str | None, *, append: bool) -> None:
         """Change a file in memory.  ``text`` is None if only TLC knows it."""

@@ -6,18 +6,20 @@ command, the editor and the MCP server see the same model.  All functions may ra
 
 import os
 import re
-import tomllib
 from collections.abc import Iterator, Mapping
 from fnmatch import fnmatchcase
+from functools import cache
 from pathlib import Path
 from typing import Any, Final
 
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
+from tlaverify.kernel.text_files import read_text
 from tlaverify.language.semantics.files import may_be_file, named_path, require_open, walk_files
 from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.models.states.tlc.record import InductiveRecord, ModelRecord
+from tlaverify.models.states.tlc.settings_file import SETTINGS_FILES, parse_settings
 
 FORMAT: Final = 1
 """The number of the settings' format.  A file without the key ``format`` has the first."""
@@ -31,8 +33,6 @@ INDUCTIVE_TYPES: Final[dict[str, type]] = {
     "cinit": str, "spec": str, "assume": list, "fixed_constants": bool,
 }  # fmt: skip
 _WORDS: Final = {str: "a string", list: "a list of strings", bool: "true or false", dict: "a table"}
-SETTINGS_FILES: Final = ("tlaverify.toml", "pyproject.toml")
-_READ: Final[dict[tuple[Path, str], ProjectSettings]] = {}
 
 
 class ProjectSettings:
@@ -45,16 +45,11 @@ class ProjectSettings:
     edited    the modules, or folders with them, whose translations may differ from their algorithms.
     """
 
-    def __init__(self, file: Path, text: str) -> None:
-        self.file, self._text = file, text
+    def __init__(self, file: Path, text: str, table: Any) -> None:
+        self.file = file
+        self._text = text
         self.defaults: list[tuple[str, ModelRecord]] = []
         self.models: dict[Path, ModelRecord] = {}
-        try:
-            table = tomllib.loads(text)
-        except tomllib.TOMLDecodeError as error:
-            raise self._refuse(f"this is not TOML: {error}", "") from None
-        if file.name == "pyproject.toml":
-            table = table.get("tool", {}).get("tlaverify", {})
         table = self._table("tlaverify", table)
         self._require_format(table.get("format", 1))
         if "model" in table:  # the other keys are checked only in the settings of the working directory
@@ -193,9 +188,17 @@ class ProjectSettings:
         return error_at("configuration", message, place, hints=hints)
 
 
+@cache
+def read_project(file: Path, text: str) -> ProjectSettings | None:
+    """The settings in a file with this text; None if it has none for tlaverify."""
+    table = parse_settings(_shorten(file), text)
+    return None if table is None else ProjectSettings(file, text, table)
+
+
 def settings_above(file: Path) -> Iterator[ProjectSettings]:
     """The settings in the file's folder and above it, up to the root of its repository; the nearest first."""
-    has_settings, file = False, named_path(file)
+    has_settings = False
+    file = named_path(file)
     require_open(file.parent, listed=False)  # then the folders above it are open, too
     for folder in file.parents:
         names = (
@@ -203,17 +206,15 @@ def settings_above(file: Path) -> Iterator[ProjectSettings]:
         )  # quicker than with a Path
         own = next(filter(may_be_file, map(folder.joinpath, names)), None)
         try:
-            text = own.read_text(encoding="utf-8", errors="replace") if own else ""
+            text = read_text(own) if own else ""
         except PermissionError as error:
             may_be_foreign = has_settings and not folder.is_relative_to(Path.cwd())
             if own and (own.name == "tlaverify.toml" or not may_be_foreign) and not os.access(own, os.R_OK):
                 raise error_at("unreadable-file", f"cannot read {own}: {error.strerror}") from None
             return  # it belongs to another project, or is above the folders of the MCP server
-        if own and "tlaverify" in own.name + text:
-            if (own, text) not in _READ:
-                _READ[own, text] = ProjectSettings(own, text)
+        if own and (settings := read_project(own, text)):
             has_settings = True
-            yield _READ[own, text]
+            yield settings
         if os.path.isdir(f"{folder}/.git"):  # noqa: PTH112
             return
 
