@@ -181,7 +181,7 @@ def test_markdown_escapes_no_bar_outside_a_table():
     run = example(Unknown("a|b"))
     text = document("markdown", run, lambda _: "x | y")
     assert "| `M` | `T` | unknown | 0 of 1 | `Lemma` |" in text
-    assert "`x | y`" in text
+    assert "`cannot prove x | y`" in text
 
 
 def test_markdown_tells_first_what_is_not_proved_and_keeps_a_counterexample_s_lines(sample):
