@@ -31,7 +31,7 @@ from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, ref
 from tlaverify.language.semantics.load import KnownModules, load_module
-from tlaverify.models.modelcheck.model import default_system
+from tlaverify.models.modelcheck.specifications import default_system
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems import actions

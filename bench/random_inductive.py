@@ -27,7 +27,7 @@ from tlaverify.frontends.cli.start import run
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.term import ref
 from tlaverify.language.semantics.load import load_module
-from tlaverify.models.modelcheck.model import default_system
+from tlaverify.models.modelcheck.specifications import default_system
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.traces.trace import search_instance
 

@@ -10,6 +10,7 @@ import sysconfig
 from collections import Counter
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
+from functools import partial
 from importlib import resources
 from multiprocessing import forkserver
 from pathlib import Path
@@ -17,6 +18,7 @@ from typing import Any
 
 os.environ["TLAVERIFY_LINT"] = "1"  # before the program is imported: check terms after each trusted pass
 
+import commands
 import fixed_examples
 import kept_worker
 import preloaded
@@ -200,6 +202,12 @@ def installed() -> str:
 def loaded() -> str:
     """``verify`` as well, but starting at once: for tests of its output (``tests/support/preloaded.py``)."""
     return preloaded.command()
+
+
+@pytest.fixture
+def run_verify(loaded: str, tmp_path: Path) -> Callable[[str], commands.Finished]:
+    """``run_verify("check Lock.tla --json")`` runs that command in ``tmp_path``."""
+    return partial(commands.run_command, loaded, tmp_path)
 
 
 @pytest.fixture(scope="session")

@@ -7,7 +7,7 @@ import pytest
 from tlaverify import api
 from tlaverify.frontends.cli.start import run
 from tlaverify.language.semantics.load import load_module
-from tlaverify.models.modelcheck.model import default_system
+from tlaverify.models.modelcheck.specifications import default_system
 from tlaverify.models.states.constants.sizes import list_fixed_sizes
 
 pytestmark = pytest.mark.mostly_slow(5)

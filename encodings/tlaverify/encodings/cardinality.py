@@ -230,10 +230,12 @@ def _small_sizes(term: Term) -> Iterator[int]:
             yield from (n for n in (1, 2) if Num(n) in args)
 
 
-def _measured(term: Term) -> Iterator[Term]:
+def _measured(term: Term, entered: tuple[Bind, ...] = ()) -> Iterator[Term]:
     """The sets S with ``Cardinality(S)`` or ``IsFiniteSet(S)`` in the term.
 
     ``P \\in {Q \\in D : Cardinality(Q) > n}`` counts as ``Cardinality(P) > n``.
+
+    entered  the families whose conditions enclose the term.  One may be asked whether it has itself.
     """
     for t in subterms(term):
         if not isinstance(t, Apply):
@@ -242,8 +244,8 @@ def _measured(term: Term) -> Iterator[Term]:
             yield t.args[0]
         elif is_builtin(t, "\\in") and not t.args[0].free and isinstance(t.args[1], Bind):
             family = t.args[1]
-            if family.binder is Binder.FILTER:
-                yield from _measured(instantiate(family, t.args[:1]))
+            if family.binder is Binder.FILTER and family not in entered:
+                yield from _measured(instantiate(family, t.args[:1]), (*entered, family))
 
 
 def _parts(s: Term) -> Iterator[Term]:

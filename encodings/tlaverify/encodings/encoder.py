@@ -10,7 +10,7 @@ Symbols for sets, functions and CHOOSE are definitional: their axioms only defin
 See docs/encoding.md.
 """
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from typing import Any, Final
 
@@ -81,6 +81,7 @@ class Encoder(Vocabulary):
         self._closed: dict[Term, Value] = {}
         self._definitions: Definitions = {}
         self._predicates: dict[Symbol, bool] = {}
+        self._entered: tuple[Bind, ...] = ()
 
     def tables(self) -> tuple[dict[Any, Any], ...]:
         """The tables that grow while encoding; ``rewind`` shortens them."""
@@ -146,6 +147,22 @@ class Encoder(Vocabulary):
         if isinstance(term, Decimal):
             return UVal(self.constant(f"decimal {term.text}", U))
         raise Unencodable(f"term {type(term).__name__}")
+
+    def value_at(self, binder: Bind, env: Env, values: Sequence[Value]) -> Value:
+        r"""The body of a set filter or of a function, for these values of its variables.
+
+        For ``R == {x \in S : x \notin x}``, the body of R at R needs itself again.  So if a body is entered
+        from inside itself, sets and functions among the values lose their form, and are not unfolded further.
+        """
+        outer = self._entered
+        if any(binder is entered for entered in outer):
+            values = [v if isinstance(v, IntVal | BoolVal | StrVal) else UVal(self.to_u(v)) for v in values]
+        self._entered = (*outer, binder)
+        try:
+            bound = zip((b.symbol for b in binder.bounds), values, strict=True)
+            return self.value(binder.body, {**env, **dict(bound)})
+        finally:
+            self._entered = outer
 
     def formula(self, term: Term, env: Env) -> Expr:
         """``term`` as an SMT formula."""

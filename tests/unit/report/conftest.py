@@ -2,6 +2,7 @@
 
 import pytest
 
+from tlaverify.check.session.outcome.judgement import Grade, Judgement
 from tlaverify.check.session.outcome.results import VERDICTS, Summary
 from tlaverify.check.session.outcome.transcript import (
     CheckedModule,
@@ -139,8 +140,17 @@ def sample() -> Transcript:
         "Sample!Small", "LEMMA Small", Place(path, 22, 1, 23, 3), _place(path, 22, 23), "proved", 1, 0.0
     )
     theorems = (
-        CheckedTheorem("Mixed", "THEOREM", "error", mixed, ("Assumed<b>",), 6, tuple(obligations)),
-        CheckedTheorem("Small", "LEMMA", "proved", lemma, (), 1, (small,)),
+        CheckedTheorem(
+            "Mixed",
+            "THEOREM",
+            "error",
+            mixed,
+            ("Assumed<b>",),
+            6,
+            tuple(obligations),
+            Judgement(Grade.DEFECT, mixed.id),
+        ),
+        CheckedTheorem("Small", "LEMMA", "proved", lemma, (), 1, (small,), Judgement(Grade.PROVED, lemma.id)),
     )
     counts = dict.fromkeys(VERDICTS, 0)
     for one in (*obligations, small):

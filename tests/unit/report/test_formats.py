@@ -11,6 +11,7 @@ from tlaverify.check.session.outcome.transcribe import transcribe
 from tlaverify.check.session.outcome.transcript import Circumstances
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.hypotheses import assume
+from tlaverify.kernel.premise import HAS_EXAMPLE
 from tlaverify.kernel.sequent import Obligation, Place
 from tlaverify.kernel.term import Kind, Symbol, ref
 from tlaverify.kernel.verdict import Error, Omitted, Refuted, Unknown, prove_trivial
@@ -67,7 +68,7 @@ def example(*verdicts) -> Run:
         for s, verdict in zip(steps, verdicts, strict=True)
     )
     theorem = TheoremRun(step("M!T", 10, *steps), results, (), Dependencies(("Lemma",)))
-    whole = TheoremRun(step("M!U", 30), (proved("M!U/goal", 30),))
+    whole = TheoremRun(step("M!U", 30), (proved("M!U/goal", 30),), premise=HAS_EXAMPLE)
     return Run((ModuleRun("M", "specs/M.tla", (theorem, whole)),), wall_s=1.5)
 
 

@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from tlaverify.check.session.outcome.judgement import Grade, Judgement
 from tlaverify.check.session.outcome.results import Summary
 from tlaverify.check.session.outcome.transcript import (
     CheckedModule,
@@ -44,7 +45,9 @@ def example(path="/p/M.tla") -> Transcript:
     )
     leaf = CheckedStep("M!T!<1>1", "<1>1", place, place, "", 0, 0.0)
     root = CheckedStep("M!T", "THEOREM T", place, place, "refuted", 1, 0.5, (leaf,))
-    theorem = CheckedTheorem("T", "THEOREM", "refuted", root, ("A",), 1, (obligation,))
+    theorem = CheckedTheorem(
+        "T", "THEOREM", "refuted", root, ("A",), 1, (obligation,), Judgement(Grade.VIOLATED, "M!T")
+    )
     summary = Summary(1, 0, 1, 0, 0, 0, 1, {"refuted": 1}, 2.0, 0.5)
     warning = Diagnostic("cache", "m", (Annotation(place, "l"),), "warning", ("n",), ("h",))
     made = Circumstances("1", "verify all", "2026-01-01T00:00:00+00:00", 3, 0.5, ("z3",), 10)

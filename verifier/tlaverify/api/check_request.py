@@ -39,7 +39,7 @@ class CheckRequest(Struct, frozen=True):
 
     confirm        whether another solver or encoding proves each obligation again.
     confirm_tlapm  whether tlapm does.
-    strict         whether an unconfirmed proof counts as incomplete.
+    strict         whether a proof counts as incomplete if it is unconfirmed, or its premise in doubt.
     advise         whether to look for missing citations and false theorems.
     reuse_models   whether the cache may answer a model.  It knows only saved texts, and keeps no states.
     checkpoints    the folder for those of long explorations; None for none.

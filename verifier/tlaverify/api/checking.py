@@ -17,6 +17,7 @@ from tlaverify.api.tables import answer_table, name_table, report_table
 from tlaverify.check.session.advice.hints import CitationSearch
 from tlaverify.check.session.caching import Caches
 from tlaverify.check.session.exits import Exit, exit_code, exit_for, first_of
+from tlaverify.check.session.outcome.judgement import Grade
 from tlaverify.check.session.outcome.results import Run
 from tlaverify.check.session.outcome.transcribe import goals, transcribe
 from tlaverify.check.session.outcome.transcript import Circumstances, Transcript
@@ -28,7 +29,7 @@ from tlaverify.check.session.usage import UsageProblem, usage_problems
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.verdict import word
+from tlaverify.kernel.verdict import Error, Refuted, word
 from tlaverify.models.states.tlc.record import InductiveRecord, ModelRecord
 from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.options import REFUTER, Options
@@ -47,7 +48,7 @@ class CheckResult:
     advice  hints about missing citations and false theorems, if they were requested.
     models  a report for each selected TLC model.
     gaps    an error for each argument that was not checked, and notes on models that were left out.
-    strict  whether an unconfirmed proof counts as incomplete.
+    strict  whether a proof counts as incomplete if it is unconfirmed, or if its premise is in doubt.
     """
 
     run: Run
@@ -74,7 +75,8 @@ class CheckResult:
     @property
     def proved(self) -> bool:
         """Whether something was selected, every proof is complete, and every model passes."""
-        if any(row.status in ("sampled", "bounded") for report in self.models for row in report.table.rows):
+        grades = {row.judgement.verdict for report in self.models for row in report.table.rows}
+        if not grades.isdisjoint((Grade.SAMPLED, Grade.BOUNDED)):
             return False
         return self.exit_code is Exit.PROVED and all(d.severity != "error" for d in self.run.diagnostics)
 
@@ -90,11 +92,11 @@ class CheckResult:
     @property
     def exit_so_far(self) -> Exit:
         """The exit code of the failures that were found.  It stands even if the check was interrupted."""
-        counts = self.run.summary().verdicts
         known = exit_for(
             self.project,
+            [result.verdict for result in self.run.results if isinstance(result.verdict, Refuted | Error)],
             nothing=any(d.severity == "error" for d in self.gaps),
-            failed=self.run.contradictory or counts["refuted"] + counts["error"] > 0,
+            failed=self.run.contradictory,
         )
         return first_of([known, *(Exit(report.exit) for report in self.models)])
 
@@ -315,6 +317,9 @@ def check_project(
         run = falsify_proved(run, project, CONFIRM_STEPS if confirm else GATE_STEPS)
         if errors := run.diagnostics[reported:]:
             observer.warn(errors)
+    if failures := pool.take_warnings():
+        observer.warn(failures)
+        run = replace(run, diagnostics=(*run.diagnostics, *failures))
     cancelled = pool.token is not None and pool.token.cancelled
     return CheckResult(replace(run, interrupted=True) if cancelled else run, project)
 

@@ -427,14 +427,33 @@ class _Asker(Struct, frozen=True):
                 cells = [cell for cell in cells if cell.conjunct == table.candidate.invariants[0]]
             if asked := [c for c in cells if c.is_open and (not self.only or c.column.name in self.only)]:
                 return Unexplained(place, min(asked, key=lambda cell: cell.was_skipped))
-            if table.objection or table.false_names:
+            if table.objection or table.false_names or not self._has_proved_types(table, step):
                 return Unexplained(place)
             titles.append(table.candidate.title)
         return titles
 
+    def _has_proved_types(self, table: InductionTable, step: _Step | None) -> bool:
+        """Whether every action preserves the row of added types, which all other cells assume."""
+        added = [row for row in table.rows if row.name == table.candidate.added_types]
+        if not added or step is None:
+            return not any(cell.is_open for row in added for cell in row.cells)
+        # The table of a step has none of the real actions.
+        name = pick_unused_name("AddedTypes", self.system.module.scope.names)
+        lemma = f"{name} ==\n{added[0].formula}"
+        real = replace(self, only=())._fill(
+            Path(self.system.module.path), self._spec, step.before, name, lemma
+        )
+        if real is None or real.false_names or not self._has_proved_types(real, None):
+            return False
+        cells = [cell for cell in real.cells if cell.conjunct.startswith(name)]
+        return not any(cell.is_open or cell.refutation for cell in cells)
+
+    @property
+    def _spec(self) -> str:
+        return self.system.name if self.system.name.isidentifier() else self.theorem.id
+
     def ask_invariant(self, rows: Sequence[Term]) -> InductionTable | None:
-        name = self.system.name if self.system.name.isidentifier() else self.theorem.id
-        return self._fill(Path(self.system.module.path), name, rows, "")
+        return self._fill(Path(self.system.module.path), self._spec, rows, "")
 
     def ask_step(self, step: _Step) -> InductionTable | None:
         """The table's only steps are those that violate the goal.  They make a new variable false."""
@@ -458,8 +477,10 @@ VARIABLE {flag}
         table = self._fill(ModuleText(path, text), spec, step.before, row)
         return table and replace(table, candidate=replace(table.candidate, title=show_(step.goal)))
 
-    def _fill(self, module: Module, spec: str, rows: Sequence[Term], goal: str) -> InductionTable | None:
-        """``goal`` names a further row, which is then the only one to decide."""
+    def _fill(
+        self, module: Module, spec: str, rows: Sequence[Term], goal: str, lemma: str = ""
+    ) -> InductionTable | None:
+        """``goal`` names a further row, which is then the only one to decide.  ``lemma`` may define it."""
         texts = {self._show(part): part for part in rows}
         named = [text for text, part in texts.items() if isinstance(part, Apply) and text.isidentifier()]
         deadline, is_late = get_seconds_spent() + self.seconds * self.job.options.budget, False
@@ -472,12 +493,13 @@ VARIABLE {flag}
 
         result = inductive(
             module,
-            [*filter(None, [goal]), *named],
-            [text for text in texts if text not in named],
+            [goal, *named] if goal and not lemma else named,
+            [*(text for text in texts if text not in named), *filter(None, [lemma])],
             specification=spec,
             only=[f"{goal}/{name}" for name in self.only] or [*filter(None, [goal])],
             fail_fast=True,
             may_guess=False,
+            keeps_switches=False,
             unproved=self.unproved,
             job=replace(self.job, on_progress=report),
         )

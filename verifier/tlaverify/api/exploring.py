@@ -4,22 +4,17 @@ import shlex
 from collections.abc import Callable, Iterator, Sequence
 from functools import cached_property, partial
 from pathlib import Path
+from typing import Final
 
 from msgspec import Struct
 
 from tlaverify.api.check_request import CheckRequest, ModelTask
 from tlaverify.api.model_cache import ModelReport, digest_values
 from tlaverify.check.ledger.causes import Causes
-from tlaverify.check.ledger.coverage import (
-    CheckOutcome,
-    ConfiguredModel,
-    SpecTheorem,
-    models_exit,
-    theorems_of,
-)
+from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel, SpecTheorem, theorems_of
 from tlaverify.check.ledger.outcomes import unfinished_diagnostic
 from tlaverify.check.ledger.violations import violation_diagnostic
-from tlaverify.check.session.exits import Exit, refusal_exit
+from tlaverify.check.session.exits import Exit, exit_of, refusal_exit
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.modules.find_model import resources_of
 from tlaverify.check.session.modules.snapshot import warnings_of_all
@@ -43,6 +38,8 @@ from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.identity import program_identity
 lazy from tlaverify.induction.finite.constants import list_initialised
 lazy from tlaverify.induction.symbolic import SymbolicExploration
+
+_REFUSALS: Final = {"stale-translation": "a translation is stale", "usage": "the request does not fit it"}
 
 
 class ExploredModel(Struct, frozen=True):
@@ -70,7 +67,7 @@ class ExploredModel(Struct, frozen=True):
         """The exit code of what is known.  It is never 0 after an interruption."""
         if self.problems:
             return refusal_exit(self.problems)
-        code = models_exit(self.outcomes)
+        code = exit_of(outcome.judgement for outcome in self.outcomes)
         return Exit.INCOMPLETE if self.interrupted and code is Exit.PROVED else code
 
     @property
@@ -203,8 +200,8 @@ def report_model(result: ExploredModel, task: ModelTask, width: int) -> ModelRep
 def _model_lines(result: ExploredModel, table: CheckTable, task: ModelTask, width: int) -> Iterator[str]:
     """The table, and what to do about unfinished checks."""
     if result.model is None:
-        is_stale = any(problem.code == "stale-translation" for problem in result.problems)
-        reason = "a translation is stale" if is_stale else "it cannot be read"
+        reasons = (_REFUSALS[problem.code] for problem in result.problems if problem.code in _REFUSALS)
+        reason = next(reasons, "it cannot be read")
         yield f"{table.title}: not checked" + ("" if result.interrupted else f", because {reason}")
         return
     record = result.model.model.record

@@ -2,27 +2,19 @@
 
 from collections.abc import Callable, Sequence
 from pathlib import Path
-from typing import Final
 
 from msgspec import Struct
 
 from tlaverify.api.job import Job, Module
 from tlaverify.check.session.caching import open_caches
-from tlaverify.check.session.exits import Exit, refusal_exit
+from tlaverify.check.session.exits import Exit, exit_of, refusal_exit
 from tlaverify.induction.question.subject import Question
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.run import check_candidate
-from tlaverify.induction.table.table import Cell, CellStatus, InductionTable, Inductiveness, LiveCells
+from tlaverify.induction.table.table import Cell, CellStatus, InductionTable, LiveCells
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.structs import replace
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
-
-_EXITS: Final = {
-    Inductiveness.INDUCTIVE: Exit.PROVED,
-    Inductiveness.HOLDS: Exit.PROVED,
-    Inductiveness.FALSE: Exit.FAILED,
-    Inductiveness.NOT_INDUCTIVE: Exit.FAILED,
-}
 
 
 class InductiveResult(Struct, frozen=True):
@@ -60,7 +52,7 @@ class InductiveResult(Struct, frozen=True):
         if any(diagnostic.code == "internal" for diagnostic in self.diagnostics):
             return Exit.INTERNAL
         if self.table is not None:
-            return _EXITS.get(self.table.conclusion, Exit.INCOMPLETE)
+            return exit_of([self.table.judgement])
         return refusal_exit(self.diagnostics)
 
 
@@ -86,6 +78,7 @@ def inductive(
     only: Sequence[str] = (),
     fail_fast: bool = False,
     may_guess: bool = True,
+    keeps_switches: bool = True,
     unproved: Sequence[str] = (),
     job: Job | None = None,
 ) -> InductiveResult:
@@ -101,6 +94,7 @@ def inductive(
     on_cells    is called with the unfinished table whenever a query has ended.
     on_counterexample  is called with each false cell as soon as it is found.
     may_guess   whether the proofs may assume what the TLC model only suggests about the constants.
+    keeps_switches  whether the question is only about the values that it gives to Booleans and modes.
     unproved    names of the module's theorems whose proofs are known to fail. They are not checked again.
 
     The other arguments are those of ``verify inductive``.
@@ -131,6 +125,7 @@ def inductive(
         only=(only,) if isinstance(only, str) else tuple(only),
         fail_fast=fail_fast,
         may_guess=may_guess,
+        keeps_switches=keeps_switches,
         unproved=tuple(unproved),
         on_counterexample=on_counterexample,
     )
@@ -140,6 +135,7 @@ def inductive(
     try:
         with job.open_prover(job.options, caches.outcomes if caches else None) as prover:
             table = check_candidate(question, prover, options, workspace)
+            warnings += prover.pool.take_warnings()
     except DiagnosticError as error:
         return InductiveResult(None, (*error.diagnostics, *warnings))
     except KeyboardInterrupt:

@@ -106,4 +106,5 @@ def infer_question(
         report = answer_question(question, prover, settings, listener, workspace)
     except DiagnosticError as error:
         return InferResult(question, None, tuple(error.diagnostics))
+    report = replace(report, warnings=(*report.warnings, *prover.pool.take_warnings()))
     return InferResult(question, report, report.warnings)

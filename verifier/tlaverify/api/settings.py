@@ -37,7 +37,7 @@ class Settings(Struct, frozen=True):
     ledgers        the folder of the committed ledgers; None for ``ledgers`` in ``base``.
     max_states     the number of states that a check, the gate and a repair explore in a TLC model.
     skip_models    TLC configurations, or folders with them, that are checked only if they are named.
-    strict         whether an unconfirmed proof fails the run; for the gate, also any unproved theorem.
+    strict         whether an unconfirmed or doubtful proof fails; for the gate, also any unproved theorem.
     confirm        whether to prove each obligation a second time, with another solver and another encoding.
     """
 

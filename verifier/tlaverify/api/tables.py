@@ -7,6 +7,7 @@ from tlaverify.api.job import Job
 from tlaverify.api.model_cache import ModelReport
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.outcome.judgement import Grade
 from tlaverify.check.session.outcome.transcript import CheckRow, CheckTable
 from tlaverify.check.session.selection.folders import is_inside
 from tlaverify.check.session.usage import UsageProblem
@@ -31,7 +32,7 @@ def find_tables(near: Iterable[Path], inside: Sequence[Path] | None) -> list[Ind
     return sorted(found, key=lambda record: (record.module, record.title))
 
 
-def answer_table(record: InductiveRecord, job: Job) -> InductiveResult:
+def answer_table(record: InductiveRecord, job: Job, keeps_switches: bool = True) -> InductiveResult:
     """Ask the table's question, without a cache.  Raises KeyboardInterrupt."""
     result = inductive(
         shown_path(record.module),
@@ -42,6 +43,7 @@ def answer_table(record: InductiveRecord, job: Job) -> InductiveResult:
         overrides=record.model,
         fixed_constants=record.fixed_constants,
         may_guess=False,
+        keeps_switches=keeps_switches,
         job=replace(job, options=replace(job.options, fail_fast=False)),
     )
     if result.interrupted:
@@ -70,14 +72,11 @@ def report_table(record: InductiveRecord, result: InductiveResult) -> ModelRepor
         lines = (f"{title}: {record.title} is not checked",)
         return ModelReport(CheckTable(title), lines, result.diagnostics, failures, int(code))
     place = Place(str(record.module), 1, 1, 1, 1)
-    if code is Exit.PROVED:
-        row = CheckRow(
-            record.title, "proved" if table.proof else "true in all states", summary(table), "holds", place
-        )
-    elif code is Exit.FAILED:
-        row = CheckRow(record.title, "violated", summary(table), "violated", place)
-    else:
-        row = CheckRow(record.title, "not checked", summary(table), "open", place)
+    judgement = table.judgement
+    status = "violated" if judgement.verdict is Grade.VIOLATED else "not checked"
+    if judgement.passes:
+        status = "proved" if table.proof else "true in all states"
+    row = CheckRow(record.title, status, summary(table), judgement, place)
     hints = (f"hint: {hint}" for failure in failures for hint in failure.hints)
     files = (module.path for module in table.subject.program.modules.values() if not module.library)
     return ModelReport(

@@ -51,6 +51,7 @@ CODES: dict[str, str] = {
     "ledger-assumption": "a theorem rests on an assumption that the ledger does not list",
     "ledger-unproved": "a step that a ledger lists as proved is not proved",
     "ledger-unconfirmed": "no other solver or encoding confirms a proof, and no ledger says so",
+    "ledger-doubt": "a proof may be vacuous, or is only about tiny sets, and no ledger says so",
     "ledger-new": "an unproved step is not in any ledger",
     "ledger-model": "a check, a constant or a constraint of a TLC model differs from the ledger",
     "ledger-weaker": "an inductive invariant is checked less than the ledger says",
@@ -71,6 +72,7 @@ CODES: dict[str, str] = {
     "not-used": "a theorem of the user is not proved or cannot be read, so no cell cites it",
     "not-assumed": "the TLC model suggests an assumption that would hide behaviours",
     "contradictory": "the assumptions of a theorem contradict one another",
+    "solver-failed": "a solver has crashed, or has refused a query",
     "solvers-disagree": "one solver has a model of a query that another finds unsatisfiable",
     "undecided-context": "the check of vacuity has found neither an example nor evidence",
     "vacuous": "a proof is only about empty sets, or about a specification that lacks behaviours",
@@ -79,6 +81,7 @@ CODES: dict[str, str] = {
     "not-inductive": "an obligation has a counterexample: a step to a state in which the goal is false",
     "refuted": "an obligation has a counterexample",
     "omitted": "a proof is omitted or missing",
+    "qualified": "a pass is only sampled or bounded, rests on a guess or a switch, or may be vacuous",
     "conditional": "a theorem depends on an unproved theorem",
     "obligation-error": "an obligation could not be made or run",
 }

@@ -35,7 +35,8 @@ def checks_json_lines(tables: Sequence[CheckTable], code: int) -> Iterator[str]:
         for diagnostic in table.diagnostics:
             yield json.dumps({"event": "diagnostic", **serialise(diagnostic)})
         yield from (
-            json.dumps({"event": "check", "model": table.title, **serialise(row)}) for row in table.rows
+            json.dumps({"event": "check", "model": table.title, "effect": row.effect, **serialise(row)})
+            for row in table.rows
         )
     yield json.dumps({"event": "summary", "exit": code})
 

@@ -16,6 +16,23 @@ def failures(transcript: Transcript) -> list[Diagnostic]:
     return [d for d in diagnostics if d is not None]
 
 
+def qualified_passes(transcript: Transcript) -> list[Diagnostic]:
+    """A note for each pass that says less than a plain one, for the formats that list only problems."""
+    results = [(theorem.judgement, theorem.root.head) for theorem in transcript.theorems]
+    results += ((row.judgement, row.place) for table in transcript.models for row in table.rows)
+    return [
+        Diagnostic(
+            "qualified",
+            f"{judgement.question}: {judgement.verdict.value}",
+            (Annotation(place),),
+            "warning" if judgement.doubts else "note",
+            notes=tuple(judgement.list_conditions()),
+        )
+        for judgement, place in results
+        if judgement.passes and (judgement.list_conditions() or not judgement.is_established)
+    ]
+
+
 FAILED: Final = ("refuted", "unknown", "error", "contradictory", "vacuous", "misread")
 """The states of facts that were checked but are not proved."""
 

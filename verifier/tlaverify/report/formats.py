@@ -4,7 +4,7 @@ from tlaverify.check.session.outcome.results import ModuleRun, Run
 from tlaverify.check.session.outcome.transcribe import transcribe
 from tlaverify.check.session.outcome.transcript import Circumstances, Sequents, Transcript
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
-from tlaverify.report.failures import failures
+from tlaverify.report.failures import failures, qualified_passes
 lazy from tlaverify.explain.render.picture import Picture
 lazy from tlaverify.models.traces.trace import Trace
 lazy from tlaverify.report.document import to_json
@@ -41,7 +41,7 @@ def document(
         case "jsonl":
             return "\n".join(json_lines(run))
         case "github":
-            return workflow_commands([*run.diagnostics, *failures(run)])
+            return workflow_commands([*run.diagnostics, *failures(run), *qualified_passes(run)])
         case "junit":
             return to_junit(run)
         case "sarif":

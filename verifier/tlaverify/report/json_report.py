@@ -12,6 +12,7 @@ from msgspec import Struct
 
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.outcome.judgement import Judgement
 from tlaverify.check.session.outcome.transcript import (
     ActionRow,
     CheckedModule,
@@ -109,6 +110,7 @@ class TheoremJson(Struct, frozen=True):
     id: str
     line: int
     verdict: TheoremVerdictWord
+    judgement: Judgement
     rests_on: Sequence[str]
     open: Sequence[OpenFactJson]
     steps: Sequence[StepJson]
@@ -162,6 +164,7 @@ class ModelCheckJson(Struct, frozen=True):
     check: str
     status: str
     effect: Literal["holds", "violated", "open", "skipped"]
+    judgement: Judgement
     summary: str
     trace: str
 
@@ -233,6 +236,7 @@ def _describe_model_checks(run: Transcript) -> list[ModelCheckJson]:
             check=row.name,
             status=row.status,
             effect=row.effect,
+            judgement=row.judgement,
             summary=row.summary,
             trace=row.trace,
         )
@@ -293,6 +297,7 @@ def _describe_theorem(theorem: CheckedTheorem, with_proved: bool) -> TheoremJson
         id=theorem.root.id,
         line=theorem.root.place.line,
         verdict=theorem.verdict,
+        judgement=theorem.judgement,
         rests_on=[*(fact.name for fact in theorem.open), *theorem.rests_on],
         open=describe_open_facts(theorem),
         steps=[

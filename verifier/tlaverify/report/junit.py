@@ -8,6 +8,7 @@ from collections.abc import Collection, Sequence
 from xml.etree import ElementTree as ET
 
 from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.outcome.judgement import Judgement
 from tlaverify.check.session.outcome.results import rank
 from tlaverify.check.session.outcome.transcript import (
     CheckedModule,
@@ -87,6 +88,8 @@ def _suite(
         for step, obligations in theorem.by_step.items():
             _case(suite, module, theorem, step, obligations, causes=causes.get(step, ()))
         _conditional(suite, module, theorem, failed)
+        if theorem.judgement.list_conditions():
+            _qualify(_find_own_case(suite, module, theorem), theorem.judgement, "vacuity is not ruled out")
     _end(suite, diagnostics)
 
 
@@ -143,11 +146,7 @@ def _conditional(
     diagnostic = conditional_diagnostic(theorem)
     if diagnostic is None:
         return
-    classname, name = xml_text(f"{module.name}.{theorem.name}"), xml_text(theorem.name)
-    cases = (c for c in suite.findall("testcase") if (c.get("classname"), c.get("name")) == (classname, name))
-    case = next(cases, None)
-    if case is None:
-        case = _add(suite, "testcase", classname=classname, name=name, time="0.000")
+    case = _find_own_case(suite, module, theorem)
     if any(f.state in FAILED and (shown_path(f.place.path), f.id) not in failed for f in theorem.open):
         _add(
             case,
@@ -158,6 +157,23 @@ def _conditional(
         )
     else:
         _add(case, "skipped", message=f"conditional: {diagnostic.message}")
+
+
+def _find_own_case(suite: ET.Element, module: CheckedModule, theorem: CheckedTheorem) -> ET.Element:
+    """The case with the theorem's name.  It is added if only the theorem's steps have cases."""
+    names = {"classname": xml_text(f"{module.name}.{theorem.name}"), "name": xml_text(theorem.name)}
+    for case in suite.findall("testcase"):
+        if names.items() <= case.attrib.items():
+            return case
+    return _add(suite, "testcase", **names, time="0.000")
+
+
+def _qualify(case: ET.Element, judgement: Judgement, message: str) -> None:
+    """JUnit has only one kind of pass.  A weaker one is skipped, and the conditions become the output."""
+    if not judgement.is_established:
+        _add(case, "skipped", message=message)
+    if conditions := judgement.list_conditions():
+        _add(case, "system-out", "\n".join(conditions))
 
 
 def _errors(suite: ET.Element, owner: str, diagnostics: Sequence[Diagnostic], name: str = "") -> None:
@@ -215,7 +231,7 @@ def checks_junit(tables: Sequence[CheckTable]) -> str:
 
 
 def _model_suite(root: ET.Element, table: CheckTable) -> None:
-    """A violation is a failure, and an open check is skipped."""
+    """A violation is a failure.  A check that is open, bounded or sampled is skipped."""
     suite = _add(root, "testsuite", name=table.title)
     for error in (d for d in table.diagnostics if d.severity == "error"):
         case = _add(suite, "testcase", classname=table.title, name=error.message)
@@ -224,6 +240,6 @@ def _model_suite(root: ET.Element, table: CheckTable) -> None:
         case = _add(suite, "testcase", classname=table.title, name=row.name)
         if row.effect == "violated":
             _add(case, "failure", message=row.summary, text=row.trace)
-        elif row.effect != "holds":
-            _add(case, "skipped", message=row.summary)
+        else:
+            _qualify(case, row.judgement, row.summary)
     _count_cases(suite)

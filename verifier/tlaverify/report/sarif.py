@@ -17,7 +17,7 @@ from tlaverify.kernel.sequent import start_of
 from tlaverify.kernel.structs import replace
 from tlaverify.models.states.tlc.settings_file import SETTINGS_FILES
 from tlaverify.report.document import to_json
-from tlaverify.report.failures import failures
+from tlaverify.report.failures import failures, qualified_passes
 
 _SCHEMA = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/os/schemas/sarif-schema-2.1.0.json"
 _MAX_RESULTS = 25_000
@@ -25,8 +25,8 @@ _MAX_RESULTS = 25_000
 
 
 def to_sarif(run: Transcript) -> str:
-    """A log with one run.  It has a result for each diagnostic and for each unproved obligation."""
-    diagnostics = [*run.diagnostics, *failures(run)]
+    """A log with one run.  It has a result for each diagnostic, unproved obligation and qualified pass."""
+    diagnostics = [*run.diagnostics, *failures(run), *qualified_passes(run)]
     if len(diagnostics) > _MAX_RESULTS:
         diagnostics = sorted(diagnostics, key=lambda d: d.severity != "error")[:_MAX_RESULTS]
     # GitHub rejects the whole file if one result has no location.

@@ -13,13 +13,23 @@ _MAX_PAIRS: Final = 2
 
 
 def describe_sizes(
-    fixed: Sequence[str], guesses: Sequence[Term] = (), otherwise: str = "constants of every size"
+    fixed: Sequence[str],
+    guesses: Sequence[Term] = (),
+    otherwise: str = "constants of every size",
+    *,
+    switches: Sequence[str] = (),
 ) -> str:
-    r"""``for N = 2``, or ``for every nonempty Node with Nil \notin Node``.
+    r"""``for N = 2``, or ``for every nonempty Node with Nil \notin Node, with SkipCheck = FALSE``.
 
-    fixed    the phrases of ``constants.sizes.list_fixed_sizes``.
-    guesses  the assumptions that the user has not stated.  Each is named.
+    fixed     the phrases of ``constants.sizes.list_fixed_sizes``.
+    guesses   the assumptions that the user has not stated.  Each is named.
+    switches  the values of the model's switches on which the proof rests.
     """
+    sizes = _describe_constants([phrase for phrase in fixed if phrase not in switches], guesses, otherwise)
+    return f"{sizes}, with {enumerated(switches)}" if switches else sizes
+
+
+def _describe_constants(fixed: Sequence[str], guesses: Sequence[Term], otherwise: str) -> str:
     adjectives: dict[str, list[str]] = {}
     conditions: list[Term] = []
     for guess in guesses:

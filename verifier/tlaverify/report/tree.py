@@ -14,7 +14,6 @@ from tlaverify.check.session.outcome.results import (
     StepFigures,
     Summary,
     TheoremRun,
-    doubts_vacuity,
 )
 from tlaverify.check.session.outcome.transcribe import depth_of, step_title
 from tlaverify.check.session.outcome.transcript import CheckedModule, CheckTable, Transcript
@@ -109,7 +108,8 @@ def summary_line(figures: Summary, modules: Iterable[ModuleRun | CheckedModule])
         counts = ", ".join(filter(None, [counts, f"{plural(figures.conditional, 'theorem')} conditional"]))
     if figures.partial:
         head += f", in a part of {plural(figures.partial, 'theorem')}"
-    doubt = MAY_BE_VACUOUS if figures.may_be_vacuous else ""
+    doubt = "".join(f"; {bound}" for bound in figures.bounds)
+    doubt += MAY_BE_VACUOUS if figures.may_be_vacuous else ""
     return f"{head}{f' ({counts})' if counts else ''} {_where(figures, modules)}{doubt}"
 
 
@@ -148,10 +148,10 @@ def rests_on(trusted: Iterable[str], open_facts: Iterable[OpenFact]) -> tuple[st
 
 def models_line(tables: Sequence[CheckTable]) -> str:
     """The result of the TLC models in one line."""
+    rows = [row for table in tables for row in table.rows]
     counts = Counter(
-        row.status if row.effect == "holds" and row.status in ("sampled", "bounded") else row.effect
-        for table in tables
-        for row in table.rows
+        row.status if row.judgement.passes and row.status in ("sampled", "bounded") else row.effect
+        for row in rows
     )
     words = {
         "holds": "passed",
@@ -163,7 +163,7 @@ def models_line(tables: Sequence[CheckTable]) -> str:
     parts = [f"{counts[effect]} {word}" for effect, word in words.items() if counts[effect]]
     line = f"{plural(len(tables), 'model')}, {plural(counts.total(), 'check')}"
     line += f": {', '.join(parts)}" if parts else ""
-    line += MAY_BE_VACUOUS if doubts_vacuity(d for table in tables for d in table.diagnostics) else ""
+    line += MAY_BE_VACUOUS if any(row.judgement.doubts for row in rows) else ""
     unread = sum(not table.rows for table in tables)
     return f"{line}; {plural(unread, 'model')} not checked" if unread else line
 

@@ -24,7 +24,7 @@ deterministic budget, and only the hang guard ends it.
 import tomllib
 from functools import cache
 from pathlib import Path
-from typing import Annotated, Literal
+from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct, ValidationError, convert, field
 
@@ -32,6 +32,9 @@ from tlaverify.kernel.verdict import Answer, Cause
 
 OptionValue = str | int | float | bool
 Engine = Literal["z3", "cvc5", "command"]
+
+SEEDS: Final = 2**32
+"""The number of seeds that every solver takes.  A larger seed counts modulo this."""
 
 _DRIVERS = Path(__file__).with_name("drivers")
 _MEANINGS = (Cause.BUDGET, Cause.MEMORY, Cause.TIMEOUT, Cause.INCOMPLETE)
@@ -75,7 +78,7 @@ class Driver(Struct, frozen=True, forbid_unknown_fields=True):
 
     def list_options(self, seed: int) -> list[tuple[str, OptionValue]]:
         """The options to set before every query, with those that take the seed."""
-        return [*self.options.items(), *((name, seed) for name in self.seed.options)]
+        return [*self.options.items(), *((name, seed % SEEDS) for name in self.seed.options)]
 
     def units(self, seconds: float) -> int:
         """Convert a budget in nominal seconds to the solver's own units."""

@@ -16,7 +16,7 @@ from typing import Final
 from tlaverify.kernel.verdict import Answer
 from tlaverify.solvers.driver import OptionValue
 from tlaverify.solvers.request import option_text
-from tlaverify.solvers.z3_library import Z3Context, load_library
+from tlaverify.solvers.z3_library import MAX_OPTION, Z3Context, load_library
 
 _ANSWERS: Final = {"sat": Answer.SAT, "unsat": Answer.UNSAT}
 _INTERRUPTED: Final = "interrupted from keyboard"
@@ -42,7 +42,7 @@ class IncrementalSolver:
         self._context: Final = self._library.run(self._open_context)
         weakref.finalize(self, self._library.later, self._context.close).atexit = False
         lines = [f"(set-option :{name} {option_text(value)})" for name, value in options.items()]
-        self.add("\n".join([*lines, f"(set-option :rlimit {budget})", "(set-logic ALL)"]))
+        self.add("\n".join([*lines, f"(set-option :rlimit {min(budget, MAX_OPTION)})", "(set-logic ALL)"]))
 
     def _open_context(self) -> Z3Context:
         self._library.forget_options(0)

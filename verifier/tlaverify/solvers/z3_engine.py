@@ -11,7 +11,7 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Answer, Cause, Outcome
 from tlaverify.solvers.driver import Driver
 from tlaverify.solvers.request import Engine, Request, names_of, reason_text
-from tlaverify.solvers.z3_library import Refused, Z3Context, load_library
+from tlaverify.solvers.z3_library import MAX_OPTION, Refused, Z3Context, load_library
 
 _RLIMIT = re.compile(r"\(:rlimit\s+(\d+)\)")
 _STATISTIC = re.compile(r":([\w-]+)\s+(\d+)")
@@ -53,6 +53,7 @@ class Z3Engine(Engine):
 
     def _solve(self, request: Request) -> Outcome:
         started = time.perf_counter()
+        request = replace(request, budget=min(request.budget, MAX_OPTION))
         try:
             if request.shared:
                 return self._library.run(lambda: self._outcome_shared(request, started))
@@ -153,7 +154,8 @@ class Z3Engine(Engine):
         if request.budget:
             lines.append(f"(set-option :rlimit {request.budget})")
         if request.timeout is not None:
-            lines.append(f"(set-option :timeout {max(1, round(request.timeout * 1000))})")
+            milliseconds = max(1, round(min(request.timeout * 1000, MAX_OPTION)))
+            lines.append(f"(set-option :timeout {milliseconds})")
         return "\n".join(lines)
 
     def _reason(self, context: Z3Context, request: Request, resources: int) -> tuple[Cause, str]:

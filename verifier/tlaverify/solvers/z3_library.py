@@ -56,6 +56,10 @@ _SIGNATURES: Final = {
 """The result and the arguments of each function, whose name in ``z3_api.h`` begins with ``Z3_``."""
 
 
+MAX_OPTION: Final = 2**32 - 1
+"""Z3 refuses a larger number for an option."""
+
+
 class Refused(Exception):
     """Z3 printed unexpected output, or failed; the argument is its message."""
 
@@ -132,7 +136,7 @@ class Z3Library:
         self.resets += 1
         self._call["global_param_reset_all"]()
         if memory:
-            self.set_option("memory_max_size", str(memory))
+            self.set_option("memory_max_size", str(min(memory, MAX_OPTION)))
 
     def set_option(self, name: str, value: str) -> None:
         """Set a global parameter, until the next ``forget_options``."""

@@ -96,7 +96,7 @@ def _function(enc: Encoder, t: Bind, env: Env) -> Value:
     domains = [enc.value(b.domain, env) for b in t.bounds if b.domain is not None]
 
     def at(values: tuple[Value, ...]) -> Value:
-        return enc.value(t.body, {**env, **dict(zip(symbols, values, strict=True))})
+        return enc.value_at(t, env, values)
 
     def value(x: Value) -> Value:
         if len(symbols) == 1:

@@ -129,7 +129,7 @@ def _filter(enc: Encoder, t: Bind, env: Env) -> Value:
         if inside == FALSE:
             return FALSE
         with enc.assuming(inside):
-            return smt.conj((inside, enc.formula(t.body, {**env, bound.symbol: x})))
+            return smt.conj((inside, enc.truth(enc.value_at(t, env, [x]))))
 
     def types() -> tuple[Type, ...]:
         # leave out types without a value that can satisfy the predicate

@@ -32,15 +32,15 @@ Verify = Callable[..., tuple[int, str]]
 
 @pytest.fixture
 def verify(installed: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Verify]:
-    """Run the command in a project whose folder ``closed`` has this mode.  Returns its code and output."""
+    """Run the command while the folder ``far/closed`` has this mode.  Returns its code and output."""
     limits: tuple[str, ...] = ()
     if os.geteuid() == 0:  # root may enter every folder, unless it drops these capabilities
         limits = ("setpriv", "--bounding-set=-dac_override,-dac_read_search", "--inh-caps=-all")
         if not shutil.which("setpriv") or subprocess.run([*limits, "true"], check=False).returncode:
             pytest.skip("root cannot drop its capabilities here")
     monkeypatch.chdir(tmp_path)
-    tmp_path.chmod(0o1700)  # as in /tmp, or else the closed folder alone would fail each check
-    (closed := tmp_path / "closed").mkdir()
+    # Right beside the module, the closed folder alone would fail each check.
+    (closed := tmp_path / "far/closed").mkdir(parents=True)
     (tmp_path / "Counter.tla").write_text(COUNTER, encoding="utf-8")
 
     def run(*words: str, mode: int = 0) -> tuple[int, str]:
@@ -58,7 +58,7 @@ def verify(installed: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> I
 
 def hide(link: Path, text: str, project: Path) -> None:
     """Make ``link`` a link to a file in the closed folder."""
-    (target := project / "closed" / link.name).write_text(text, encoding="utf-8")
+    (target := project / "far/closed" / link.name).write_text(text, encoding="utf-8")
     link.symlink_to(target)
 
 
@@ -84,13 +84,13 @@ def test_hidden_settings_are_not_ignored(folder: str, verify: Verify, tmp_path: 
 @pytest.mark.slow
 def test_a_hidden_module_is_not_replaced_by_its_namesake(verify: Verify, tmp_path: Path) -> None:
     (tmp_path / "open").mkdir()
-    for folder, limit in ("closed", 1), ("open", 2):
+    for folder, limit in ("far/closed", 1), ("open", 2):
         text = f"---- MODULE Limits ----\nLimit == {limit}\n====\n"
         (tmp_path / folder / "Limits.tla").write_text(text, encoding="utf-8")
     text = "---- MODULE Uses ----\nEXTENDS Limits\nTHEOREM Limit = 2 BY DEF Limit\n====\n"
     (tmp_path / "Uses.tla").write_text(text, encoding="utf-8")
     assert verify("check", "Uses.tla", "-I", "open")[0] == 0
-    code, output = verify("check", "Uses.tla", "-I", "closed", "-I", "open")
+    code, output = verify("check", "Uses.tla", "-I", "far/closed", "-I", "open")
     assert code != 0 and "Limits.tla" in output and "internal" not in output
 
 
@@ -98,34 +98,32 @@ def test_a_hidden_module_is_not_replaced_by_its_namesake(verify: Verify, tmp_pat
 def test_a_closed_folder_does_not_pass(verify: Verify) -> None:
     code, output = verify("check", ".")
     assert code == 4 and "closed cannot be searched" in output
-    for selector in "Counter.tla", "*.tla":
-        code, output = verify("check", selector)
-        assert code == 0 and "closed was not searched for models" in output
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("mode", [0, 0o111, 0o444])
-def test_a_check_does_not_skip_a_model_in_a_closed_subfolder(
-    mode: int, verify: Verify, tmp_path: Path
+@pytest.mark.parametrize(("mode", "outer"), [(0, 0o700), (0o111, 0o700), (0o444, 0o700), (0, 0o1777)])
+def test_no_command_skips_a_model_in_a_closed_subfolder(
+    mode: int, outer: int, verify: Verify, tmp_path: Path
 ) -> None:
-    tmp_path.chmod(0o700)
-    (tmp_path / "Counter.cfg").write_text("INIT Init NEXT Next", encoding="utf-8")
-    (tmp_path / "closed/Counter_big.cfg").write_text(FALSE_MODEL, encoding="utf-8")
-    assert verify("check", "Counter.tla", mode=0o700)[0] == 10
-    for flags in (), ("--only", "models"):
-        code, output = verify("check", "Counter.tla", *flags, mode=mode)
+    (tmp_path / "far").chmod(outer)
+    (tmp_path / "Counter.tla").move_into(tmp_path / "far")
+    (tmp_path / "far/Counter.cfg").write_text("INIT Init NEXT Next", encoding="utf-8")
+    (tmp_path / "far/closed/Counter_big.cfg").write_text(FALSE_MODEL, encoding="utf-8")
+    assert verify("check", "far/Counter.tla", mode=0o700)[0] == 10
+    for command in "check", "check --quiet --only models", "infer", "inductive --lemma TRUE":
+        code, output = verify(*command.split(), "far/Counter.tla", mode=mode)
         assert code == 4 and "closed" in output and "internal" not in output
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("command", ["infer", "infer Other.tla", "inductive", "check"])
 def test_the_only_model_may_lie_behind_a_link(command: str, verify: Verify, tmp_path: Path) -> None:
-    for folder in "open", "closed/models":
+    for folder in "open", "far/closed/models":
         (tmp_path / folder).mkdir()
     (tmp_path / "Counter.tla").move_into(tmp_path / "open")
     (tmp_path / "Other.tla").write_text(COUNTER.replace("Counter", "Other"), encoding="utf-8")
     (tmp_path / "Other.cfg").write_text("INIT Init NEXT Next", encoding="utf-8")
-    (tmp_path / "open/models.v2").symlink_to(tmp_path / "closed/models")
+    (tmp_path / "open/models.v2").symlink_to(tmp_path / "far/closed/models")
     code, output = verify(*command.split(), "open/Counter.tla")
     assert code == 4 and "models.v2 cannot be searched" in output
 
@@ -146,8 +144,8 @@ def test_an_inherited_model_is_not_dropped(verify: Verify, tmp_path: Path) -> No
 def test_a_closed_subfolder_is_no_error_if_no_model_is_sought(
     flags: str, expected: int, verify: Verify, tmp_path: Path
 ) -> None:
-    tmp_path.chmod(0o700)
     (tmp_path / "Counter.cfg").write_text(FALSE_MODEL, encoding="utf-8")
+    (tmp_path / "beside").mkdir(mode=0)
     assert verify("check", "Counter.tla", *flags.split())[0] == expected
 
 
@@ -156,19 +154,22 @@ def test_a_closed_subfolder_is_no_error_if_no_model_is_sought(
 def test_a_repair_does_not_skip_a_model_in_a_closed_subfolder(
     mode: int, verify: Verify, tmp_path: Path
 ) -> None:
-    (tmp_path / "closed/MC.tla").write_text("---- MODULE MC ----\nEXTENDS Counter\n====\n", encoding="utf-8")
-    (tmp_path / "closed/MC.cfg").write_text(FALSE_MODEL, encoding="utf-8")
-    assert verify("repair", "Counter.tla", mode=0o700)[0] == 10
-    code, output = verify("repair", "Counter.tla", mode=mode)
+    (tmp_path / "Counter.tla").move_into(tmp_path / "far")
+    (tmp_path / "far/closed/MC.tla").write_text(
+        "---- MODULE MC ----\nEXTENDS Counter\n====\n", encoding="utf-8"
+    )
+    (tmp_path / "far/closed/MC.cfg").write_text(FALSE_MODEL, encoding="utf-8")
+    assert verify("repair", "far/Counter.tla", mode=0o700)[0] == 10
+    code, output = verify("repair", "far/Counter.tla", mode=mode)
     assert code == 4 and "internal" not in output
 
 
 @pytest.mark.slow
 def test_a_repair_does_not_skip_a_link_into_a_closed_folder(verify: Verify, tmp_path: Path) -> None:
-    for folder in "open", "closed/models":
+    for folder in "open", "far/closed/models":
         (tmp_path / folder).mkdir()
     (tmp_path / "Counter.tla").move_into(tmp_path / "open")
-    (tmp_path / "open/.models").symlink_to(tmp_path / "closed/models")
+    (tmp_path / "open/.models").symlink_to(tmp_path / "far/closed/models")
     code, output = verify("repair", "open/Counter.tla")
     assert code == 4 and "models cannot be searched" in output
 
@@ -191,10 +192,10 @@ def test_what_only_serves_for_advice_may_be_closed(verify: Verify, tmp_path: Pat
     [
         ("check **/*.tla", 0),
         ("check **/*.cfg", 0o111),
-        ("check */Counter.cfg Counter.cfg", 0o444),
+        ("check */*/Counter.cfg Counter.cfg", 0o444),
         ("check . --only models", 0),
-        ("check closed/Counter.tla", 0o111),
-        ("check Counter.tla closed/Big.cfg", 0o111),
+        ("check far/closed/Counter.tla", 0o111),
+        ("check Counter.tla far/closed/Big.cfg", 0o111),
         ("infer .", 0),
     ],
 )
@@ -202,8 +203,8 @@ def test_no_search_takes_a_closed_folder_as_empty(
     command: str, mode: int, verify: Verify, tmp_path: Path
 ) -> None:
     (tmp_path / "Counter.cfg").write_text("INIT Init NEXT Next", encoding="utf-8")
-    (tmp_path / "closed/Counter.tla").write_text(COUNTER, encoding="utf-8")
-    (tmp_path / "closed/Big.cfg").write_text(FALSE_MODEL, encoding="utf-8")
+    (tmp_path / "far/closed/Counter.tla").write_text(COUNTER, encoding="utf-8")
+    (tmp_path / "far/closed/Big.cfg").write_text(FALSE_MODEL, encoding="utf-8")
     code, output = verify(*command.split(), mode=mode)
     assert code == 4 and "closed cannot be searched" in output
 
@@ -221,7 +222,7 @@ def test_a_pattern_in_the_settings_does_not_skip_a_closed_folder(verify: Verify,
 def test_settings_are_not_ignored_below_a_closed_folder(
     verify: Verify, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    (project := tmp_path / "closed/project").mkdir()
+    (project := tmp_path / "far/closed/project").mkdir()
     (tmp_path / "Counter.tla").rename(project / "Counter.tla")
     monkeypatch.chdir(project)
     code, output = verify("check", "Counter.tla")
@@ -251,9 +252,9 @@ def test_unreadable_settings_between_two_others_count(verify: Verify, tmp_path: 
 @pytest.mark.slow
 def test_an_update_reports_what_it_cannot_read(verify: Verify, tmp_path: Path) -> None:
     table = '[[inductive]]\nmodule = "Counter.tla"\ninvariants = ["Typed"]\ninit = "Init"\nnext = "Next"\n'
-    (tmp_path / "closed/tlaverify.toml").write_text(table, encoding="utf-8")
+    (tmp_path / "far/closed/tlaverify.toml").write_text(table, encoding="utf-8")
     text = COUNTER.replace("Small ==", "Typed == x \\in 0..2\nSmall ==")
-    (tmp_path / "closed/Counter.tla").write_text(text, encoding="utf-8")
+    (tmp_path / "far/closed/Counter.tla").write_text(text, encoding="utf-8")
     (tmp_path / "tlaverify.toml").touch()
     assert verify("ledger", "update", mode=0o700)[0] == 0
     (ledger,) = tmp_path.glob("ledgers/inductive/*.json")
@@ -274,7 +275,7 @@ def test_an_update_reports_what_it_cannot_read(verify: Verify, tmp_path: Path) -
 
 @pytest.mark.slow
 def test_the_ledger_of_a_hidden_module_stays(verify: Verify, tmp_path: Path) -> None:
-    (tmp_path / "closed/Other.tla").write_text(COUNTER.replace("Counter", "Other"), encoding="utf-8")
+    (tmp_path / "far/closed/Other.tla").write_text(COUNTER.replace("Counter", "Other"), encoding="utf-8")
     (tmp_path / "tlaverify.toml").write_text("", encoding="utf-8")
     subprocess.run([sys.executable, "-m", "tlaverify", "ledger", "update"], cwd=tmp_path, check=True)
     ledgers = sorted(tmp_path.glob("ledgers/*.json"))
@@ -315,8 +316,8 @@ def test_the_cache_notices_an_unreadable_namesake(
 def test_hidden_ledgers_do_not_count_as_none(verify: Verify, tmp_path: Path) -> None:
     (tmp_path / "tlaverify.toml").write_text("", encoding="utf-8")
     subprocess.run([sys.executable, "-m", "tlaverify", "ledger", "update"], cwd=tmp_path, check=True)
-    (tmp_path / "closed/models").mkdir()
-    (tmp_path / "ledgers/models").symlink_to(tmp_path / "closed/models")
+    (tmp_path / "far/closed/models").mkdir()
+    (tmp_path / "ledgers/models").symlink_to(tmp_path / "far/closed/models")
     code, output = verify("ledger", "check", "Counter.tla")
     assert code == 4 and "models cannot be searched" in output
 
@@ -324,7 +325,7 @@ def test_hidden_ledgers_do_not_count_as_none(verify: Verify, tmp_path: Path) -> 
 @pytest.mark.slow
 def test_a_namesake_does_not_take_the_ledger_of_a_hidden_module(verify: Verify, tmp_path: Path) -> None:
     (tmp_path / "tlaverify.toml").write_text("", encoding="utf-8")
-    (tmp_path / "Counter.tla").rename(tmp_path / "closed/Counter.tla")
+    (tmp_path / "Counter.tla").rename(tmp_path / "far/closed/Counter.tla")
     subprocess.run([sys.executable, "-m", "tlaverify", "ledger", "update"], cwd=tmp_path, check=True)
     before = (tmp_path / "ledgers/Counter.json").read_bytes()
     (tmp_path / "Counter.tla").write_text(COUNTER, encoding="utf-8")
@@ -359,8 +360,10 @@ def test_unreadable_settings_count_from_any_working_directory(
 
 @pytest.mark.slow
 def test_hidden_data_does_not_count_as_empty(verify: Verify, tmp_path: Path) -> None:
-    (tmp_path / "closed/rows.csv").write_text("1\n", encoding="utf-8")
-    text = COUNTER.replace("Naturals", "Naturals, CSV").replace("x < 2", 'CSVRecords("closed/rows.csv") = 0')
+    (tmp_path / "far/closed/rows.csv").write_text("1\n", encoding="utf-8")
+    text = COUNTER.replace("Naturals", "Naturals, CSV").replace(
+        "x < 2", 'CSVRecords("far/closed/rows.csv") = 0'
+    )
     (tmp_path / "Counter.tla").write_text(text, encoding="utf-8")
     (tmp_path / "Counter.cfg").write_text(FALSE_MODEL, encoding="utf-8")
     code, output = verify("check", "Counter.tla")

@@ -90,7 +90,7 @@ def test_the_help_begins_with_the_flags_of_the_command(capsys: pytest.CaptureFix
     assert "-k EXPR" not in said and "list[str]" not in said
 
 
-@pytest.mark.parametrize("old", ["--timeout=5", "--no-hints", "--strict"])
+@pytest.mark.parametrize("old", ["--timeout=5", "--no-hints"])
 def test_an_old_spelling_works_with_a_notice(
     old: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

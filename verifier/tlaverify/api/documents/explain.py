@@ -16,7 +16,7 @@ from tlaverify.explain.render.json_object import counterexample_object
 from tlaverify.explain.render.json_types import CounterexampleObject
 from tlaverify.explain.render.text import WIDTH
 from tlaverify.explain.render.trace_text import PrintedTrace, print_trace
-from tlaverify.kernel.verdict import Error, Omitted, Proved, Refuted, word
+from tlaverify.kernel.verdict import Error, Omitted, Proved, word
 from tlaverify.report.document import INTERRUPTED, Document, next_steps
 from tlaverify.report.explanations import advice_lines, found_lines
 from tlaverify.report.json_report import OpenStepJson, VerdictWord, describe_open_step
@@ -71,11 +71,10 @@ def explain_exit(found: ExplainResult) -> Exit:
     verdicts = [r.verdict for r in found.results]
     return exit_for(
         found.project,
+        verdicts,
         interrupted=found.interrupted,
-        failed=bool(found.has_counterexample or found.contradictory or found.vacuous)
-        or any(isinstance(v, Refuted | Error) for v in verdicts),
-        incomplete=bool(found.explanations or found.conditions)
-        or any(isinstance(v, Omitted) for v in verdicts),
+        failed=bool(found.has_counterexample or found.contradictory or found.vacuous),
+        incomplete=bool(found.explanations or found.conditions),
         nothing=not verdicts,
     )
 

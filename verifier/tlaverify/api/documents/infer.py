@@ -1,13 +1,12 @@
 """The documents of ``verify infer``: one for a model, and one for several models."""
 
 from collections.abc import Iterator, Sequence
-from typing import Final
 
 from msgspec import Struct
 
 from tlaverify.api.configurations import configured_checks
 from tlaverify.api.inferring import InferResult
-from tlaverify.check.session.exits import Exit, first_of, refusal_exit
+from tlaverify.check.session.exits import Exit, exit_of, first_of, refusal_exit
 from tlaverify.induction.question.subject import Question
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.structs import replace
@@ -15,18 +14,10 @@ from tlaverify.models.modelcheck.results import ASSERTIONS, CheckKind, Status
 from tlaverify.report.answers.table import summary
 from tlaverify.report.document import INTERRUPTED, Document, Suggestion, unanswered_document
 from tlaverify.report.serialise import JsonObject
-from tlaverify.search.answers.answer import Conclusion, InferReport
+from tlaverify.search.answers.answer import InferReport
 lazy from tlaverify.report.answers.json_types import describe_report
 lazy from tlaverify.report.answers.open_checks import explain_failure, is_open
 lazy from tlaverify.report.answers.retries import suggest_handover, suggest_retries
-
-_EXITS: Final = {
-    Conclusion.HOLDS: Exit.PROVED,
-    Conclusion.OPEN: Exit.INCOMPLETE,
-    Conclusion.VIOLATED: Exit.FAILED,
-    Conclusion.CONTRADICTORY: Exit.INTERNAL,
-    Conclusion.INTERRUPTED: Exit.INTERRUPTED,
-}
 
 
 class _UnreadModel(Struct, frozen=True):
@@ -41,8 +32,12 @@ class _SeveralModels(Struct, frozen=True):
 def infer_exit(result: InferResult) -> Exit:
     if result.report is None:
         return refusal_exit(result.diagnostics)
-    code, expected = _EXITS[result.report.conclusion], result.expected
-    if expected is None or code in (Exit.INTERNAL, Exit.INTERRUPTED):
+    if result.report.interrupted:
+        return Exit.INTERRUPTED
+    judgements = result.report.judgements
+    code = exit_of(judgements) if judgements else Exit.INCOMPLETE
+    expected = result.expected
+    if expected is None or code is Exit.INTERNAL:
         return code
     if not result.fails_as_expected:
         return Exit.FAILED if expected.holds or expected.finding.status is Status.TRUE_IN_ALL else code

@@ -1,7 +1,7 @@
 """The differences between a run of the gate and the ledgers, and the violations that explain them."""
 
 import os
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from pathlib import Path
 from typing import Final
 
@@ -146,7 +146,10 @@ class Explanations(Struct):
 
 
 def explain_regressions(work: GateRun, found: Sequence[Change]) -> Explanations:
-    """Find the reason of each newly unproved theorem that no model explains.  Raises KeyboardInterrupt."""
+    """Find the reason of each newly unproved theorem that no model explains, and a trace for any other.
+
+    Raises KeyboardInterrupt.
+    """
     shown = [failure for failure in work.models.inductive.failures if failure.code == "violated"]
     files: set[str] = set()
     for now, outcomes in work.models.with_verdict("violated"):
@@ -168,7 +171,21 @@ def explain_regressions(work: GateRun, found: Sequence[Change]) -> Explanations:
         if theorems and own.ledger.module not in false:
             causes = list_causes(work.old_ledgers.get(path), own.ledger, own.places)
             _explain_module(work, theorems, causes, explanations)
+    _refute_open_theorems(work, {theorem.id for theorem in doubtful}, explanations)
     return explanations
+
+
+def _refute_open_theorems(work: GateRun, searched: Container[str], found: Explanations) -> None:
+    """A ledger may excuse an open proof, but not a theorem that a behaviour violates."""
+    models = [now.model for now in work.models.recorded.values()]
+    for theorem in theorems_of(work.project, work.run):
+        module = theorem.module
+        if theorem.run.verdict == "proved" or theorem.id in searched or module.name in found.false:
+            continue
+        outcome = find_violation(module, theorem.unit, models)
+        if outcome is not None and is_refutation(outcome):
+            found.violations.append(violation_diagnostic(outcome, Causes(), known=False))
+            found.false.append(module.name)
 
 
 def _explain_module(

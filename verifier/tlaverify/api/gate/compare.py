@@ -16,7 +16,7 @@ from tlaverify.api.gate.run import GateRun
 from tlaverify.check.ledger.compare import Change
 from tlaverify.check.ledger.outcomes import condense_changes, needs_repair
 from tlaverify.check.proofs.recipe import is_from_table
-from tlaverify.check.session.exits import Exit, exit_code, first_of
+from tlaverify.check.session.exits import Exit, exit_code, exit_of, first_of
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.structs import replace
 
@@ -59,7 +59,7 @@ class Comparison(Struct, frozen=True):
 def compare_with_ledgers(work: GateRun, strict: bool = False) -> Comparison:
     """Compare the run with its ledgers.
 
-    strict  whether unproved theorems make the check fail even if the ledgers list them as unproved.
+    strict  whether unproved theorems and doubts make the check fail even if the ledgers list them.
     """
     interrupted = work.run.interrupted
     changes = [] if interrupted else find_changes(work)
@@ -79,7 +79,8 @@ def compare_with_ledgers(work: GateRun, strict: bool = False) -> Comparison:
     failing_changes = condense_changes(changes, repairs, hopeless, not unfinished, notes, stale=why.stale)
     failures = [*violations, *refuted.values(), *failing_changes, *unfinished]
     code = _exit_code(work, changes, strict)
-    if violations and code is Exit.REGRESSED:  # a bug matters more than the proofs that it breaks
+    # No ledger excuses a trace, and a bug matters more than the proofs that it breaks.
+    if violations and code in (Exit.PROVED, Exit.INCOMPLETE, Exit.REGRESSED):
         code = Exit.FAILED
     outcome = GateOutcome.INTERRUPTED if interrupted else _outcome(changes, violations, unfinished, code)
     if outcome is GateOutcome.NEEDS_REPAIR and refuted:
@@ -122,6 +123,8 @@ def _exit_code(work: GateRun, found: Sequence[Change], strict: bool) -> Exit:
         m.refused and m.name in listed for m in work.run.modules
     )
     plain = exit_code(work.run, work.project)
+    if strict:
+        plain = first_of([plain, exit_of((theorem.judgement for theorem in work.run.theorems), strict)])
     if plain is Exit.NOTHING and work.models.has_results and not work.project.unmatched:
         plain = Exit.PROVED
     if lost and plain in (Exit.UNREADABLE, Exit.NOTHING):

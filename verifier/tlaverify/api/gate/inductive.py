@@ -28,6 +28,7 @@ from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.files import may_be_file, named_path
 from tlaverify.models.states.tlc.record import InductiveRecord
 lazy from tlaverify.api.gate.claims import describe_claim
+lazy from tlaverify.api.induction import InductiveResult
 lazy from tlaverify.induction.table.table import InductionTable
 
 
@@ -88,14 +89,16 @@ def check_inductive(selection: InductiveSelection, settings: Settings, observer:
     """Answer each table, without a cache.  Raises KeyboardInterrupt."""
     options = settings.make_options(parts=True)
     for record in selection.records:
+        before = next((old for old in selection.list_lines(record.module) if old.check == record.title), None)
         with observer.watch_model(record.module):
-            result = answer_table(record, Job(options, settings.roots, on_progress=observer.on_status))
+            result = _answer_like(
+                before, record, Job(options, settings.roots, on_progress=observer.on_status)
+            )
         observer.warn(result.diagnostics)
         selection.exit_code = first_of([selection.exit_code, result.exit_code])
         selection.tables.append(report_table(record, result).table)
-        before = next((old for old in selection.list_lines(record.module) if old.check == record.title), None)
         if result.exit_code is Exit.PROVED and result.table is not None:
-            line = InductiveLine(record.title, _name_strength(result.table), result.table.record)
+            line = InductiveLine(record.title, result.table.judgement.verdict.value, result.table.record)
             if before and is_claim(before):
                 claim = describe_claim(record, result.table, line.strength)
                 selection.claims[record.module, record.title] = claim
@@ -110,6 +113,16 @@ def check_inductive(selection: InductiveSelection, settings: Settings, observer:
         selection.recorded[record.module] = replace(ledger, checks=(*ledger.checks, line))
 
 
+def _answer_like(before: InductiveLine | None, record: InductiveRecord, job: Job) -> InductiveResult:
+    """A proof may use a switch that it does not need.  That must not weaken an answer about all its values."""
+    result = answer_table(record, job)
+    switches = set(result.table.judgement.switches) if result.table and result.holds else set()
+    if before is None or before.strength == "failed" or switches <= {part.name for part in before.question}:
+        return result
+    general = answer_table(record, job, keeps_switches=False)
+    return general if general.holds else result
+
+
 def _with_lost_assumptions(failure: Diagnostic, before: InductiveLine, table: InductionTable) -> Diagnostic:
     """Name what only the ledger's answer assumes.  An earlier version may have guessed it from a model."""
     assumed = {part.meaning for part in table.record}
@@ -120,9 +133,3 @@ def _with_lost_assumptions(failure: Diagnostic, before: InductiveLine, table: In
     note = f"the answer in the ledger assumes {' and '.join(lost)}, but this table does not"
     hint = "a table guesses nothing from a TLC model: state that in an ASSUME, or with the setting assume"
     return replace(failure, notes=(*failure.notes, note), hints=(hint, *failure.hints))
-
-
-def _name_strength(table: InductionTable) -> str:
-    if not table.scope.only_model:
-        return "proved"
-    return "bounded" if table.bounds else "holds"

@@ -14,12 +14,12 @@ from tlaverify.api.configurations import configurations
 from tlaverify.api.gate.inductive import InductiveSelection, check_inductive
 from tlaverify.api.settings import Settings
 from tlaverify.check.ledger.compare import ACCEPT, Change
-from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel, models_exit, theorems_of
+from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel, theorems_of
 from tlaverify.check.ledger.files import LedgerProblem, read_ledgers
 from tlaverify.check.ledger.model import ModelLedger
 from tlaverify.check.ledger.models import RecordedModel, compare_models, record_model
 from tlaverify.check.ledger.outcomes import unfinished_diagnostic
-from tlaverify.check.session.exits import Exit, first_of
+from tlaverify.check.session.exits import Exit, exit_of, first_of
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.modules.find_model import resources_of
 from tlaverify.check.session.outcome.results import Run
@@ -76,7 +76,7 @@ class ModelSelection(Struct):
     def exit_code(self) -> Exit:
         """The exit code for the checks.  No ledger excuses a violation or an unfinished test."""
         outcomes = [o for model in self.recorded.values() for o in model.outcomes]
-        return first_of([models_exit(outcomes), self.inductive.exit_code])
+        return first_of([exit_of(o.judgement for o in outcomes), self.inductive.exit_code])
 
     def with_verdict(self, verdict: str) -> Iterator[tuple[RecordedModel, list[CheckOutcome]]]:
         for model in self.recorded.values():

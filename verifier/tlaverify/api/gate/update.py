@@ -79,6 +79,7 @@ def plan_update(work: GateRun, accept_regressions: bool = False) -> UpdatePlan:
         return UpdatePlan(work, code, is_refused=True, violations=explain_regressions(work, ()).violations)
     regressions = find_regressions(work)
     why = explain_regressions(work, () if accept_regressions else regressions)
+    code = first_of([code, Exit.FAILED]) if why.violations else code
     unfinished = work.models.unfinished()
     plan = UpdatePlan(work, code, is_refused=False, violations=why.violations, unfinished=unfinished)
     if accept_regressions and (unread := [*work.models.unreadable.values()]):

@@ -5,7 +5,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from tlaverify.check.ledger.model import Ledger, ModelLedger, ObligationLine, Recorded
+from tlaverify.check.ledger.model import PHRASES, Ledger, ModelLedger, ObligationLine, Recorded
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.words import plural
@@ -54,12 +54,13 @@ def compare(old: Ledger, now: Recorded) -> list[Change]:
     """The changes from ``old`` to the results of a run: regressions first, then in the ledger's order.
 
     A regression is an assumption or a dependency that the ledger does not list, a theorem that is gone or no
-    longer proved, an obligation that is no longer proved, or an unproved one that is not listed.  A changed
-    proof of the same theorem is not a regression.
+    longer proved, a new doubt, an obligation that is no longer proved, or an unproved one that is not listed.
+    A changed proof of the same theorem is not a regression.
     """
     words = _Comparison(_follow_unnamed(old, now.ledger), now)
     changes = [*words.assumptions(), *words.theorems(), *words.obligations()]
     changes += words.lost_theorems(changes)
+    changes += words.doubts()
     return sorted(changes, key=lambda c: (not c.regression, not c.fails))
 
 
@@ -108,7 +109,7 @@ def new_module(now: Recorded, others: Sequence[Ledger], modelled: Iterable[tuple
         Change("ledger-statement", name, f"new {keyword} {name}", (), now.places.get(name), hints=(ACCEPT,))
         for name, keyword in _unlisted_assumptions(ledger, others, modelled).items()
     )
-    return [*failing, *words.lost_theorems(failing), *assumed, news]
+    return [*failing, *words.lost_theorems(failing), *words.doubts(), *assumed, news]
 
 
 def _unlisted_assumptions(
@@ -214,6 +215,25 @@ class _Comparison:
             how = "and no ledger lists it" if listed is None else "but the ledger lists it as proved"
             out.append(self._bad(code, name, f"theorem {name} is {line.verdict}, {how}"))
         return out
+
+    def doubts(self) -> Iterator[Change]:
+        """A proof that may be vacuous, or that is only about tiny sets, fails unless the ledger says so."""
+        before = {t.theorem: t for t in self.old.theorems}
+        for line in self.new.theorems:
+            name = line.theorem
+            listed = before.get(name)
+            known = [*listed.doubts.split(PHRASES), *listed.bounds.split(PHRASES)] if listed else []
+            for text, problem in (line.doubts, "may be vacuous"), (line.bounds, "is only about tiny sets"):
+                if not (
+                    new := tuple(phrase for phrase in text.split(PHRASES) if phrase and phrase not in known)
+                ):
+                    continue
+                message = f"theorem {name} {problem}"
+                # Format 1 could not record it, and an open proof had nothing to doubt.
+                if listed and (self.old.format == 1 or listed.verdict != "proved"):
+                    yield Change("", name, message, new)
+                else:
+                    yield self._bad("ledger-doubt", name, f"{message}, and no ledger says so", new)
 
     def obligations(self) -> Iterator[Change]:
         before = {o.step: o for o in self.old.obligations}

@@ -1,7 +1,7 @@
 """Decide which checks of a TLC model a theorem covers, and test all of them in the model."""
 
 import os
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property, lru_cache, partial
 from pathlib import Path
 from typing import Final
@@ -11,10 +11,10 @@ from msgspec import Struct
 from tlaverify.check.audit.citations import LINK
 from tlaverify.check.audit.dependencies import Dependency
 from tlaverify.check.session.certificate import Conjecture, mismatch
-from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.modules.find_model import find_model
 from tlaverify.check.session.modules.formulas import read_expressions
 from tlaverify.check.session.modules.workspace import Workspace
+from tlaverify.check.session.outcome.judgement import Grade, Judgement
 from tlaverify.check.session.outcome.results import Run, TheoremRun
 from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import Diagnostic, error_at, warn_of
@@ -39,6 +39,7 @@ from tlaverify.models.modelcheck.results import (
     Finding,
     Status,
 )
+from tlaverify.models.modelcheck.specifications import note_rivals, require_one_specification
 from tlaverify.models.modelcheck.warnings import question_warnings
 from tlaverify.models.states.tlc.find import is_guessed, module_for
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
@@ -47,6 +48,15 @@ from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 
 _MAX_CACHED: Final = 512
+_GRADES: Final = {
+    "proved": Grade.PROVED,
+    "tested": Grade.HOLDS,
+    "violated as expected": Grade.HOLDS,
+    "bounded": Grade.BOUNDED,
+    "sampled": Grade.SAMPLED,
+    "unfinished": Grade.OPEN,
+    "violated": Grade.VIOLATED,
+}
 
 
 class SpecTheorem(Struct, frozen=True):
@@ -126,6 +136,16 @@ class CheckOutcome(Struct, frozen=True):
             return "proved" if decision.covered else "tested"
         return "violated" if decision.status is Status.VIOLATED else "unfinished"
 
+    @property
+    def judgement(self) -> Judgement:
+        coverage = self.finding.coverage
+        grade = Grade.DEFECT if self.decision.contradictory else _GRADES[self.verdict]
+        question = f"{self.check.name} in {coverage.model or 'a small instance'}"
+        if grade is Grade.PROVED and self.theorem is not None:
+            return replace(self.theorem.run.judgement, question=question)
+        depth = (self.finding.reason,) if grade is Grade.BOUNDED else ()
+        return Judgement(grade, question, bounds=(*depth, *coverage.list_bounds()))
+
 
 class ConfiguredModel:
     """The model of the TLC configuration in ``file``.  The constructor raises DiagnosticError.
@@ -165,6 +185,8 @@ class ConfiguredModel:
         checks = (
             _targets(workspace, model, (module.parent, *roots), reach) if reach else model.checks(self.system)
         )
+        if self.system.variables and not model.specified:
+            require_one_specification(model.module, checks)
         # Without any check, nothing would say whether the exploration has finished.
         self.checks: Final = (checks or (EVALUATION,)) if self.system.variables else (*checks, ASSUMPTIONS)
         if (expected := model.record.expect_violation) and not any(map(model.must_violate, self.checks)):
@@ -197,7 +219,12 @@ class ConfiguredModel:
     @property
     def warnings(self) -> tuple[Diagnostic, ...]:
         """The warnings about the model, as far as it has been explored."""
-        return (*question_warnings(self.model, self.system, self.checks), *self.exploration.warnings)
+        is_default = self.system.variables and not self.model.specified
+        return (
+            *(note_rivals(self.system, self.checks) if is_default else ()),
+            *question_warnings(self.model, self.system, self.checks),
+            *self.exploration.warnings,
+        )
 
     @property
     def files(self) -> set[str]:
@@ -349,10 +376,3 @@ def _conjuncts_at_all_depths(formula: Term, module: ModuleInfo) -> Iterator[Term
     if is_builtin(inner := unfold_head(formula, module.definitions), "/\\"):
         for part in inner.args:
             yield from _conjuncts_at_all_depths(part, module)
-
-
-def models_exit(outcomes: Collection[CheckOutcome]) -> Exit:
-    """The exit code for the checks of models.  It is 0 only if each one has passed."""
-    if violated := [o for o in outcomes if o.verdict == "violated"]:
-        return Exit.INTERNAL if any(o.decision.contradictory for o in violated) else Exit.FAILED
-    return Exit.INCOMPLETE if any(o.verdict == "unfinished" for o in outcomes) else Exit.PROVED

@@ -9,6 +9,8 @@ from tlaverify.kernel.sequent import Place
 
 FORMAT = 2
 """The format's number.  It changes whenever the content or the meaning of an entry changes."""
+PHRASES = "; "
+"""Separates the phrases in one field."""
 
 
 class Stored(Struct, frozen=True, kw_only=True):
@@ -37,6 +39,7 @@ class TheoremLine(Struct, frozen=True):
 
     role  in a module that ``--write`` has written, "generated" for the theorem of a check and
           "auxiliary" for a lemma.  Otherwise empty, and not in the file.
+    doubts, bounds  those of its judgement, joined by ``PHRASES``.  Format 1 has neither.
     """
 
     theorem: str
@@ -44,6 +47,8 @@ class TheoremLine(Struct, frozen=True):
     verdict: str
     rests_on: tuple[str, ...] = ()
     role: str = ""
+    doubts: str = ""
+    bounds: str = ""
 
 
 class ObligationLine(Struct, frozen=True):
@@ -112,7 +117,7 @@ class QuestionPart(Struct, frozen=True, order=True):
     kind     Init, Next, invariant, assertions, constants, replacement, bound or assumption.
     name     what tells it from others of its kind: a name, a variable, a formula or values.
     meaning  its digest, which covers the definitions that it uses; empty if the name says everything.
-    origin   for an assumption: ``ASSUME``, ``--assume``, or the file that has suggested it.  For
+    origin   for an assumption: ``ASSUME``, ``--assume``, a switch, or the file that suggests it.  For
              constants, it is ``--cinit`` if their values are not listed.
     """
 

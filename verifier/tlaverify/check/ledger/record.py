@@ -9,6 +9,7 @@ from tlaverify.check.audit.dependencies import Dependencies
 from tlaverify.check.ledger.compare import rename_id
 from tlaverify.check.ledger.files import LedgerProblem, ledger_file, read_ledger
 from tlaverify.check.ledger.model import (
+    PHRASES,
     AssumptionRecord,
     DefinitionRecord,
     Ledger,
@@ -75,7 +76,17 @@ def record(
             chains[name, rest] = tuple(rename_id(c, names) for c in chain)
         statement = "" if unit is None else statement_digest(unit.statement, lookup)
         rests.sort(key=natural)
-        theorems.append(TheoremLine(name, statement, theorem.verdict, tuple(rests), roles.get(own, "")))
+        theorems.append(
+            TheoremLine(
+                name,
+                statement,
+                theorem.verdict,
+                tuple(rests),
+                role=roles.get(own, ""),
+                doubts=PHRASES.join(theorem.judgement.doubts),
+                bounds=PHRASES.join(theorem.judgement.bounds),
+            )
+        )
         for result in theorem.results:
             line = _line(rename_id(result.id, names), digests[result.id], result)
             lines.append(line)

@@ -3,7 +3,9 @@
 from collections.abc import Iterable
 from enum import IntEnum
 
+from tlaverify.check.session.outcome.judgement import Grade, Judgement, grade_of
 from tlaverify.kernel.structs import replace
+from tlaverify.kernel.verdict import Verdict
 lazy from tlaverify.check.session.outcome.results import Run
 lazy from tlaverify.check.session.selection.project import Project
 lazy from tlaverify.kernel.diagnostic import Diagnostic
@@ -33,6 +35,13 @@ _ORDER = (
     Exit.INCOMPLETE,
     Exit.NOTHING,
 )
+_EXITS = {
+    Grade.OPEN: Exit.INCOMPLETE,
+    Grade.VIOLATED: Exit.FAILED,
+    Grade.CONTRADICTORY: Exit.FAILED,
+    Grade.UNREADABLE: Exit.UNREADABLE,
+    Grade.DEFECT: Exit.INTERNAL,
+}
 
 
 def first_of(codes: Iterable[Exit]) -> Exit:
@@ -42,8 +51,17 @@ def first_of(codes: Iterable[Exit]) -> Exit:
     return next((code for code in _ORDER if code in held), Exit.PROVED)
 
 
+def exit_of(judgements: Iterable[Judgement], strict: bool = False) -> Exit:
+    """The exit code for some results.  strict: whether a pass with a doubt counts as incomplete."""
+    return first_of(
+        _EXITS.get(judgement.verdict, Exit.INCOMPLETE if strict and judgement.doubts else Exit.PROVED)
+        for judgement in judgements
+    )
+
+
 def exit_for(
     project: Project,
+    verdicts: Iterable[Verdict] = (),
     *,
     nothing: bool,
     failed: bool = False,
@@ -52,9 +70,10 @@ def exit_for(
 ) -> Exit:
     """The exit code for the results of the selected steps; it is never 0 if nothing was checked.
 
+    verdicts    those of the steps' obligations.
     nothing     whether there was nothing to check.
-    failed      whether a result is refuted, or an error.
-    incomplete  whether a proof is unknown or missing, or depends on an unproved theorem.
+    failed      whether there is another counterexample, or a proof that the assumptions are contradictory.
+    incomplete  whether something else is open, such as a theorem on which a proof depends.
     """
     held = {
         Exit.INTERRUPTED: interrupted,
@@ -64,27 +83,23 @@ def exit_for(
         Exit.INCOMPLETE: incomplete,
         Exit.NOTHING: nothing or bool(project.unmatched),
     }
-    return first_of(code for code, holds in held.items() if holds)
+    codes = (code for code, holds in held.items() if holds)
+    return first_of([*codes, *(_EXITS.get(grade_of(verdict), Exit.PROVED) for verdict in verdicts)])
 
 
 def exit_code(run: Run, project: Project, strict: bool = False) -> Exit:
     """The exit code for the results of a run; it is never 0 if nothing was checked.
 
-    strict  whether an unconfirmed proof counts as incomplete.
-
-    A proof from contradictory assumptions counts as failed.
+    strict  whether a proof counts as incomplete if it is unconfirmed, or if its premise is in doubt.
     """
-    counts = run.summary().verdicts
     unconfirmed = strict and any(r.confirmation and r.confirmation.reason for r in run.results)
-    return exit_for(
+    whole = exit_for(
         replace(project, diagnostics=run.diagnostics),
         interrupted=run.interrupted,
-        failed=run.contradictory or counts["refuted"] + counts["error"] > 0,
-        incomplete=unconfirmed
-        or counts["unknown"] + counts["omitted"] > 0
-        or any(t.open for t in run.theorems),
+        incomplete=unconfirmed,
         nothing=not run.results,
     )
+    return first_of([whole, exit_of((theorem.judgement for theorem in run.theorems), strict)])
 
 
 def refusal_exit(diagnostics: Iterable[Diagnostic]) -> Exit:

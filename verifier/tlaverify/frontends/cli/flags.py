@@ -166,12 +166,14 @@ class RunFlags(ReportFlags, ModelFlags, ConfirmFlags):
     require_confirmed: bool | None = switch(
         "With --confirm: exit with 11 if a proof is not confirmed.", default=None
     )
+    strict: bool | None = switch("Exit with 11 if a proof may be vacuous, or is not confirmed.", default=None)
     only: str | None = option("proofs|models", "Check only proofs, or only TLC models.")
     max_states: int | None = option("N", "Explore at most N states of a model (default: all).")
     verbose: bool = switch("Print how often each action of a model was taken.", "--verbose -v")
     properties: list[str] | None = option(
         "NAME", "Check only this in a model; may be repeated.", "--property -p --invariant --inv"
     )
+    spec: str | None = option("NAME", "The specification of a model (default: the configuration's).")
     writable: list[Path] | None = option(
         "DIR", "Let the model change existing data files here; may be repeated."
     )
@@ -196,6 +198,8 @@ class RunFlags(ReportFlags, ModelFlags, ConfirmFlags):
             raise UsageProblem("--reach replaces the checks of the model, so none can be selected")
         if (self.simulate or self.reach) and (self.only == "proofs" or self.keywords):
             raise UsageProblem("--simulate and --reach are about models, not proofs")
+        if self.spec and (self.init or self.next):
+            raise UsageProblem("--init and --next conflict with --spec")
         if "" in (self.properties or ()):
             raise UsageProblem("--property takes the name of a check")
         if (self.simulate or self.reach or self.only == "models") and (self.confirm or self.confirm_tlapm):
@@ -233,10 +237,11 @@ class RunFlags(ReportFlags, ModelFlags, ConfirmFlags):
             properties=tuple(self.properties or ()),
             writable=writable,
             symbolic=self.symbolic,
+            specification=self.spec or "",
         )
 
     def settings(self) -> dict[str, Any]:
-        return super().settings() | {"strict": self.require_confirmed}
+        return super().settings() | {"strict": self.strict or self.require_confirmed}
 
 
 def run_command(command: Callable[[Sequence[str], Any], int], selectors: Sequence[str], flags: Flags) -> int:

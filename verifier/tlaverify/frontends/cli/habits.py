@@ -26,7 +26,7 @@ _ALONE: Final = {
 
 _NEEDLESS: Final = {
     "--method": 1, "--solver": 1, "--usefp": 1, "--safefp": 0, "--fpp": 0, "--nofl": 0, "--printallobs": 0,
-    "--strict": 0, "--prefer-stdlib": 0, "--verbose": 0, "-v": 0, "--timing": 0, "--debug": 1,
+    "--prefer-stdlib": 0, "--verbose": 0, "-v": 0, "--timing": 0, "--debug": 1,
 }  # fmt: skip
 """Flags of tlapm that are not needed here, with the number of their values."""
 

@@ -37,7 +37,7 @@ _OPTIONS: Final = {
     "Output options": ("quiet", "verbose", "json", "output_format", "reports", "no_color"),
     "Solver options": (
         "jobs", "timeout", "memory", "seed", "solver", "encoding", "cluster", "confirm", "confirm_tlapm",
-        "require_confirmed",
+        "require_confirmed", "strict",
     ),
     "Cache options": ("cache_dir", "no_cache", "no_hints", "recheck", "trust_cache"),
 }  # fmt: skip

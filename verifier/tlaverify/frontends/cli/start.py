@@ -55,8 +55,6 @@ def _with_default_command(arguments: Sequence[str]) -> Sequence[str]:
 def _with_current_flags(arguments: Sequence[str]) -> Sequence[str]:
     """Replace the old spellings of flags, with a notice for each."""
     renamed = {"--timeout": "--query-timeout", "--no-hints": "--no-proof-hints"}
-    if [*arguments[:1]] in (["all"], ["check"]):  # --strict remains a flag of the gate
-        renamed["--strict"] = "--require-confirmed"
     words = [word.partition("=") for word in arguments]
     for old in dict.fromkeys(flag for flag, _, _ in words if flag in renamed):
         write_line(sys.stderr, f"note: {old} is now called {renamed[old]}")

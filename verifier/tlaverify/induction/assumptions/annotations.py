@@ -76,8 +76,8 @@ class TypeAnnotations(Annotations):
         return unite([*sets, builtin("{}", *single)] if single else sets)
 
 
-def list_strings(system: TransitionSystem) -> list[Str]:
-    """The strings that the specification can put into a state, without the names of fields."""
+def list_strings(system: TransitionSystem, *more: Term) -> list[Str]:
+    """The strings in Init, Next and these further terms, without the names of fields."""
 
     def walk(term: Term) -> Iterator[Str]:
         parts = list(children(term))
@@ -90,5 +90,5 @@ def list_strings(system: TransitionSystem) -> list[Str]:
         for part in parts:
             yield from walk(part)
 
-    texts = reached([system.init, system.next], system.definitions)
+    texts = reached([system.init, system.next, *more], system.definitions)
     return list(dict.fromkeys(string for text in texts for string in walk(text)))

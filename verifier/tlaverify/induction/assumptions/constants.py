@@ -15,11 +15,11 @@ from tlaverify.induction.problem.finiteness import IS_FINITE
 from tlaverify.induction.problem.formulas import state_nonempty
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.kernel.mentions import reached_subterms, symbols_in
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Apply, Num, Str, Symbol, Term, builtin, conjunction, ref
 from tlaverify.language.semantics.printing import ONE_LINE, show
-from tlaverify.models.evaluate.values import Boolean, Value
+from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.systems.system import TransitionSystem
 
@@ -28,7 +28,7 @@ class Strength(Enum):
     """How much an assumption keeps of the model, beyond the types that every search has."""
 
     CHOICE = auto()
-    """``Mode = "fast"`` or ``Node # {}``.  An answer may rest on it, if no ASSUME allows more."""
+    """``Idle = "idle"`` or ``Node # {}``.  An answer may rest on it, if no ASSUME allows more."""
     ORDER = auto()
     """``Count <= Limit`` may be intended, or may hide a bug.  So a report only offers it.
 
@@ -69,16 +69,11 @@ class ModelConstants:
         assumed = self._system.assumed
         return tuple(f for f in dict.fromkeys(formulas) if f not in assumed and self._holds(f))
 
-    def propose_types(self, with_switches: bool) -> tuple[Term, ...]:
-        """The assumptions with which every search begins.  Raises NotExplored.
-
-        with_switches  whether to fix the Booleans, too, and the strings that an ASSUME lists as modes.
-        """
+    def propose_types(self, switches: tuple[Term, ...]) -> tuple[Term, ...]:
+        """The assumptions with which every search begins, after the switches.  Raises NotExplored."""
         if self._model is None:
             return ()
-        from_values = self._select(generalise_constants(self._model, self._checks))
-        if with_switches:
-            from_values += self._select(self.admit(self._fix_values(with_names=False)))
+        from_values = (*switches, *self._select(generalise_constants(self._model, self._checks)))
         from_types = (f for problem in self._make_problems(from_values) for f in guess_assumptions(problem))
         return tuple(dict.fromkeys((*from_values, *self._select(self.admit(from_types)))))
 
@@ -136,13 +131,10 @@ class ModelConstants:
     def _choose(self) -> tuple[Term, ...]:
         return self._select(self.admit(self._fix_values()))
 
-    def _fix_values(self, with_names: bool = True) -> Iterator[Term]:
-        listed = set(reached_subterms(self._system.assumed, self._system.definitions))
+    def _fix_values(self) -> Iterator[Term]:
         for constant, value in self._values.items():
-            if isinstance(value, str) and (with_names or Str(value) in listed):
+            if isinstance(value, str):
                 yield builtin("=", ref(constant), Str(value))
-            elif isinstance(value, Boolean):
-                yield builtin("=", ref(constant), builtin("TRUE" if value.value else "FALSE"))
 
     def _list_sets(self) -> list[Term]:
         return [ref(constant) for constant, value in self._values.items() if isinstance(value, frozenset)]

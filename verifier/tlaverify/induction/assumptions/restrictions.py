@@ -124,7 +124,7 @@ class AssumptionFilter:
         # Those that stand in any case come first, because the others may follow from them.
         for formula in sorted(new, key=lambda f: (self._narrows(f), not self._is_convention(f))):
             self._selected[formula] = kept = self._keep_or_widen(formula)
-            if kept is not None and not self._is_switch(kept) and kept not in self.implied:
+            if kept is not None and not self._fixes_label(kept) and kept not in self.implied:
                 self._accepted.append(kept)
         return tuple(dict.fromkeys(kept for f in formulas if (kept := self._selected[f]) is not None))
 
@@ -184,8 +184,8 @@ class AssumptionFilter:
         return not is_finiteness and formula not in self._intended and self._stated.speak_about(formula)
 
     def _is_convention(self, formula: Term) -> bool:
-        """Whether it is a basic type, finiteness, a switch, or an ASSUME of an instantiated module."""
-        if formula in self._intended or self._is_switch(formula):
+        """Whether it is a basic type, finiteness, a label, or an ASSUME of an instantiated module."""
+        if formula in self._intended or self._fixes_label(formula):
             return True
         if is_builtin_of(formula, ("\\in", "\\notin", "\\subseteq")):
             return is_builtin_of(formula.args[1], _BASIC_TYPES)
@@ -194,8 +194,8 @@ class AssumptionFilter:
             return all(isinstance(v, Model | str) for v in sides) and not all(map(self._is_member, sides))
         return isinstance(formula, Apply) and formula.op == IS_FINITE
 
-    def _is_switch(self, formula: Term) -> bool:
-        return is_builtin(formula, "=") and isinstance(self._values.get(formula.args[0]), str | Boolean)
+    def _fixes_label(self, formula: Term) -> bool:
+        return is_builtin(formula, "=") and isinstance(self._values.get(formula.args[0]), str)
 
     def _is_member(self, value: Value | None) -> bool:
         return any(value in elements for elements in self._sets.values())

@@ -243,7 +243,9 @@ def list_initialised(model: TlcModel, record: ModelRecord) -> list[ModelRecord]:
     system, name = assume_initialiser(model.system(), model), record.cinit
     known = dict(model.examples(system).examples)
     open_ = [constant for constant in system.constants if constant not in known]
-    if model.possibly_replaced_in(system.assumed) or any(c.name in model.configuration.lines for c in open_):
+    if model.possibly_replaced_in(system.assumed) or any(
+        c.name in model.configuration.entries for c in open_
+    ):
         message = f"--cinit {name} cannot be combined with the replacements in {model.name}"
         raise error_at("configuration", message, model.place)
     allowed, formula = _list_allowed(system, known), system.assumed[-1]

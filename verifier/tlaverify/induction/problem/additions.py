@@ -23,6 +23,7 @@ _FINITE: Final = ("Cardinality", "IsFiniteSet")
 STANDARD_HOMES: Final = {"Nat": "Naturals", "Int": "Integers", **dict.fromkeys(_FINITE, "FiniteSets")}
 """The standard modules that define the operators in added assumptions."""
 IMPLIED: Final = "implied by the ASSUMEs"
+SWITCH: Final = "a switch of the model"
 
 
 class Additions(Struct, frozen=True):
@@ -32,7 +33,7 @@ class Additions(Struct, frozen=True):
     assumed  for each added assumption, its name and its origin: ``--assume`` or a TLC configuration.
     hints    the added predicates.
     extends  the standard modules that the additions need.
-    places   other origins than the configuration: ``IMPLIED``, or the ASSUME of an instantiated module.
+    places   other origins than the configuration: ``IMPLIED``, ``SWITCH``, or an instantiated ASSUME.
     """
 
     module: str = ""

@@ -5,13 +5,14 @@ from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 
 from msgspec import Struct, field
 
-from tlaverify.induction.problem.additions import IMPLIED, Additions
+from tlaverify.induction.problem.additions import IMPLIED, SWITCH, Additions
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.finiteness import eliminate_counting
 from tlaverify.induction.problem.types import Typing
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Symbol, Term, conjunction, ref
+from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.models.evaluate.values import Value
@@ -88,8 +89,13 @@ def list_guesses(assumptions: Iterable[tuple[str, Term]]) -> tuple[Term, ...]:
     Their origin is a file: the TLC configuration, or an instantiated module, whose ASSUMEs TLAPS would not
     assume.
     """
-    stated = re.compile(rf"\w*|line [0-9#]+|--assume|{IMPLIED}")
+    stated = re.compile(rf"\w*|line [0-9#]+|--assume|{IMPLIED}|{SWITCH}")
     return tuple(formula for origin, formula in assumptions if not stated.fullmatch(origin))
+
+
+def name_switches(assumptions: Iterable[tuple[str, Term]]) -> tuple[str, ...]:
+    """The texts of those of the results of ``list_assumptions`` that give a switch its value."""
+    return tuple(show(formula, ONE_LINE) for origin, formula in assumptions if origin == SWITCH)
 
 
 def widen_indices(problem: Problem) -> Problem:

@@ -14,21 +14,23 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.vacuity.consistency import ask_quickly
 from tlaverify.induction.assumptions.constants import ModelConstants
 from tlaverify.induction.assumptions.model_assumptions import locate_instantiated_assumptions
+from tlaverify.induction.assumptions.switches import list_switches
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.graph.trials import CellTrials
-from tlaverify.induction.problem.additions import IMPLIED, Additions, add_assumptions, open_module
+from tlaverify.induction.problem.additions import IMPLIED, SWITCH, Additions, add_assumptions, open_module
 from tlaverify.induction.problem.finiteness import IS_FINITE, may_count_processes
 from tlaverify.induction.problem.problem import Problem, SafetyGoal, make_goal, make_problem
 from tlaverify.induction.problem.types import Typing
 from tlaverify.induction.question.subject import Question, Subject
 from tlaverify.induction.question.types import choose_typing
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.mentions import symbols_in, symbols_under
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Term, builtin, conjunction
 from tlaverify.language.semantics.load import own_folders
 from tlaverify.models.modelcheck.results import CheckKind
+from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.read import in_module
 from tlaverify.models.systems.system import TransitionSystem
@@ -46,7 +48,7 @@ class QuestionContext:
     proof_file     where the proof module would stand; it is not written.  None: beside the module.
     status         is called often with a line about the progress.  It may raise KeyboardInterrupt.
     cache          keeps the results of obligations for later runs.
-    assumes_switches  whether proofs may assume the model's Booleans.  They drop what they do not need.
+    keeps_switches  whether the model's switches belong to the question.  Proofs drop those they do not need.
     may_guess      whether proofs may assume what the TLC model only suggests.
 
     Raises DiagnosticError if a file beside ``proof_file`` would shadow a module of the specification.
@@ -60,7 +62,7 @@ class QuestionContext:
     proof_file: Path | None
     status: Callable[[str], None]
     cache: SqliteCache | None = None
-    assumes_switches: bool = False
+    keeps_switches: bool = True
     may_guess: bool = True
     _typing: Typing | None = None
     _systems: dict[tuple[Term, ...], tuple[TransitionSystem, Additions]] = field(default_factory=dict)
@@ -86,8 +88,8 @@ class QuestionContext:
                 raise DiagnosticError([Diagnostic("other-question", message, hints=(hint,))])
 
     def get_system(self) -> TransitionSystem:
-        """The transition system with the assumptions of the command line."""
-        return self.open_system(())[0]
+        """The transition system with the assumptions of the command line, and the model's switches."""
+        return self.open_system(self.switches)[0]
 
     def assume_model(self) -> tuple[TransitionSystem, Additions]:
         """The transition system with the assumptions of the command line and of the TLC model.
@@ -97,7 +99,7 @@ class QuestionContext:
         try:
             return self.open_system(self.assumptions)
         except NotExplored:
-            return self.open_system(())
+            return self.open_system(self.switches)
 
     def find_objection(
         self,
@@ -127,20 +129,34 @@ class QuestionContext:
         return tuple(make_goal(self.subject.program.main, formula) for formula in formulas)
 
     @cached_property
+    def _checks(self) -> Term:
+        return conjunction([check.formula for check in self.subject.checks if check.formula is not None])
+
+    @cached_property
+    def switches(self) -> tuple[Term, ...]:
+        """The values of the model's switches, except those about which ``--assume`` or ``--cinit`` speaks."""
+        system, additions = self.open_system(())
+        if not self.keeps_switches or not isinstance(system, SystemWithExamples):
+            return ()
+        facts = (fact.hypothesis for fact in system.assumptions if fact.hypothesis.name in additions.assumed)
+        given = [fact.statement for fact in facts if isinstance(fact.statement, Term)]
+        return list_switches(system, self._checks, set(symbols_under(given, system.definitions)))
+
+    @cached_property
     def constants(self) -> ModelConstants:
-        """The source of all assumptions from the TLC model."""
-        checks = conjunction([check.formula for check in self.subject.checks if check.formula is not None])
+        """The source of all guesses from the TLC model.  None may count as implied because of a switch."""
+        system = self.open_system(())[0]
         return ModelConstants(
-            self.get_system(), checks, self._make_first_problems, self._prove_quickly, self.may_guess
+            system, self._checks, self._make_first_problems, self.prove_quickly, self.may_guess
         )
 
-    def _prove_quickly(self, obligation: Obligation) -> bool:
+    def prove_quickly(self, obligation: Obligation) -> bool:
         return ask_quickly([obligation], self.prover.options, self.prover.pool)[obligation.id].proved
 
     @cached_property
     def assumptions(self) -> tuple[Term, ...]:
         """The assumptions that the TLC model suggests for all its invariants."""
-        return self.constants.propose_types(self.assumes_switches)
+        return self.constants.propose_types(self.switches)
 
     def _make_first_problems(self, from_model: tuple[Term, ...]) -> list[Problem]:
         system, additions = self.open_system(from_model)
@@ -187,6 +203,7 @@ class QuestionContext:
             if from_model:
                 implied = dict.fromkeys(self.constants.implied, IMPLIED)
                 places = locate_instantiated_assumptions(system.module) | implied
+                places |= dict.fromkeys(self.switches, SWITCH)
                 additions = replace(additions, places=places)
             self._systems[key] = (
                 (system, additions)

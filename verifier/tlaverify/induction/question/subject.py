@@ -32,15 +32,26 @@ from tlaverify.language.semantics.program import ModuleInfo, Program
 from tlaverify.language.semantics.readings import FREE_CHOICE
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.language.syntax import ast
-from tlaverify.models.modelcheck.model import TlcModel, check_of, default_system, own_spec
+from tlaverify.models.modelcheck.model import TlcModel, check_of
 from tlaverify.models.modelcheck.results import Check, CheckKind
+from tlaverify.models.modelcheck.specifications import (
+    default_system,
+    have_same_behaviours,
+    have_same_steps,
+    list_rivals,
+    own_spec,
+    refuse_rivals,
+    require_one_specification,
+    starts_within,
+    steps_within,
+)
 from tlaverify.models.modelcheck.warnings import is_about_initial_states, question_warnings, stub_problem
 from tlaverify.models.states.tlc.find import configurations_of, own_configurations
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 from tlaverify.models.systems.initialisers import read_initialiser
 from tlaverify.models.systems.read import implication, in_module, read_claim, read_system
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.models.systems.unfold import components, unfold_head
+from tlaverify.models.systems.unfold import unfold_head
 
 
 class Question(Struct, frozen=True):
@@ -133,13 +144,13 @@ class Subject(Struct, frozen=True):
     @property
     def has_steps_of_model(self) -> bool:
         """Whether there is a model, and it has the initial predicate and the steps of ``system``."""
-        return self.model is not None and _have_same_steps(self.system, self.model.system())
+        return self.model is not None and have_same_steps(self.system, self.model.system())
 
     @property
     def differs_from_spec(self) -> bool:
         """Whether one of the user's modules has a ``Spec`` with other steps."""
         specs = (own_spec(module) for module in self.program.modules.values() if not module.library)
-        return any(own is not None and not _have_same_steps(own, self.system) for own in specs)
+        return any(own is not None and not have_same_steps(own, self.system) for own in specs)
 
 
 def refuse_free_choices(subject: Subject, *hints: str) -> None:
@@ -160,8 +171,8 @@ def read_subject(question: Question, workspace: Workspace, roots: Sequence[Path]
 def open_subject(question: Question, workspace: Workspace, roots: Sequence[Path]) -> Subject:
     """The subject of a question.  Raises DiagnosticError if an input cannot be read or a name is unknown.
 
-    A configuration that does not fit is ignored, with a warning, if the user named a property and no
-    configuration.
+    If the user names a property, a configuration that is only a guess may not fit.  It is then ignored, with
+    a warning.
     """
     if question.configuration is not None and not question.configuration.exists():
         raise UsageProblem(f"there is no file {question.configuration}")
@@ -184,6 +195,8 @@ def open_subject(question: Question, workspace: Workspace, roots: Sequence[Path]
         describes_model = question.configuration is not None or question.overrides != NO_OVERRIDES
         cause = error.diagnostics[0]
         if describes_model or not question.properties or cause.code == "unreadable-file":
+            raise
+        if own_configurations(question.file):  # it may name another specification, or switch off a bug
             raise
         where = f" ({Path(cause.annotations[0].place.path).name})" if cause.annotations else ""
         message = f"searching without a TLC configuration: {cause.message}{where}"
@@ -234,7 +247,7 @@ def _build_subject(question: Question, own: Program, model: TlcModel | None) -> 
             names = ", ".join(list_state_predicates(own.main)) or "P"
             hint = f"name a state predicate with {question.property_flag}: {names}"
             raise _make_refusal(own.main, "no property is named", hint)
-    system = _choose_system(question, own.main, model, [s for _, s in named if s is not None])
+    system = _choose_system(question, own.main, model, named)
     if named and model is not None and _only_names_steps(question) and model.record.config == question.file:
         model = None  # it has only served to build the system
     checks, skipped = tuple(dict.fromkeys(check for check, _ in named)), list[tuple[Check, str]]()
@@ -243,7 +256,7 @@ def _build_subject(question: Question, own: Program, model: TlcModel | None) -> 
         others = [c for c in model.checks(in_module(system, wider.main)) if c.name not in taken]
         if question.properties:
             skipped = [(c, "not selected by --property") for c in others]
-        elif question.specification or _have_same_steps(system, model.system()):
+        elif question.specification or have_same_steps(system, model.system()):
             checks += tuple(others)
         else:
             skipped = [(c, f"{model.name} is about {model.system().name}") for c in configured]
@@ -291,14 +304,20 @@ def _restore_temporal_check(check: Check, module: ModuleInfo, model: TlcModel | 
 
 
 def _choose_system(
-    question: Question, module: ModuleInfo, model: TlcModel | None, claimed: Sequence[TransitionSystem]
+    question: Question,
+    module: ModuleInfo,
+    model: TlcModel | None,
+    named: Sequence[tuple[Check, TransitionSystem | None]],
 ) -> TransitionSystem:
     """The specification that the question is about.
 
     It is the first of: the one that the flags name, that of the named theorems, that of the configuration,
-    and the module's own.  But a property that the user names is about the module's ``Spec`` if a
-    configuration that the user did not name has other behaviours, by INIT and NEXT or in another module.
+    and the module's own.
+
+    named  the checks that the user names, each with its specification if it is a theorem.
     """
+    checks = [check for check, _ in named]
+    claimed = [system for _, system in named if system is not None]
     if model is not None and (model.record.init or model.record.next):
         if question.specification or claimed:
             message = "--init and --next conflict with the specification that --spec or a theorem names"
@@ -314,22 +333,49 @@ def _choose_system(
     if claimed:
         return claimed[0]
     if model is None:
+        require_one_specification(module, checks)
         return default_system(module)
-    configured, own = model.system(), own_spec(module)
-    is_beside = Path(model.place.path).stem in (module.name, *module.all_extends)
-    names_spec = is_beside and model.configuration.named("specification")
-    if own is None or not question.properties or question.configuration is not None or names_spec:
+    configured = model.system()
+    if configured.variables and not model.specified:
+        require_one_specification(model.module, checks or model.checks(configured))
+    own = own_spec(module)
+    if own is None or not question.properties or question.configuration is not None:
         return configured
-    return configured if _have_same_behaviours(own, configured) else own
+    return _choose_between(own, model, checks, _is_own_model(question, Path(model.place.path), module))
 
 
-def _have_same_steps(one: TransitionSystem, other: TransitionSystem) -> bool:
-    return (one.init, one.next) == (other.init, other.next)
+def _is_own_model(question: Question, configuration: Path, module: ModuleInfo) -> bool:
+    """Whether the user has tied the configuration to the module, by its name or in the settings."""
+    is_namesake = configuration.stem in (module.name, *module.all_extends)
+    return is_namesake or configuration in own_configurations(question.file)
 
 
-def _have_same_behaviours(one: TransitionSystem, other: TransitionSystem) -> bool:
-    first, second = (set(components(system.subscript, system.definitions)) for system in (one, other))
-    return _have_same_steps(one, other) and {*one.fairness} == {*other.fairness} and first == second
+def _choose_between(
+    own: TransitionSystem, model: TlcModel, checks: Sequence[Check], is_own_model: bool
+) -> TransitionSystem:
+    """The system for named properties, if the module has a ``Spec`` and the user names no configuration.
+
+    ``verify check`` explores the model's system.  ``Spec`` must not hide what that would find.
+    """
+    configured = model.system()
+    if have_same_behaviours(own, configured) or (is_own_model and model.configuration.named("specification")):
+        return configured
+    if not list_rivals(own, [configured], checks):
+        return own  # a written proof then has the statement that people expect
+    if is_own_model:
+        return configured
+    if starts_within(configured, own):
+        if steps_within(configured, own):
+            return own
+    elif {check.name for check in checks}.isdisjoint(model.configuration.listed):
+        return own  # a test of other properties from a chosen state, which only lends its constants
+    hints = (
+        "for the module's own, give --spec Spec",
+        f"for the other, give --config {shlex.quote(model.place.path)}",
+    )
+    raise refuse_rivals(
+        f"the module and {model.name} have different specifications", [own, configured], *hints
+    )
 
 
 def _warn_of_other_kind(
@@ -352,8 +398,7 @@ def _warn_of_other_specification(
 ) -> Iterator[Diagnostic]:
     """A note if the user may take the answer for one about ``Spec``."""
     own = None if question.specification else own_spec(module)
-    same = _have_same_behaviours if any(c.kind is CheckKind.PROPERTY for c in checks) else _have_same_steps
-    if own is not None and not same(own, system):
+    if own is not None and list_rivals(system, [own], checks):
         yield Diagnostic(
             "other-question",
             f"the answers are about {system.name}, not about Spec",

@@ -1,16 +1,31 @@
-"""Find types for the variables to which the candidate gives none.  They become a row of the table."""
+"""Find types for the variables to which the candidate gives none.  They become a row of the table.
 
-from collections.abc import Callable, Iterator, Sequence
+Narrow types, such as ``n \\in {0, 1}``, give small circuits, and counterexamples that look like real states.
+But they work as lemmas, so an answer rests only on their shapes, such as ``n \\in Int``.
+"""
 
+from collections.abc import Iterator, Sequence
+from functools import cached_property
+from itertools import chain
+
+from msgspec import Struct
+
+from tlaverify.induction.assumptions.annotations import list_strings
 from tlaverify.induction.assumptions.shapes import list_typed
 from tlaverify.induction.finite.decider import CellDecider
 from tlaverify.induction.graph.cells import WHOLE, CellKey
 from tlaverify.induction.problem.formulas import unfold_conjuncts
-from tlaverify.induction.question.subject import Subject
+from tlaverify.induction.problem.fresh_names import pick_unused_name
+from tlaverify.induction.problem.types import read_stated_type
+from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.types import TypeCandidates, TypeChoice, TypeFact
+from tlaverify.induction.table.whole_sorts import widen_to_sorts
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.term import Symbol, Term, conjunction, is_builtin, ref
+from tlaverify.kernel.rewrite import map_children
+from tlaverify.kernel.term import Str, Symbol, Term, builtin, conjunction, is_builtin, ref
+from tlaverify.models.evaluate.values import atoms_of
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.verification_conditions import implication
 
 
 def list_untyped(system: TransitionSystem, candidate: Term) -> list[Symbol]:
@@ -21,32 +36,81 @@ def list_untyped(system: TransitionSystem, candidate: Term) -> list[Symbol]:
     return [variable for variable in system.variables if variable not in typed and ref(variable) not in fixed]
 
 
-def find_missing_types(
-    subject: Subject, decider: CellDecider, candidate: Term, on_progress: Callable[[], None]
-) -> Term | None:
-    """The conjunction of each variable's first guess that no step leaves; None if there is no guess.
+class MissingTypes(Struct, dict=True):
+    """The types are found when they are first read, which may raise KeyboardInterrupt."""
 
-    If a step leaves all guesses, the one that the reachable states suggest is kept: a lemma is missing.
-    Raises KeyboardInterrupt.
-    """
-    candidates = TypeCandidates(decider.system, candidate, subject=subject)
+    context: QuestionContext
+    decider: CellDecider
+    candidate: Term
 
-    def keep_sampled(variable: Symbol) -> Iterator[TypeFact]:
-        if formula := candidates.state_sampled(variable):
-            yield TypeFact(variable, formula)
+    @property
+    def narrow(self) -> list[Term]:
+        """For each variable, the first guess that no step leaves.
 
-    untyped = list_untyped(decider.system, candidate)
-    choice = TypeChoice([fact for v in untyped for fact in candidates.begin(v, keep_sampled(v))])
-    while refuted := _find_refuted(decider, candidate, choice.facts, on_progress):
-        choice.replace_false(refuted)
-    return conjunction(choice.formulas) if choice.facts else None
+        If a step leaves all guesses, the one that the reachable states suggest is kept: a lemma is missing.
+        """
+        return [fact.formula for fact in self._facts]
 
+    @cached_property
+    def shapes(self) -> list[Term]:
+        """The types on which an answer may rest.  A narrow one stays if it follows from the candidate."""
+        shapes = {fact: self._find_shape(fact) for fact in self._facts}
+        known = conjunction([self.candidate, *filter(None, shapes.values())])
+        for fact, shape in shapes.items():
+            if shape != fact.formula and self._follows(known, fact.formula):
+                shapes[fact] = fact.formula
+        return [*filter(None, shapes.values())]
 
-def _find_refuted(
-    decider: CellDecider, candidate: Term, facts: Sequence[TypeFact], on_progress: Callable[[], None]
-) -> set[Term]:
-    invariant = {WHOLE: candidate, **{fact.variable.name: fact.formula for fact in facts}}
-    columns = range(len(decider.system.actions) + 1)
-    keys = [CellKey(fact.variable.name, column) for fact in facts if fact.if_false for column in columns]
-    found = decider.decide(invariant, keys, lambda *_: on_progress(), is_brief=True)
-    return {invariant[key.conjunct] for key, decision in found.items() if decision.meaning is not None}
+    @cached_property
+    def _candidates(self) -> TypeCandidates:
+        return TypeCandidates(self.decider.system, self.candidate, subject=self.context.subject)
+
+    @cached_property
+    def _facts(self) -> list[TypeFact]:
+        def keep_sampled(variable: Symbol) -> Iterator[TypeFact]:
+            if formula := self._candidates.state_sampled(variable):
+                yield TypeFact(variable, formula)
+
+        untyped = list_untyped(self.decider.system, self.candidate)
+        choice = TypeChoice([fact for v in untyped for fact in self._candidates.begin(v, keep_sampled(v))])
+        while refuted := self._find_refuted(choice.facts):
+            choice.replace_false(refuted)
+        return choice.facts
+
+    def _find_refuted(self, facts: Sequence[TypeFact]) -> set[Term]:
+        invariant = {WHOLE: self.candidate, **{fact.variable.name: fact.formula for fact in facts}}
+        columns = range(len(self.decider.system.actions) + 1)
+        keys = [CellKey(fact.variable.name, column) for fact in facts if fact.if_false for column in columns]
+        found = self.decider.decide(
+            invariant, keys, lambda *_: self.context.status("checking types"), is_brief=True
+        )
+        return {invariant[key.conjunct] for key, decision in found.items() if decision.meaning is not None}
+
+    def _find_shape(self, fact: TypeFact) -> Term | None:
+        """The shape of the narrow type, or else of the first other guess that shows one."""
+        variable = fact.variable
+        guesses = chain([fact.formula], self._candidates.list_formulas(variable))
+        for left, type_ in filter(None, map(read_stated_type, guesses)):
+            if left == ref(variable) and (shape := widen_to_sorts(self.decider.system, variable, type_)):
+                return builtin("\\in", left, self._fix_strings(shape) if self.decider.only_model else shape)
+        return None
+
+    def _fix_strings(self, type_: Term) -> Term:
+        """For fixed constants, STRING becomes finite like every other sort."""
+        return self._strings if is_builtin(type_, "STRING") else map_children(type_, self._fix_strings)
+
+    @cached_property
+    def _strings(self) -> Term:
+        """All strings that the question mentions, and two others, which may be equal or differ."""
+        system = self.decider.system
+        instances = self.decider.constants.instances
+        replacements = (own.body for instance in instances for own in instance.replaced.values())
+        known = {string.value for string in list_strings(system, self.candidate, *replacements)}
+        values = (value for instance in instances for value in instance.constants.values())
+        known.update(atom for value in values for atom in atoms_of(value) if isinstance(atom, str))
+        for _ in range(2):
+            known.add(pick_unused_name("other", known))
+        return builtin("{}", *map(Str, sorted(known)))
+
+    def _follows(self, premise: Term, conclusion: Term) -> bool:
+        return self.context.prove_quickly(implication(self.decider.system, premise, conclusion))

@@ -29,6 +29,7 @@ class InductiveOptions(Struct, frozen=True):
     wants_proof  whether to prove the cells even if they hold for all constants that the module allows.
     only        the rows, columns or cells (``ROW/COLUMN``) to decide; empty for all.
     may_guess   whether the proofs may assume what the TLC model only suggests about the constants.
+    keeps_switches  whether the model's Booleans and modes belong to the question.
     fail_fast   whether to stop at the first counterexample.
     on_counterexample  is called with each false cell as soon as it is found, those of new rows first.
     """
@@ -47,5 +48,6 @@ class InductiveOptions(Struct, frozen=True):
     wants_proof: bool = False
     only: tuple[str, ...] = ()
     may_guess: bool = True
+    keeps_switches: bool = True
     fail_fast: bool = False
     on_counterexample: Callable[[Cell], None] = lambda _: None

@@ -65,7 +65,7 @@ def read_candidate(
         options.roots,
         proof_file=options.proof_file,
         status=options.status,
-        assumes_switches=True,
+        keeps_switches=options.keeps_switches,
         may_guess=options.may_guess,
     )
     system, additions = context.assume_model()
@@ -82,7 +82,7 @@ def _with_free_choices(subject: Subject) -> Subject:
     system, model = subject.system, subject.model
     replaced = set()
     if model is not None:
-        replaced = {name.rpartition("!")[2] for name in model.configuration.lines}
+        replaced = {name.rpartition("!")[2] for name in model.configuration.entries}
         entries = map(model.module.scope.lookup, model.configuration.replaced.values())
         others = [eta(entry.definition.symbol) for entry in entries if isinstance(entry, Defined)]
         if stub := stub_problem(others, model.module.definitions):

@@ -4,7 +4,7 @@ import os
 import time
 from collections.abc import Callable, Iterator, Sequence, Set
 from contextlib import suppress
-from functools import cache, partial
+from functools import partial
 from typing import Final
 
 from tlaverify.check.ledger.model import QuestionPart
@@ -25,13 +25,13 @@ from tlaverify.induction.graph.cells import INIT, CellKey, CellPlan
 from tlaverify.induction.graph.graph import Conjunct, ProofGraph, Role
 from tlaverify.induction.graph.prover import UNREADABLE, CellProver
 from tlaverify.induction.graph.trials import explain_failure
-from tlaverify.induction.problem.additions import list_missing_modules
-from tlaverify.induction.problem.problem import Problem, list_guesses
+from tlaverify.induction.problem.additions import SWITCH, list_missing_modules
+from tlaverify.induction.problem.problem import Problem, list_guesses, name_switches
 from tlaverify.induction.problem.types import Typing, extract_typing
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.record import digest_question, record_question
 from tlaverify.induction.question.subject import Question
-from tlaverify.induction.table.added_types import find_missing_types, list_untyped
+from tlaverify.induction.table.added_types import MissingTypes, list_untyped
 from tlaverify.induction.table.columns import list_columns
 from tlaverify.induction.table.conjuncts import CandidateInvariant, split_candidate
 from tlaverify.induction.table.counterexamples import CounterexampleSearch
@@ -50,6 +50,7 @@ from tlaverify.induction.table.table import (
     CheckedCandidate,
     ConjunctRow,
     InductionTable,
+    Inductiveness,
     InvarianceClaim,
     LiveCells,
     ModelOutcome,
@@ -65,7 +66,7 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, builtin, conjunction
 from tlaverify.kernel.verdict import Cause
 from tlaverify.language.semantics.naming import NamesAt
-from tlaverify.language.semantics.printing import show
+from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.modelcheck.decision import ModelAnswer, contradiction
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.constants.sizes import list_fixed_sizes
@@ -106,28 +107,52 @@ def check_candidate(
     context, given = read_candidate(question, prover, options, workspace)
     invariant = conjunction([formula for _, formula in given])
     decider = make_decider(context, invariant, options.fixed_constants)  # it has split Next into actions
-    system, kept = decider.system, decider.kept
-    report = partial(options.status, "checking types")
-    find_types = cache(partial(find_missing_types, context.subject, decider, invariant, report))
+    system = decider.system
+    types = MissingTypes(context, decider, invariant)
+    quiet = replace(options, on_counterexample=lambda _: None)
+
+    def fill(
+        added: Sequence[Term], options: InductiveOptions, find_types: Callable[[], None] | None = None
+    ) -> InductionTable:
+        candidate = split_candidate(system, given, decider.kept, conjunction(added) if added else None)
+        return _fill_table(_Run(context, decider, given, candidate, options), find_types)
 
     def require_no_types() -> None:
-        if find_types() is not None:
+        if types.narrow:
             raise _TypesMissing
 
     # A proof may do without the missing types, but a circuit cannot.  A file or --only may name their row.
     needs_row = decider.is_decisive or options.wants_proof or options.only
     if not needs_row and list_untyped(system, invariant) and not read_last_proof(context, options).pieces:
         with suppress(_TypesMissing):
-            run = _Run(context, decider, given, split_candidate(system, given, kept), options)
-            return _fill_table(run, require_no_types)
-    typed = split_candidate(system, given, kept, find_types())
-    table = _fill_table(_Run(context, decider, given, typed, options))
+            return fill((), options, require_no_types)
+    table = fill(types.narrow, options)
+    may_differ = table.candidate.added_types and (_is_spoiled_by_types(table) or not _has_failed(table))
+    if may_differ and types.shapes != types.narrow:
+        narrower = [formula for formula in types.narrow if formula not in types.shapes]
+        table = _compare_types(fill(types.shapes, options), table, narrower)
     if _is_spoiled_by_types(table):
-        quiet = replace(options, on_counterexample=lambda _: None)
-        plain = _fill_table(_Run(context, decider, given, split_candidate(system, given, kept), quiet))
+        plain = fill((), quiet)
         if plain.passes or table.rows[0].is_false or _is_refuted(table) != _is_refuted(plain):
-            return plain
+            return _compare_types(plain, table, ())
     return table
+
+
+def _has_failed(table: InductionTable) -> bool:
+    """Whether wider types cannot change the answer, because a cell that was asked for is open or false."""
+    is_open = any(cell.refutation or (cell.is_open and not cell.was_skipped) for cell in table.cells)
+    return is_open or table.conclusion in (Inductiveness.FALSE, Inductiveness.INTERRUPTED)
+
+
+def _compare_types(table: InductionTable, narrow: InductionTable, narrower: Sequence[Term]) -> InductionTable:
+    """The table with wider types.  If it fails where the narrow one does not, it offers those as a lemma."""
+    lemma = narrow.candidate.narrower_types
+    if narrower and isinstance(narrow.ending, Answered):
+        names = NamesAt(table.subject.system.module.scope)
+        lemma = show(conjunction(narrower), ONE_LINE, names=names).replace("\n", " ")
+    candidate = replace(table.candidate, narrower_types=lemma if _has_failed(table) else "")
+    # The first table has been compared with the last run, and has replaced it in the cache.
+    return replace(table, candidate=candidate, mended=None if _is_refuted(table) else narrow.mended)
 
 
 def _fill_table(run: _Run, find_types: Callable[[], None] | None = None) -> InductionTable:
@@ -220,7 +245,7 @@ class _Run:
         if options.wants_proof:  # the file must not depend on earlier rounds
             last = replace(last, plans={})
         self._texts = {conjunct.name: self._show_conjunct(conjunct) for conjunct in candidate.conjuncts}
-        keys = select_cells([*invariant], list_columns(self._system), options.only)
+        keys = select_cells([*invariant], list_columns(self._system), options.only, candidate.added)
         self.cells = OpenTable(
             self._builder,
             cell_prover,
@@ -420,6 +445,7 @@ class _Run:
         return AnswerScope(
             assumptions=tuple((name, write(formula)) for name, formula in assumptions),
             guesses=list_guesses(assumptions),
+            switches=name_switches(assumptions),
             fixed_sizes=list_fixed_sizes(self._system, (formula for _, formula in assumptions)),
             constants=constants if self._graph.list_open_cells() or constants.is_given else FixedConstants(),
             only_model=self._options.fixed_constants,
@@ -433,6 +459,7 @@ class _Run:
         origins = {
             f.hypothesis.statement: added.get(f.hypothesis.name, "ASSUME") for f in self._system.assumptions
         }
+        origins |= dict.fromkeys(self._context.switches, SWITCH)
         constants = self._fixed.decider.constants.record() if self._options.fixed_constants else None
         assumptions = {formula: origins[formula] for formula in self._list_assumed()}
         return record_question(self._context.subject, self._system, self._given, assumptions, constants)

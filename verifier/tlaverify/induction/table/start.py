@@ -20,7 +20,7 @@ from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.printing import show
 from tlaverify.language.semantics.readings import name_in_tlc
 from tlaverify.language.semantics.scope import Defined
-from tlaverify.models.modelcheck.model import own_spec
+from tlaverify.models.modelcheck.specifications import own_spec
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 

@@ -7,14 +7,16 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.check.ledger.model import QuestionPart
+from tlaverify.check.session.outcome.judgement import Grade, Judgement
 from tlaverify.explain.refute import Refutation
 from tlaverify.induction.finite.constants import FixedConstants
 from tlaverify.induction.graph.cells import deduplicate
 from tlaverify.induction.question.subject import Question, Subject
 from tlaverify.induction.table.columns import Column
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.kernel.premise import UNEXAMINED, PremiseFindings
+from tlaverify.kernel.premise import HAS_EXAMPLE, UNEXAMINED, PremiseFindings
 from tlaverify.kernel.term import Term
+from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.modelcheck.decision import ModelAnswer
 
 NOT_REACHED: Final = "not reached"
@@ -145,6 +147,14 @@ class Inductiveness(Enum):
     INTERRUPTED = "interrupted"
 
 
+_GRADES: Final = {
+    Inductiveness.INDUCTIVE: Grade.PROVED,
+    Inductiveness.HOLDS: Grade.HOLDS,
+    Inductiveness.FALSE: Grade.VIOLATED,
+    Inductiveness.NOT_INDUCTIVE: Grade.VIOLATED,
+}
+
+
 class CheckedCandidate(Struct, frozen=True):
     """The invariant that a table is about.
 
@@ -154,6 +164,7 @@ class CheckedCandidate(Struct, frozen=True):
     added_types  the name of the row with the types that it lacks; empty if there is none.
     untyped      the variables that have no type.
     step_only    whether the initial predicate only restates it.
+    narrower_types  the text of a lemma about types that makes it inductive; empty if none is known.
     """
 
     title: str
@@ -163,6 +174,7 @@ class CheckedCandidate(Struct, frozen=True):
     added_types: str
     untyped: tuple[str, ...]
     step_only: bool
+    narrower_types: str = ""
 
 
 class AnswerScope(Struct, frozen=True):
@@ -170,6 +182,7 @@ class AnswerScope(Struct, frozen=True):
 
     assumptions  what the proofs assume: pairs of a name or an origin, and a formula.
     guesses      the assumptions that the user has not stated.
+    switches     the values of the model's switches on which the answer rests.
     fixed_sizes  the sizes to which the module or the user limits the answer, such as ``N = 2``.
     constants    the values for which the cells were decided.
     only_model   whether the question is only about these constants.
@@ -180,6 +193,7 @@ class AnswerScope(Struct, frozen=True):
 
     assumptions: tuple[tuple[str, str], ...]
     guesses: tuple[Term, ...]
+    switches: tuple[str, ...]
     fixed_sizes: tuple[str, ...]
     constants: FixedConstants
     only_model: bool
@@ -270,6 +284,23 @@ class InductionTable(Struct, frozen=True):
     @property
     def passes(self) -> bool:
         return self.conclusion in (Inductiveness.INDUCTIVE, Inductiveness.HOLDS)
+
+    @property
+    def judgement(self) -> Judgement:
+        scope = self.scope
+        grade = _GRADES.get(self.conclusion, Grade.OPEN)
+        fixed = scope.constants.describe() if scope.only_model else ""
+        premise = self.premise if isinstance(self.ending, Answered) else HAS_EXAMPLE
+        bounds = (fixed, *scope.fixed_sizes, *self.bounds, *premise.bounds)
+        model = f", with {self.subject.model.name}" if self.subject.model else ""
+        return Judgement(
+            Grade.BOUNDED if grade is Grade.HOLDS and self.bounds else grade,
+            f"{self.candidate.title} is inductive for {self.subject.system.name}{model}",
+            switches=scope.switches,
+            guesses=tuple(show(guess, ONE_LINE) for guess in scope.guesses),
+            bounds=tuple(bound for bound in bounds if bound and bound not in scope.switches),
+            doubts=premise.doubts,
+        )
 
     def select_cells(self, status: CellStatus) -> Iterator[Cell]:
         """The cells with this status, row by row."""

@@ -21,8 +21,12 @@ from tlaverify.kernel.term import Apply, Symbol, is_builtin
 from tlaverify.solvers.schedule.parts import parts_of
 
 
-def select_cells(rows: Sequence[str], columns: Sequence[Column], only: Sequence[str]) -> list[CellKey]:
+def select_cells(
+    rows: Sequence[str], columns: Sequence[Column], only: Sequence[str], added: str = ""
+) -> list[CellKey]:
     """The cells that match a ``ROW``, ``COLUMN`` or ``ROW/COLUMN``; all if there is no pattern.
+
+    added  the row of added types.  All its cells are selected, because every other cell assumes it.
 
     A name also matches its numbered parts.  Raises DiagnosticError if a pattern matches nothing.
     """
@@ -41,7 +45,7 @@ def select_cells(rows: Sequence[str], columns: Sequence[Column], only: Sequence[
         if not any(matches(key, pattern) for key in keys):
             hints = f"the rows are {', '.join(rows)}", f"the columns are {', '.join(c.name for c in columns)}"
             raise DiagnosticError([Diagnostic("usage", f"--only {pattern} matches no cell", hints=hints)])
-    return [key for key in keys if not only or any(matches(key, pattern) for pattern in only)]
+    return [key for key in keys if not only or key.conjunct == added or any(matches(key, p) for p in only)]
 
 
 class CellView:

@@ -8,7 +8,7 @@ from typing import Final
 
 from msgspec import Struct, field
 
-from tlaverify.kernel.diagnostic import DiagnosticError, error_at
+from tlaverify.kernel.diagnostic import error_at
 from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.rewrite import children, conjuncts
 from tlaverify.kernel.sequent import Definition, Definitions, Place
@@ -23,6 +23,7 @@ from tlaverify.language.syntax.blank import blank
 from tlaverify.language.syntax.walk import nodes
 from tlaverify.models.evaluate.values import Model
 from tlaverify.models.modelcheck.results import ASSERTIONS, DEADLOCK, Check, CheckKind
+from tlaverify.models.modelcheck.specifications import default_system
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
@@ -30,7 +31,7 @@ from tlaverify.models.states.tlc.configuration import Configuration
 from tlaverify.models.states.tlc.configured import formula_named, instance_of, modelled, system_of_model
 from tlaverify.models.states.tlc.record import DEADLOCK_NAME, NO_OVERRIDES, ModelRecord
 from tlaverify.models.systems.actions import disjuncts
-from tlaverify.models.systems.read import find_entry, in_module, read_system, system_of, with_replacements
+from tlaverify.models.systems.read import find_entry, in_module, system_of, with_replacements
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import is_unbounded_choice, unfold_call, unfold_head
 lazy from tlaverify.language.syntax.pluscal.insert import translated_source
@@ -185,7 +186,7 @@ class TlcModel(Struct, frozen=True):
         found, named = _NO_BEHAVIOUR.search(self.module.source.text), self.configuration.named
         if found is None or named("invariants", "properties", "possible", "postconditions"):
             return self.module
-        if named("init") != (found[1],) or found[1] in self.configuration.lines:
+        if named("init") != (found[1],) or found[1] in self.configuration.entries:
             return self.module
         entry = self.module.scope.lookup(found[1])  # the text may have been in a comment
         is_false = isinstance(entry, Defined) and builtin("FALSE") in conjuncts(entry.definition.body)
@@ -458,18 +459,6 @@ def _home(entry: Entry | None) -> str:
 def _is_unspecified(entry: Entry | None) -> bool:
     """Whether the entry is a CHOOSE without a domain, which TLC never evaluates."""
     return isinstance(entry, Defined) and is_unbounded_choice(entry.definition.body)
-
-
-def own_spec(module: ModuleInfo) -> TransitionSystem | None:
-    """The system of the module's definition ``Spec``; None if there is none."""
-    with suppress(DiagnosticError):
-        return read_system(module, "Spec") if isinstance(module.scope.lookup("Spec"), Defined) else None
-    return None
-
-
-def default_system(module: ModuleInfo) -> TransitionSystem:
-    """The system that is meant if nothing names one.  Raises DiagnosticError."""
-    return own_spec(module) or read_system(module)
 
 
 def check_of(module: ModuleInfo, name: str, formula: Term, temporal: bool = False) -> Check:

@@ -149,6 +149,11 @@ class Coverage:
         """``all 12 states`` or ``the first 12 states``."""
         return f"{'all' if self.complete else 'the first'} {self.count}"
 
+    def list_bounds(self) -> list[str]:
+        """What makes the model smaller than the specification with the model's constants."""
+        constraints = (f"the constraint {name}" for name in self.constraints)
+        return [*constraints, *(f"the model's replacement of {name}" for name in self.replaced)]
+
     def has(self, violation: Violation) -> bool:
         """Whether a behaviour of the specification is one of the model, too: it has the same constants."""
         instance = violation.trace.instance

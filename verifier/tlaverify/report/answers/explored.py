@@ -1,7 +1,6 @@
 """The table of a TLC model that was explored without a search for proofs."""
 
 from collections.abc import Sequence
-from typing import Final, Literal
 
 from tlaverify.check.ledger.coverage import CheckOutcome
 from tlaverify.check.session.outcome.transcript import CheckRow, CheckTable
@@ -14,16 +13,6 @@ from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.report.answers.coverage import action_rows
 from tlaverify.report.answers.rows import explored_summary
 from tlaverify.report.answers.violations import violation_lines
-
-_EFFECTS: Final[dict[str, Literal["holds", "violated", "open"]]] = {
-    "proved": "holds",
-    "tested": "holds",
-    "sampled": "holds",
-    "bounded": "holds",
-    "violated as expected": "holds",
-    "violated": "violated",
-    "unfinished": "open",
-}
 
 
 def explored_table(
@@ -52,7 +41,7 @@ def _row(system: TransitionSystem, outcome: CheckOutcome, width: int) -> CheckRo
         check.name,
         status=status.value,
         summary=text,
-        effect=_EFFECTS[outcome.verdict],
+        judgement=outcome.judgement,
         place=finding.place or system.place,
         trace="" if expected else trace_text(check, finding, width),
     )

@@ -6,6 +6,7 @@ from typing import Annotated, Literal
 
 from msgspec import Struct
 
+from tlaverify.check.session.outcome.judgement import Judgement
 from tlaverify.check.session.outcome.transcript import ActionRow
 from tlaverify.explain.refute import refutation_of
 from tlaverify.explain.render.json_types import CounterexampleObject, Itf
@@ -165,6 +166,7 @@ class CheckJson(Struct, frozen=True):
     kind: CheckKind
     selected: bool
     status: Status
+    judgement: Judgement
     summary: str
     reason: str
     model: ModelJson | None
@@ -229,19 +231,20 @@ def describe_report(report: InferReport, written: str | None = None) -> ReportJs
         file=subject.system.module.path,
         specification=subject.system.name,
         configuration=None if subject.model is None else subject.model.place.path,
-        checks=[_describe_check(answer) for answer in report.answers],
+        checks=[_describe_check(answer, report.judge(answer)) for answer in report.answers],
         written=written,
         coverage=action_rows(answer.finding for answer in report.answers),
     )
 
 
-def _describe_check(answer: CheckAnswer) -> CheckJson:
+def _describe_check(answer: CheckAnswer, judgement: Judgement) -> CheckJson:
     attempt, violation = answer.attempt, answer.violation
     return CheckJson(
         name=answer.check.name,
         kind=answer.check.kind,
         selected=answer.selected,
         status=answer.status,
+        judgement=judgement,
         summary=summary(answer),
         reason=answer.finding.reason if answer.status in (Status.NOT_CHECKED, Status.VIOLATED) else "",
         model=_describe_model(answer.finding),

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import Final
 
-from tlaverify.check.session.outcome.results import MAY_BE_VACUOUS, doubts_vacuity
+from tlaverify.check.session.outcome.results import MAY_BE_VACUOUS
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.printing import ONE_LINE, show
@@ -51,7 +51,8 @@ def success_line(report: InferReport) -> str:
     proofs = [a.attempt for a in selected if isinstance(a.attempt, ProvedAttempt)]
     fixed = dict.fromkeys(size for proof in proofs for size in proof.fixed_sizes)
     guesses = dict.fromkeys(guess for proof in proofs for guess in proof.guesses)
-    sizes = describe_sizes([*fixed], [*guesses], "every size")
+    switches = dict.fromkeys(switch for proof in proofs for switch in proof.switches)
+    sizes = describe_sizes([*fixed], [*guesses], "every size", switches=[*switches])
     text = f"{title(report)}: {plural(len(selected), 'check')} passed, {proved} proved {sizes}"
     if explored := sum(a.is_settled_by_exploration for a in selected):
         text += f", {explored} settled by exploration"
@@ -63,7 +64,7 @@ def success_line(report: InferReport) -> str:
 
 
 def _mention_vacuity(report: InferReport) -> str:
-    return MAY_BE_VACUOUS if doubts_vacuity(report.warnings) else ""
+    return MAY_BE_VACUOUS if any(judgement.doubts for judgement in report.judgements) else ""
 
 
 def _assumptions(report: InferReport) -> dict[Term, str]:
@@ -88,10 +89,10 @@ def _summarise_proof(answer: CheckAnswer, numbers: Mapping[Term, int] | None) ->
     names = [show(f, ONE_LINE) for f in formulas]
     if numbers is not None:
         names = list(_ranges(sorted({numbers[f] for f in formulas})))
-    fixed, guesses = answer.attempt.fixed_sizes, answer.attempt.guesses
-    sizes = describe_sizes(fixed, guesses, "every size")
-    if guesses and len(sizes) > _MAX_SCOPE:
-        sizes = describe_sizes([*fixed, "constants like the model's"])
+    proof = answer.attempt
+    sizes = describe_sizes(proof.fixed_sizes, proof.guesses, "every size", switches=proof.switches)
+    if proof.guesses and len(sizes) > _MAX_SCOPE:
+        sizes = describe_sizes([*proof.fixed_sizes, "constants like the model's"], switches=proof.switches)
     text = f"proved {sizes}" + (f", assuming {', '.join(names)}" if formulas else "")
     if answer.proof is not None and answer.proof.gap:
         return f"{text}; {answer.proof.gap}"

@@ -9,7 +9,7 @@ from tlaverify.explain.layout import wrap_text
 from tlaverify.explain.refute import refutation_of
 from tlaverify.explain.render.trace_text import path_lines
 from tlaverify.induction.assumptions.model_assumptions import list_instantiated_assumptions
-from tlaverify.induction.problem.problem import Problem, list_guesses
+from tlaverify.induction.problem.problem import Problem, list_guesses, name_switches
 from tlaverify.kernel.term import Term, builtin, is_builtin
 from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.kernel.words import plural
@@ -135,7 +135,7 @@ def _proof_lines(
     if not left:
         assumed = found.list_assumptions(problem)
         fixed = list_fixed_sizes(problem.system, (formula for _, formula in assumed))
-        scope = describe_sizes(fixed, list_guesses(assumed))
+        scope = describe_sizes(fixed, list_guesses(assumed), switches=name_switches(assumed))
         yield from textwrap.wrap(proved_sentence(name, found, scope), width)
         return
     if found.checked.interrupted:

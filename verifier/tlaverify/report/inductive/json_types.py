@@ -6,6 +6,7 @@ from typing import Annotated, Any, Literal
 
 from msgspec import Struct
 
+from tlaverify.check.session.outcome.judgement import Judgement
 from tlaverify.explain.render.itf import itf_value, reading_itf
 from tlaverify.explain.render.json_types import Itf
 from tlaverify.explain.render.text import WIDTH
@@ -115,6 +116,7 @@ class TableJson:
 
     result: Inductiveness | Literal["error"] = field(metadata=if_unanswered("error"))
     summary: str
+    judgement: Judgement = field(metadata=ANSWERED)
     file: str = field(metadata=ANSWERED)
     specification: str = field(metadata=ANSWERED)
     configuration: str | None = field(metadata=ANSWERED)
@@ -143,6 +145,7 @@ def describe_table(table: InductionTable, written: str | None = None) -> TableJs
     return TableJson(
         result=table.conclusion,
         summary=words.summary(table),
+        judgement=table.judgement,
         file=subject.system.module.path,
         specification=subject.system.name,
         configuration=None if subject.model is None else subject.model.place.path,

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
-from tlaverify.check.session.outcome.results import MAY_BE_VACUOUS, doubts_vacuity
+from tlaverify.check.session.outcome.results import MAY_BE_VACUOUS
 from tlaverify.explain.layout import enumerated, wrap_text
 from tlaverify.explain.render.text import action_text, headline, reading_lines
 from tlaverify.induction.graph.prover import UNREADABLE
@@ -55,7 +55,9 @@ def title(table: InductionTable) -> str:
 def summary(table: InductionTable) -> str:
     """The conclusion in one sentence, with the numbers of cells."""
     scope = table.scope
-    sizes = describe_sizes(scope.fixed_sizes, scope.guesses) if table.proof else describe_constants(table)
+    sizes = describe_constants(table)
+    if table.proof:
+        sizes = describe_sizes(scope.fixed_sizes, scope.guesses, switches=scope.switches)
     vacuous = enumerated(table.premise.evidence) if table.premise.evidence else ""
     conclusion = {
         Inductiveness.INDUCTIVE: f"the invariant is inductive {sizes}",
@@ -70,7 +72,7 @@ def summary(table: InductionTable) -> str:
     }[table.conclusion]
     if isinstance(table.ending, Answered) and table.in_model.leaves_assertions:
         conclusion += "; the calls of Assert are not proved"
-    doubt = MAY_BE_VACUOUS if table.passes and doubts_vacuity(table.warnings) else ""
+    doubt = MAY_BE_VACUOUS if table.judgement.doubts else ""
     return f"{conclusion} ({_count_cells(table)}){doubt}"
 
 
@@ -92,9 +94,10 @@ def _describe_status(cell: Cell) -> str:
 
 def describe_constants(table: InductionTable) -> str:
     """``for N = 3 (Lock.cfg)``."""
-    if values := table.scope.constants.describe():
+    scope = table.scope
+    if values := scope.constants.describe():
         return f"for {values}"
-    return describe_sizes(table.scope.fixed_sizes, table.scope.guesses, "the module as it is")
+    return describe_sizes(scope.fixed_sizes, scope.guesses, "the module as it is", switches=scope.switches)
 
 
 def _describe_holding(table: InductionTable) -> str:
@@ -223,6 +226,9 @@ def next_step(table: InductionTable) -> Suggestion:
         if table.in_model.violated and table.subject.model is not None:
             return Suggestion(f"correct {names}, the specification or the configuration's replacements")
         return Suggestion(f"correct {names} or the specification, or add a missing assumption with --assume")
+    if lemma := table.candidate.narrower_types:
+        advice = "narrower types make the invariant inductive; if you intend them, add them as a lemma"
+        return Suggestion(advice, command(table, "--lemma", lemma))
     cells = [*list_findings(table), *(cell for cell in table.cells if cell.is_open)]
     if cells:
         return cell_next_step(table, cells[0])
@@ -290,7 +296,7 @@ def command(table: InductionTable, *more: str, infer: bool = False) -> str:
         return question.spell_command("inductive", *scope, *more)
     names, configuration = question.properties, question.configuration
     if not names:
-        # A named property is about the module's Spec, unless a theorem or --config says otherwise.
+        # A named property may be about the module's Spec, unless a theorem or --config says otherwise.
         names = (subject.theorem,) if subject.theorem else table.candidate.invariants
         if subject.model is not None and subject.differs_from_spec:
             configuration = configuration or Path(subject.model.place.path)

@@ -2,16 +2,19 @@
 
 from dataclasses import dataclass
 from enum import Enum
-from typing import TYPE_CHECKING, ClassVar, Literal
+from typing import TYPE_CHECKING, ClassVar, Final, Literal
 
 from msgspec import Struct
 
+from tlaverify.check.session.outcome.judgement import Grade, Judgement, gravest
 from tlaverify.induction.question.subject import Question, Subject
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.premise import UNEXAMINED, PremiseFindings, merge_findings
 from tlaverify.kernel.term import Term
+from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.modelcheck.decision import ModelAnswer
 from tlaverify.models.modelcheck.results import CheckKind, Status, Violation
+lazy from tlaverify.induction.problem.problem import name_switches
 
 if TYPE_CHECKING:  # the search is slow to import, and a violation does not need it
     from tlaverify.induction.problem.problem import Problem
@@ -50,6 +53,10 @@ class ProvedAttempt(_Attempt, frozen=True, kw_only=True):
 
     proved: ClassVar[Literal[True]] = True
     violation: ClassVar[None] = None
+
+    @property
+    def switches(self) -> tuple[str, ...]:
+        return name_switches(self.assumptions)
 
     @property
     def proof(self) -> str:
@@ -142,6 +149,16 @@ class CheckAnswer(ModelAnswer):
             return self.status is Status.PROVED or self.is_settled_by_exploration
         return self.decision.passed
 
+    @property
+    def grade(self) -> Grade:
+        if not self.selected:
+            return Grade.SKIPPED
+        if self.status is Status.VIOLATED:
+            return Grade.DEFECT if self.decision.contradictory else Grade.VIOLATED
+        if not self.holds:
+            return Grade.OPEN
+        return Grade.PROVED if self.status is Status.PROVED else Grade.HOLDS
+
 
 class Conclusion(Enum):
     """What the selected answers of a report amount to."""
@@ -152,6 +169,13 @@ class Conclusion(Enum):
     CONTRADICTORY = "contradictory"
     """A check is both proved and violated, which is a bug in this program."""
     INTERRUPTED = "interrupted"
+
+
+_CONCLUSIONS: Final = {
+    Grade.OPEN: Conclusion.OPEN,
+    Grade.VIOLATED: Conclusion.VIOLATED,
+    Grade.DEFECT: Conclusion.CONTRADICTORY,
+}
 
 
 class InferReport(Struct, frozen=True):
@@ -184,13 +208,29 @@ class InferReport(Struct, frozen=True):
         """The behaviour that violates the first selected check that has one."""
         return next((a.violation for a in self.answers if a.selected and a.violation is not None), None)
 
+    def judge(self, answer: CheckAnswer) -> Judgement:
+        system = self.subject.system
+        model = f", with {self.subject.model.name}" if self.subject.model else ""
+        question = f"{answer.check.name} for {system.name or system.module.name}{model}"
+        if not isinstance(proof := answer.attempt, ProvedAttempt):
+            return Judgement(answer.grade, question, bounds=(*answer.finding.coverage.list_bounds(),))
+        return Judgement(
+            answer.grade,
+            question,
+            switches=proof.switches,
+            guesses=tuple(show(guess, ONE_LINE) for guess in proof.guesses),
+            bounds=tuple(b for b in (*proof.fixed_sizes, *answer.premise.bounds) if b not in proof.switches),
+            doubts=answer.premise.doubts,
+        )
+
+    @property
+    def judgements(self) -> list[Judgement]:
+        """Those of the selected checks."""
+        return [self.judge(answer) for answer in self.answers if answer.selected]
+
     @property
     def conclusion(self) -> Conclusion:
-        selected = [a for a in self.answers if a.selected]
         if self.interrupted:
             return Conclusion.INTERRUPTED
-        if any(a.decision.contradictory for a in selected):
-            return Conclusion.CONTRADICTORY
-        if any(a.status is Status.VIOLATED for a in selected):
-            return Conclusion.VIOLATED
-        return Conclusion.HOLDS if selected and all(a.holds for a in selected) else Conclusion.OPEN
+        grades = [answer.grade for answer in self.answers if answer.selected] or [Grade.OPEN]
+        return _CONCLUSIONS.get(gravest(grades), Conclusion.HOLDS)

@@ -100,7 +100,6 @@ class ProofJobs:
             status=listener.status,
             cache=options.cache,
             # In a large system, a second search costs too much.
-            assumes_switches=not self._question.assumed and is_large(self._subject.system),
         )
         context.trials = replace(context.trials, in_series=True)
         return InvariantSearch(context, options.budget, self._known)

@@ -1,4 +1,4 @@
-"""Prove a property for fewer constants: with the model's switches, their order, or their values."""
+"""Prove a property for fewer constants: with the model's labels, or the order or values of its numbers."""
 
 from contextlib import suppress
 from itertools import permutations
@@ -8,6 +8,7 @@ from msgspec import Struct
 
 from tlaverify.induction.assumptions.constants import Strength
 from tlaverify.induction.engine.turns import limit_seconds
+from tlaverify.induction.graph.facts.helpers import is_large
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.models.evaluate.values import Boolean
@@ -40,7 +41,8 @@ class Narrowing(Struct, frozen=True):
         """What replaces the failed attempt; None if there is nothing to try.  Raises DiagnosticError."""
         if failed.violation is None and failed.temporal:
             failed = self._refute_in_other_order() or failed
-        if self.search.context.assumes_switches:  # in a large system, each attempt takes seconds
+        context = self.search.context
+        if is_large(context.subject.system) and not context.question.assumed:  # each attempt takes seconds
             return failed
         if failed.violation is not None:
             return self._offer_order(failed)

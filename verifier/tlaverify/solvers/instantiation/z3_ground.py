@@ -8,7 +8,8 @@ from typing import Final
 from tlaverify.encodings import smt
 from tlaverify.encodings.smt import BOOL, INT, Expr
 from tlaverify.kernel.verdict import Answer
-from tlaverify.solvers.z3_library import Refused, Z3Library
+from tlaverify.solvers.driver import SEEDS
+from tlaverify.solvers.z3_library import MAX_OPTION, Refused, Z3Library
 
 type Value = int
 """A Boolean, an integer, or the address of an element of U.  Only the first two have a meaningful order."""
@@ -23,9 +24,10 @@ class GroundSolver:
 
     def __init__(self, library: Z3Library, memory: int, seed: int) -> None:
         library.forget_options(memory)
+        library.set_option("smt.random_seed", str(seed % SEEDS))
         # The simplex solver repairs its last model, so that successive models differ little.
-        for name, value in (("smt.arith.solver", 2), ("model.compact", "false"), ("smt.random_seed", seed)):
-            library.set_option(name, str(value))
+        library.set_option("smt.arith.solver", "2")
+        library.set_option("model.compact", "false")
         self._context: Final = library.open(counts_references=False)
         self._call: Final = self._context.call
         self._sorts: Final = {INT: self._call("mk_int_sort"), BOOL: self._call("mk_bool_sort")}
@@ -55,7 +57,7 @@ class GroundSolver:
 
     def check(self, budget: int, assumed: Sequence[Expr] = ()) -> Answer:
         """Decide the formulas and the assumed atoms, within so many resource units."""
-        self._call("update_param_value", b"rlimit", str(budget).encode())
+        self._call("update_param_value", b"rlimit", str(min(budget, MAX_OPTION)).encode())
         atoms = _pack([self._convert(atom) for atom in assumed])
         answer = _ANSWERS[self._call("solver_check_assumptions", self._solver, len(atoms), atoms)]
         if self._model:

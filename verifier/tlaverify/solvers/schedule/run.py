@@ -143,7 +143,9 @@ def _results(goals: Iterable[Goal], pool: WorkerPool, plan: Plan) -> Generator[t
             while ready:
                 yield ready.pop(0)
             done = cast(ObligationJob, job)
-            yield done.index, done.result()
+            result = done.result()
+            pool.note_failures(result)
+            yield done.index, result
         yield from ready
     except BaseException:  # the workers may still be busy, also if the caller stops early
         pool.close()

@@ -5,10 +5,13 @@ from functools import cached_property
 from importlib import import_module
 from typing import Final
 
+from tlaverify.kernel.diagnostic import Diagnostic, warn_of
+from tlaverify.kernel.verdict import Answer, Cause
 from tlaverify.solvers.schedule.options import RUNNER, Options
 lazy from tlaverify.solvers.pool import Pool
 lazy from tlaverify.solvers.schedule.cancel import Cancellation
 lazy from tlaverify.solvers.schedule.cluster import ClusterPool
+lazy from tlaverify.solvers.schedule.result import Result
 lazy from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 lazy from tlaverify.solvers.schedule.tools import Plan, plan_of
 lazy from tlaverify.solvers.schedule.wire import Sender
@@ -38,6 +41,7 @@ class WorkerPool:
         self._sender: Sender | None = None
         self.token: Cancellation | None = None
         """If set, cancelling this token ends all work of the pool."""
+        self._failures: Final[dict[str, str]] = {}
 
     @cached_property
     def plan(self) -> Plan:
@@ -49,6 +53,22 @@ class WorkerPool:
         """What the workers have received.  All runs share it, because a search makes thousands."""
         self._sender = self._sender or Sender()
         return self._sender
+
+    def note_failures(self, result: Result) -> None:
+        """Remember each solver that has crashed or refused a query.  Another may have answered instead."""
+        for outcome in (attempt.outcome for attempt in result.attempts):
+            if outcome is not None and outcome.answer is Answer.ERROR and outcome.cause is not Cause.DEFECT:
+                self._failures.setdefault(outcome.solver, outcome.reason)
+
+    def take_warnings(self) -> tuple[Diagnostic, ...]:
+        """A warning for each solver that has failed since the last call."""
+        note = "without its answers, a true step may stay unknown"
+        warnings = tuple(
+            warn_of("solver-failed", f"{solver} has failed: {reason}", note=note)
+            for solver, reason in sorted(self._failures.items())
+        )
+        self._failures.clear()
+        return warnings
 
     def __enter__(self) -> WorkerPool:
         return self

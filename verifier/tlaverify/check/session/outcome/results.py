@@ -6,6 +6,7 @@ from functools import cached_property
 from msgspec import Struct, field
 
 from tlaverify.check.audit.dependencies import Dependencies, OpenFact
+from tlaverify.check.session.outcome.judgement import Grade, Judgement, grade_of, gravest
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.premise import UNEXAMINED, PremiseFindings
 from tlaverify.kernel.verdict import Error, Omitted, Proved, Refuted, Unknown, Verdict, word, worst
@@ -15,7 +16,7 @@ from tlaverify.solvers.schedule.result import Result
 VERDICTS = ("proved", "refuted", "unknown", "omitted", "error")
 """The possible verdicts of an obligation, as words."""
 MAY_BE_VACUOUS = "; vacuity is not ruled out"
-"""The end of a summary for which ``doubts_vacuity``."""
+"""The end of a summary if a judgement has a doubt."""
 
 
 def reason(verdict: Verdict) -> str:
@@ -100,6 +101,16 @@ class TheoremRun(Struct, frozen=True, dict=True):
         own = "omitted" if verdict is None else word(verdict)
         return "conditional" if own == "proved" and self.open else own
 
+    @cached_property
+    def judgement(self) -> Judgement:
+        grades = [grade_of(result.verdict) for result in self.results]
+        grades += (Grade.CONTRADICTORY if fact.state == "contradictory" else Grade.OPEN for fact in self.open)
+        if self.partial or not self.results:
+            grades.append(Grade.SKIPPED)
+        if (grade := gravest(grades)) is not Grade.PROVED:
+            return Judgement(grade, self.outline.id)
+        return Judgement(grade, self.outline.id, bounds=self.premise.bounds, doubts=self.premise.doubts)
+
     @property
     def open(self) -> tuple[OpenFact, ...]:
         """The unproved theorems that it depends on.
@@ -146,6 +157,7 @@ class Summary(Struct, frozen=True):
     ``steps_proved`` and ``theorems_proved`` count steps and theorems.  ``partial`` counts theorems of which
     only a part was selected; partial steps are not counted.  ``conditional`` counts theorems that are proved
     only if something unproved holds.  ``may_be_vacuous``: the check of vacuity has left a doubt.
+    ``bounds`` are those of the theorems' judgements.
     """
 
     modules: int
@@ -160,6 +172,7 @@ class Summary(Struct, frozen=True):
     solver_s: float
     conditional: int = 0
     may_be_vacuous: bool = False
+    bounds: tuple[str, ...] = ()
 
 
 class Run(Struct, frozen=True):
@@ -212,7 +225,8 @@ class Run(Struct, frozen=True):
             theorems=len(self.theorems),
             theorems_proved=sum(t.verdict == "proved" for t in self.theorems),
             conditional=sum(t.verdict == "conditional" for t in self.theorems),
-            may_be_vacuous=doubts_vacuity(self.diagnostics),
+            may_be_vacuous=any(theorem.judgement.doubts for theorem in self.theorems),
+            bounds=tuple(dict.fromkeys(b for theorem in self.theorems for b in theorem.judgement.bounds)),
             steps=len(steps),
             steps_proved=steps.count("proved"),
             obligations=len(results),
@@ -220,11 +234,6 @@ class Run(Struct, frozen=True):
             wall_s=self.wall_s,
             solver_s=sum(r.solver_seconds for r in results),
         )
-
-
-def doubts_vacuity(diagnostics: Iterable[Diagnostic]) -> bool:
-    """Whether the check of vacuity has found neither an example nor evidence.  A summary must say so."""
-    return any(diagnostic.code == "undecided-context" for diagnostic in diagnostics)
 
 
 def count_verdicts(results: Iterable[Result]) -> dict[str, int]:

@@ -73,6 +73,7 @@ def checked_theorem(
         rests_on=theorem.dependencies.trusted,
         total=theorem.total,
         obligations=tuple(checked(outline, r, goal, width) for r in theorem.results),
+        judgement=theorem.judgement,
         open=theorem.open,
     )
 

@@ -10,6 +10,7 @@ from typing import Literal
 from msgspec import Struct
 
 from tlaverify.check.audit.dependencies import OpenFact
+from tlaverify.check.session.outcome.judgement import Grade, Judgement
 from tlaverify.check.session.outcome.results import Summary
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation, Place
@@ -95,6 +96,7 @@ class CheckedTheorem(Struct, frozen=True):
     rests_on: tuple[str, ...]
     total: int
     obligations: tuple[CheckedObligation, ...]
+    judgement: Judgement
     open: tuple[OpenFact, ...] = ()
 
     @property
@@ -120,16 +122,25 @@ class CheckRow(Struct, frozen=True):
     """A row of the table of checks.
 
     status   as in JSON; ``summary`` is the text of the row.
-    effect   its effect on the exit code; "holds" and "skipped" have none.
     trace    the violating behaviour as text; empty if there is none.
     """
 
     name: str
     status: str
     summary: str
-    effect: Literal["holds", "violated", "open", "skipped"]
+    judgement: Judgement
     place: Place
     trace: str = ""
+
+    @property
+    def effect(self) -> Literal["holds", "violated", "open", "skipped"]:
+        """Its effect on the exit code; "holds" and "skipped" have none."""
+        match self.judgement.verdict:
+            case Grade.SKIPPED:
+                return "skipped"
+            case Grade.VIOLATED | Grade.CONTRADICTORY:
+                return "violated"
+        return "holds" if self.judgement.passes else "open"
 
 
 class ActionRow(Struct, frozen=True):

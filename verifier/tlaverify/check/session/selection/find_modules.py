@@ -1,6 +1,5 @@
 """Find the module files that the selectors name."""
 
-import os
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from fnmatch import fnmatchcase
@@ -100,11 +99,6 @@ class _Finder:
             self.found.unmatched.append(text)
         for file in files:
             self.add(file, file.parent).whole = True
-        # Subfolders may have models of these modules.  The search for them refuses most closed ones.
-        for folder in sorted(sub for top in {file.parent for file in files} for sub in top.glob("[!.]*/")):
-            if not os.access(folder, os.R_OK):
-                message = f"{folder} was not searched for models: Permission denied"
-                self.found.diagnostics.append(warn_of("unread-module", message))
 
     def below(self, folder: Path) -> Iterator[Path]:
         """The module files below a folder, without hidden folders and links that leave the project."""

@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack
 from pathlib import Path
-from typing import Literal
 
 from msgspec import Struct
 
@@ -36,7 +35,6 @@ from tlaverify.induction.question.subject import Question
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply
-from tlaverify.models.modelcheck.results import Status
 from tlaverify.report.answers.coverage import action_rows
 from tlaverify.report.answers.table import summary, title
 from tlaverify.report.document import Document
@@ -170,13 +168,11 @@ def check_table(report: InferReport) -> CheckTable:
             answer.finding.place,
             defined.place if defined else None,
         )
-        effect: Literal["holds", "violated", "open", "skipped"] = "holds" if answer.holds else "open"
-        effect = "violated" if answer.status is Status.VIOLATED else effect
         return CheckRow(
             answer.check.name,
             status=answer.status.value,
             summary=summary(answer),
-            effect=effect if answer.selected else "skipped",
+            judgement=report.judge(answer),
             place=next((p for p in places if p is not None), system.place),
             trace="" if violation is None else "\n".join(trace_lines(violation.trace)),
         )

@@ -67,7 +67,7 @@ class Printer:
             if answer.check in self._postponed:
                 self._print_answer(answer)
         if console.quiet and report.conclusion is Conclusion.HOLDS:
-            is_guessed = any(attempt.guesses for attempt in report.proofs.values())
+            is_guessed = any(judgement.guesses or judgement.switches for judgement in report.judgements)
             if alone or is_guessed or any(warning.severity == "warning" for warning in report.warnings):
                 console.conclude([success_line(report)])
             return

@@ -9,11 +9,12 @@ from tlaverify.check.audit.dependencies import DependencyGraph
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.outcome.results import ModuleRun, Run, TheoremRun
 from tlaverify.check.session.outcome.transcribe import transcribe
-from tlaverify.check.session.outcome.transcript import CheckTable, Transcript
+from tlaverify.check.session.outcome.transcript import CheckTable
 from tlaverify.explain.render.picture import picture_of
 from tlaverify.frontends.cli.output.console import Console
 from tlaverify.frontends.cli.output.reports import ENDINGS, PICTURE, circumstances, formats_of, write_text
 from tlaverify.induction.problem.problem import Problem
+from tlaverify.kernel.premise import PremiseFindings
 from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.modelcheck.results import CheckKind
@@ -50,25 +51,21 @@ def write_reports(
             proofs.append((replace(a.problem, title=answer.check.name), whole))
     problems, made = tuple(all_diagnostics([table])), circumstances(report.seconds, settings, code)
 
-    def add_table(name: str, transcript: Transcript) -> Transcript:
-        """The HTML page begins with the table of all checks."""
-        return replace(transcript, models=(table,)) if name == "html" else transcript
-
     if (violation := report.first_violation) is not None:
         picture, made = picture_of(violation.trace), replace(made, command=infer_command(report.question))
         transcript = behaviour_transcript(violation.trace, picture, made, report.seconds)
         for name, file in every:
-            write_text(file, document(name, add_table(name, transcript), picture=picture))
+            write_text(file, document(name, replace(transcript, models=(table,)), picture=picture))
     elif wanted and proofs:
         problem, found = proofs[0]
         obligations = {o.id: o for t in found.checked.module.theorems.values() for o in t.obligations}
-        run = Run((_build_module_run(found),), problems, wall_s=report.seconds)
+        run = Run((_build_module_run(found, report.premise),), problems, wall_s=report.seconds)
         read = () if (program := found.checked.module.program) is None else program.modules.values()
         texts = {module.source.path: module.source.text for module in read if not module.library}
         transcript = transcribe(run, made, lambda name: show(obligations[name].goal), texts)
         graph = graph_of(problem, found)
         for name, file in wanted:
-            write_text(file, document(name, add_table(name, transcript), lambda: obligations, graph))
+            write_text(file, document(name, replace(transcript, models=(table,)), lambda: obligations, graph))
         if len(proofs) > 1:
             console.text(f"the reports show the proof of {goal_name(problem)}; --property selects another")
     elif wanted:
@@ -88,14 +85,15 @@ def checks_document(name: str, tables: Sequence[CheckTable], settings: Settings,
     if name == "jsonl":
         return "\n".join(checks_json_lines(tables, int(code)))
     run = Run((), tuple(all_diagnostics(tables)))
-    return document(name, transcribe(run, circumstances(0.0, settings, code)))
+    transcript = transcribe(run, circumstances(0.0, settings, code))
+    return document(name, replace(transcript, models=tuple(tables)))
 
 
-def _build_module_run(found: Synthesised) -> ModuleRun:
+def _build_module_run(found: Synthesised, premise: PremiseFindings) -> ModuleRun:
     module, results = found.checked.module, iter(found.checked.results)
     dependency_graph, theorems = DependencyGraph(), []
     for theorem in module.theorems.values():
-        one = TheoremRun(theorem.outline, tuple(next(results) for _ in theorem.obligations))
+        one = TheoremRun(theorem.outline, tuple(next(results) for _ in theorem.obligations), premise=premise)
         theorems.append(replace(one, dependencies=dependency_graph.add(one, module.meanings)))
     return ModuleRun(module.path.stem, str(module.path), tuple(theorems))
 

@@ -23,6 +23,7 @@ from tlaverify.language.syntax.pluscal.locate import algorithm_of
 from tlaverify.models.evaluate.evaluate import Interpretation, evaluate
 from tlaverify.models.evaluate.values import Boolean, Model, Undefined, Value, boolean, to_text
 from tlaverify.models.states.tlc.configuration import KEYWORDS, Configuration, read_constant
+from tlaverify.models.states.tlc.names import require_formula, require_replaceable
 from tlaverify.models.states.tlc.record import ASSERTIONS_NAME, DEADLOCK_NAME, ModelRecord
 from tlaverify.models.systems.read import read_system
 
@@ -43,12 +44,16 @@ def apply_record(configuration: Configuration, record: ModelRecord, module: Modu
     """The configuration of the model.  Raises DiagnosticError for a name that the module lacks."""
     for entry in record.constants:
         new = read_constant(entry)
-        (name,) = new.lines
-        if name not in configuration.lines or "!" not in name:
+        (name,) = new.entries
+        if name not in configuration.entries or "!" not in name:
             _require_name(name.rpartition("!")[2], module, f"cannot set {name}")
         configuration = set_constant(configuration, new, module)
+    require_replaceable(configuration, module)
     configuration = _with_termination(configuration, record, module)
     sections = dict(configuration.others)
+    if record.specification:
+        _require_name(record.specification, module, f"cannot use {record.specification} for --spec")
+        sections |= {"specification": (record.specification,), "init": (), "next": ()}
     if record.init or record.next:
         sections |= _select_behaviours(configuration, record, module)
     if record.selected:
@@ -61,13 +66,15 @@ def apply_record(configuration: Configuration, record: ModelRecord, module: Modu
     for name in (*(n for names in sections.values() for n in names), *configuration.replaced.values()):
         if isinstance(meaning := module.scope.lookup(name), Ambiguous):
             raise ambiguous_name(meaning, configuration.places.get(name, module.place))
-    for name in (n for section in (*_BEHAVIOURS, *_CHECKS, *_LIMITS) for n in sections.get(section, ())):
-        if module.scope.lookup(name) is None:
-            hints = did_you_mean(name, [*module.exports, *KEYWORDS]) or (
-                f"if the module is not {module.name}, name it: MODULE.tla --config {record.config}",
-            )
-            place = configuration.places[name]
-            raise error_at("configuration", f"the module defines no {name}", place, hints=hints)
+    for section in (*_BEHAVIOURS, *_CHECKS, *_LIMITS):
+        for name in sections.get(section, ()):
+            place = configuration.places.get(name)
+            if module.scope.lookup(name) is None:
+                hints = did_you_mean(name, [*module.exports, *KEYWORDS]) or (
+                    f"if the module is not {module.name}, name it: MODULE.tla --config {record.config}",
+                )
+                raise error_at("configuration", f"the module defines no {name}", place, hints=hints)
+            require_formula(name, module, place, section)
     environment = dict(record.environment)
     return replace(
         configuration,
@@ -136,7 +143,7 @@ def _require_name(name: str, module: ModuleInfo, consequence: str) -> None:
 
 def set_constant(old: Configuration, new: Configuration, module: ModuleInfo) -> Configuration:
     """Override an entry of ``old`` by the only one of ``new``.  Raises DiagnosticError."""
-    (name,) = new.lines
+    (name,) = new.entries
     if any(variable.name == name for variable in module.variables):
         raise error_at("usage", f"cannot set {name}: it is a variable")
     values = {n: v for n, v in old.values.items() if n != name}
@@ -148,7 +155,7 @@ def set_constant(old: Configuration, new: Configuration, module: ModuleInfo) -> 
         replaced={**{n: v for n, v in old.replaced.items() if n != name}, **new.replaced},
         cases={n: v for n, v in old.cases.items() if n != name},
         names=tuple(dict.fromkeys((*old.names, *new.names))),
-        lines={**new.lines, **old.lines},
+        entries={**new.entries, **old.entries},
     )
 
 

@@ -12,6 +12,7 @@ from msgspec import Struct, field
 
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.language.syntax.blank import comment_end
 from tlaverify.models.evaluate.values import Model, Value, boolean
@@ -63,7 +64,7 @@ class Configuration(Struct, frozen=True):
               text.
     names     the strings and model values in it, in the order of the text.
     others    the names in the other sections, by section.
-    lines     the line on which each constant gets its value, for messages.
+    entries   where each of these names gets its meaning, for messages; None if that is not in a file.
     places    where each name of the other sections stands, for messages.
     listed    the invariants and properties, including those that the record does not select.
     allows_deadlock  whether the user has switched that check off, rather than not selected it.
@@ -75,7 +76,7 @@ class Configuration(Struct, frozen=True):
     cases: Mapping[str, tuple[tuple[tuple[Value, ...], Value], ...]] = field(default_factory=dict)
     names: tuple[str, ...] = ()
     others: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
-    lines: Mapping[str, int] = field(default_factory=dict)
+    entries: Mapping[str, Place | None] = field(default_factory=dict)
     places: Mapping[str, Place] = field(default_factory=dict)
     environment: Mapping[str, str] = field(default_factory=dict)
     data_folders: tuple[Path, ...] = ()
@@ -97,8 +98,8 @@ def read_constant(entry: str) -> Configuration:
     problem = "expected one name with its value"
     try:
         read = read_configuration(f"CONSTANT {entry}", "")
-        if len(read.lines) == 1 and not read.others and not read.cases:
-            return read
+        if len(read.entries) == 1 and not read.others and not read.cases:
+            return replace(read, entries=dict.fromkeys(read.entries))
     except DiagnosticError as error:
         problem = str(error)
     hint = """write it as in a .cfg file: N=3, 'Node={a, b}', 'Mode="fast"' or 'Op<-Other'"""
@@ -190,7 +191,7 @@ class _Reader:
             names=tuple(self._names),
             places=self._places,
             others={s: tuple(names) for s, names in self._others.items()},
-            lines={name: self._place(start).line for name, start in self._starts.items()},
+            entries={name: self._place(start) for name, start in self._starts.items()},
         )
 
     def _single(self, section: str, keyword: str) -> None:

@@ -24,6 +24,7 @@ from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.overrides.files import DataFiles
 from tlaverify.models.states.overrides.table import override_of
 from tlaverify.models.states.tlc.configuration import Configuration
+from tlaverify.models.states.tlc.names import require_formula
 from tlaverify.models.systems.initialisers import list_initialisers
 from tlaverify.models.systems.read import read_system, system_of
 from tlaverify.models.systems.system import TransitionSystem
@@ -31,9 +32,8 @@ from tlaverify.models.systems.system import TransitionSystem
 
 def formula_named(module: ModuleInfo, name: str, place: Place) -> Term:
     """The formula that a configuration at ``place`` means by ``name``.  Raises DiagnosticError."""
+    require_formula(name, module, place)
     definition = _Names(module, place, Configuration()).definition(name)
-    if definition.params:
-        raise error_at("configuration", f"{name} has parameters", place)
     return ref(definition.symbol) if definition.symbol in module.definitions else definition.body
 
 
@@ -148,13 +148,13 @@ class _Names:
     """Looks up the names of a configuration in a module."""
 
     def __init__(self, module: ModuleInfo, place: Place, configuration: Configuration) -> None:
-        self._module, self._place = module, place
-        self._given, self._lines = configuration, configuration.lines
+        self._module = module
+        self._place = place
+        self._given = configuration
 
     def refuse(self, message: str, name: str = "", hints: tuple[str, ...] = ()) -> DiagnosticError:
         """The error to raise; ``name`` is the constant that it is about."""
-        line = self._lines.get(name)
-        place = self._place if line is None else replace(self._place, line=line, end_line=line)
+        place = self._given.entries.get(name) or self._place
         return error_at("configuration", message, place, hints=hints)
 
     def require_one_meaning(self) -> None:
@@ -176,10 +176,10 @@ class _Names:
         """A definition of ``symbol`` with the meaning that the configuration gives to ``other``."""
         new = self.definition(other, symbol.name)
         self._require_no_substitution(symbol, new)
-        is_special = other in self._lines or override_of(new.symbol) or is_guess(new.symbol)
+        is_special = other in self._given.entries or override_of(new.symbol) or is_guess(new.symbol)
         if is_special and new.symbol != symbol:  # not its own body
             new = replace(new, body=Apply(new.symbol, tuple(map(ref, new.params))), recursive=False)
-        elif any(n.endswith(f"!{other}") and new.symbol in self.symbols(n) for n in self._lines):
+        elif any(n.endswith(f"!{other}") and new.symbol in self.symbols(n) for n in self._given.entries):
             raise self.refuse(f"{other} replaces {symbol.name}, and is replaced itself", symbol.name)
         extra = symbol.arity - len(new.params)
         if "!" in symbol.name and extra > 0:  # the INSTANCE has parameters

@@ -75,8 +75,8 @@ def _configurations_near(file: Path) -> Iterator[Path]:
     others.sort(key=lambda c: (c.stem != f"MC{file.stem}", not c.stem.startswith("MC")))
     yield from (c for c in others if _extends(c.with_suffix(".tla"), file.stem))
     for entry in sorted(folder.glob("[!.]*")):  # not only folders: a link may hide what it is
-        if (entry.is_dir() or entry.suffix not in (".tla", ".cfg")) and not folder.stat().st_mode & 0o1000:
-            require_open(entry)  # the sticky bit marks folders like /tmp, where others have closed ones
+        if entry.is_dir() or entry.suffix not in (".tla", ".cfg"):
+            require_open(entry)
     below = (c for c in sorted(file.parent.glob("*/*.cfg")) if not c.parent.name.startswith("."))
     rest = (c for c in (*sorted(file.parent.glob("*.cfg")), *below) if c != own and c not in others)
     modules = {c: m for c in rest if (m := module_for(c)).parent == file.parent and is_model(c)}

@@ -30,6 +30,7 @@ class ModelRecord(Struct, frozen=True):
     writable     the folders in which it may also change files that it has not created.
     expect_violation  the check that must fail; empty if the model must pass.
     init, next   the names that override the configuration's INIT and NEXT, or its SPECIFICATION.
+    specification  the name that overrides all three.
     cinit        the name of a predicate that the constants satisfy.
     initialised  one of the choices of constants that ``cinit`` allows.
     is_example   whether that choice stands for all, over which a symbolic search ranges.
@@ -52,6 +53,7 @@ class ModelRecord(Struct, frozen=True):
     initialised: tuple[tuple[str, Value], ...] = ()
     is_example: bool = False
     symbolic: bool = False
+    specification: str = ""
 
     @property
     def selected(self) -> tuple[str, ...]:
@@ -60,8 +62,8 @@ class ModelRecord(Struct, frozen=True):
 
     @property
     def names_steps(self) -> bool:
-        """Whether it names both Init and Next."""
-        return bool(self.init and self.next)
+        """Whether it names both Init and Next, or a whole specification."""
+        return bool(self.specification or (self.init and self.next))
 
     @property
     def needs_no_guess(self) -> bool:
@@ -89,11 +91,18 @@ class ModelRecord(Struct, frozen=True):
             initialised=other.initialised or self.initialised,
             is_example=other.is_example,
             symbolic=other.symbolic,
+            specification=other.specification or self.specification,
         )
 
     def flags(self) -> Iterator[str]:
         """The words of a command line that give the same behaviours."""
-        for flag, name in (("--init", self.init), ("--next", self.next), ("--cinit", self.cinit)):
+        named = {
+            "--spec": self.specification,
+            "--init": self.init,
+            "--next": self.next,
+            "--cinit": self.cinit,
+        }
+        for flag, name in named.items():
             if name:
                 yield from (flag, name)
         if self.deadlock is False:

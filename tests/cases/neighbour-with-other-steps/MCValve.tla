@@ -1,0 +1,5 @@
+---- MODULE MCValve ----
+EXTENDS Valve
+MCNext == StormNext
+MCSpec == Init /\ [][MCNext]_level
+====
