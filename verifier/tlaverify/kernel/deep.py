@@ -10,8 +10,8 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import Final
 
-_STACK_BYTES: Final = 256 << 20
-"""Bytes of address space.  Physical memory is only used as the stack grows."""
+_STACK_BYTES: Final = 255 << 20
+"""Bytes of address space, which need memory only as the stack grows.  On Windows, 256 MiB are refused."""
 
 _RECURSION_LIMIT: Final = 200_000
 
@@ -35,6 +35,12 @@ class _Limit:
         self._users = 0
         self._before = 0
 
+    def require(self, frames: int) -> None:
+        """Allow this many nested calls from now on, also outside ``raised``."""
+        with self._changing:
+            self._before = max(self._before, frames)
+            sys.setrecursionlimit(max(sys.getrecursionlimit(), frames))
+
     @contextmanager
     def raised(self) -> Iterator[None]:
         """Raise the recursion limit inside the ``with`` block."""
@@ -54,6 +60,11 @@ class _Limit:
 
 _LIMIT: Final = _Limit()
 _STARTING: Final = threading.Lock()
+
+
+def allow_recursion(frames: int) -> None:
+    """Raise the recursion limit for an unusually deep module.  Python still guards the real stack."""
+    _LIMIT.require(frames)
 
 
 def deeply[T](work: Callable[[], T]) -> T:

@@ -1,6 +1,7 @@
 """Measure and limit the resources of a process, on each platform."""
 
 import contextlib
+import os
 import sys
 from functools import lru_cache
 from math import inf
@@ -13,6 +14,11 @@ _CONTROL_GROUPS = (
     ("/sys/fs/cgroup/memory", "memory.limit_in_bytes", "total_rss"),
 )
 """For both versions: the folder, the file with the limit, and the statistic that leaves out cached files."""
+
+
+def count_processors() -> int:
+    """The number of cores that this process may use, which is the default number of jobs."""
+    return os.process_cpu_count() or 1
 
 
 def resident(pid: int) -> int | None:

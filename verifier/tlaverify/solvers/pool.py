@@ -23,7 +23,7 @@ from typing import Any, Final, Protocol
 
 from tlaverify.kernel.memory import cpu_seconds, resident
 from tlaverify.kernel.verdict import Cause
-from tlaverify.solvers.worker import Done, Event, Failed, serve
+from tlaverify.solvers.worker import Done, Event, Failed, Inheritance, serve
 
 START_TIMEOUT_S: Final = 120.0
 """Timeout in wall seconds for a worker's first response after it starts or receives a message."""
@@ -87,7 +87,7 @@ class _Worker:
         self.connection: Final[Connection] = ours
         self.process: Final = context.Process(
             target=serve,
-            args=(theirs, factory, settings, memory, None if forked else dict(os.environ)),
+            args=(theirs, factory, settings, memory, None if forked else Inheritance.of_this_process()),
             name=f"tlaverify-{number}",
             daemon=True,
         )

@@ -20,6 +20,8 @@ In a dense circuit, a conflict takes 10,000 propagations.  Glucose tests both li
 """
 _MAX_CALLS: Final = 6
 """The number of calls after which a query counts as unknown.  One hard query must not use up the budget."""
+_LARGEST_BUDGET: Final = 2**31 - 1
+"""CaDiCaL takes its limit as a C int.  A larger one would wrap around."""
 _FOR_REFUTATIONS: Final = {"stabilize": 0, "walk": 0}
 """CaDiCaL's configuration ``--unsat``.  Most hard queries are cells that hold."""
 
@@ -66,7 +68,7 @@ class SatSolver:
         assumed = list(assumed)
         self._define(assumed)
         if self._conflicts is not None:
-            self._solver.conf_budget(self._conflicts)
+            self._solver.conf_budget(min(self._conflicts, _LARGEST_BUDGET))
             answer = self._solver.solve_limited(assumed)
             return None if answer is None else bool(answer)
         if sparse:

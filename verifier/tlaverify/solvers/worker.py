@@ -19,10 +19,12 @@ import threading
 from collections.abc import Callable, Mapping
 from functools import partial
 from multiprocessing.connection import Connection
+from pathlib import Path
 from typing import Final
 
 from msgspec import Struct
 
+from tlaverify.kernel.confinement import confine, get_confinement
 from tlaverify.kernel.memory import limit_address_space, resident
 
 Progress = Callable[[object, float], None]
@@ -58,6 +60,23 @@ class Failed(Struct, frozen=True):
     summary: str
 
 
+class Inheritance(Struct, frozen=True):
+    """What a worker needs from its parent, and gets by itself only if it is forked from it."""
+
+    environment: Mapping[str, str]
+    confinement: tuple[Path, ...] | None
+
+    @classmethod
+    def of_this_process(cls) -> Inheritance:
+        return cls(dict(os.environ), get_confinement())
+
+    def accept(self) -> None:
+        os.environ.clear()
+        os.environ.update(self.environment)
+        if self.confinement is not None:
+            confine(self.confinement)
+
+
 _GC_THRESHOLD: Final = 400_000
 """Allocations between garbage collections.
 
@@ -74,20 +93,14 @@ def resolve(name: str) -> Callable[..., object]:
 
 
 def serve(
-    connection: Connection,
-    factory: str,
-    settings: bytes,
-    memory: int,
-    environment: Mapping[str, str] | None = None,
+    connection: Connection, factory: str, settings: bytes, memory: int, inheritance: Inheritance | None = None
 ) -> None:
     """Handle messages from ``connection`` until it is closed.  Runs in the child process.
 
     memory: MiB of address space that this process may add to what Python needs; 0 for no limit.
-    environment: the parent's environment variables, if this process may have others.
     """
-    if environment is not None:
-        os.environ.clear()
-        os.environ.update(environment)
+    if inheritance is not None:
+        inheritance.accept()
     with contextlib.suppress(AttributeError, OSError, ValueError):
         signal.signal(signal.SIGINT, signal.SIG_IGN)  # the parent handles Ctrl-C
     _silence()

@@ -18,8 +18,8 @@ from tlaverify.check.session.internal import internal_error
 from tlaverify.check.session.selection.find_modules import find_modules
 from tlaverify.check.session.selection.folders import Folders
 from tlaverify.check.session.usage import UsageProblem
-from tlaverify.frontends.mcp.confine import confine, is_below
 from tlaverify.frontends.mcp.request import CallCache, ServedFolder, ToolCall
+from tlaverify.kernel.confinement import confine, is_below
 from tlaverify.kernel.deep import more_recursion
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.garbage import rarely_collected

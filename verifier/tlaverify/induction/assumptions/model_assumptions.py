@@ -68,7 +68,7 @@ def generalise_constants(system: SystemWithExamples, goal: Term) -> list[Term]:
     terms = list(reached_subterms([system.init, system.next, goal], system.own))
     counts_down = any(is_builtin(t, "-") and variables_in(t.args[0], system.own) for t in terms)
     sets = [ref(c) for c, v in examples.items() if isinstance(v, frozenset)]
-    counted = any(uses_operator(p, system.definitions, {"Cardinality"}) for p in predicates)
+    counted = uses_operator(builtin("<<>>", *predicates), system.definitions, {"Cardinality"})
     added = any(fold.over == "set" for _, fold in find_folds([system.next, goal], system))
     chooses = find_choices((system.next, goal), system) and find_cardinality(system) is not None
     if counted or added or chooses or (counts_down and find_cardinality(system) is not None):

@@ -37,6 +37,8 @@ def define_operator(
             known = Interpreted(name, len(unit.params), scope.module, scope.place(unit.span))
             return scope.bind(unit.name, known), known
     params, body, text = _body(elab, unit, scope, None)
+    if not scope.library:
+        elab.require_shallow(body, unit.span, scope)
     info = info_of(elab.levels.of(body), params)
     if forward is not None:
         _require_unprimed(elab, unit, params, body, scope)

@@ -4,11 +4,18 @@ from collections.abc import Callable, Sequence
 from typing import Any, Final
 
 from tlaverify.kernel.binders import fresh
+from tlaverify.kernel.deep import allow_recursion
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.term import Binder, Decimal, Kind, Level, Num, Str, Term, builtin
 from tlaverify.language.semantics import binders, paths
 from tlaverify.language.semantics.binders import Group
 from tlaverify.language.semantics.definitions import let_definitions
+from tlaverify.language.semantics.depth import (
+    FRAMES_PER_LEVEL,
+    MAX_EXPANDED_DEPTH,
+    MAX_LOCAL_DEFINITIONS,
+    ExpandedDepths,
+)
 from tlaverify.language.semantics.names import Names
 from tlaverify.language.semantics.scope import Declared, Meaning, Scope
 from tlaverify.language.syntax import ast
@@ -18,6 +25,7 @@ class Elaborator(Names):
     def __init__(self, scope: Scope) -> None:
         super().__init__(scope)
         self._at: list[Term] = []
+        self._depths = ExpandedDepths()
         self._label_base: Scope | None = None
 
     def expression(self, node: ast.Expr, scope: Scope) -> Term:
@@ -27,6 +35,14 @@ class Elaborator(Names):
     def body(self, node: ast.Expr, scope: Scope) -> Term:
         """The term of a whole definition or statement.  Its labels are numbered from here."""
         return self.require_strict_limits(self._numbered_from(scope, node, scope), node.span, scope)
+
+    def require_shallow(self, term: Term, span: ast.Span, scope: Scope) -> None:
+        """Refuse a definition that is too deep, and make room for one that is not."""
+        depth = self._depths.measure(term, scope.definitions)
+        if depth > MAX_EXPANDED_DEPTH:
+            message = f"with the definitions that it uses, this is more than {MAX_EXPANDED_DEPTH} levels deep"
+            raise scope.refuse("nesting", message, span, "replace a long chain of definitions by a recursion")
+        allow_recursion(depth * FRAMES_PER_LEVEL)
 
     def quoted(self, node: ast.Expr, scope: Scope) -> Term:
         """The term of a part that a subexpression reference names; its labels are numbered already."""
@@ -175,6 +191,9 @@ class Elaborator(Names):
         return builtin(node.kind, sub, action)
 
     def _let(self, node: ast.LetIn, scope: Scope) -> Term:
+        if len(node.units) > MAX_LOCAL_DEFINITIONS:
+            message = f"this LET has more than {MAX_LOCAL_DEFINITIONS} definitions"
+            raise scope.refuse("nesting", message, node.span, "define some of them in the module")
         inner, defs = let_definitions(self, node.units, scope)
         return self.levels.close_let(defs, self.expression(node.body, inner))
 

@@ -20,6 +20,7 @@ from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.clashes import COPY
 from tlaverify.language.semantics.copies import differences, replace_stubs, with_copies
+from tlaverify.language.semantics.depth import MAX_MODULE_CHAIN
 from tlaverify.language.semantics.files import DISK, Files, file_state, stays_inside
 from tlaverify.language.semantics.modules import elaborate_module
 from tlaverify.language.semantics.pluscal import with_translation
@@ -241,6 +242,9 @@ class _Loader:
         if name in stack:
             chain = " -> ".join([*stack[stack.index(name) :], name])
             raise scope.refuse("cyclic-module", f"module {name} depends on itself: {chain}", span)
+        if len(stack) > MAX_MODULE_CHAIN:
+            message = f"this ends a chain of more than {MAX_MODULE_CHAIN} modules that use each other"
+            raise scope.refuse("nesting", message, span, "join some of them")
         path = self._search(name)
         if path is None:
             return None if name in _IN_TLC else self._appended(name)

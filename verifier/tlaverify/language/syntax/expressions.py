@@ -10,6 +10,7 @@ from tree_sitter import Node
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.ast import Args, Expr, Name, OpApp, Select, Span
 from tlaverify.language.syntax.chains import Chains
+from tlaverify.language.syntax.limits import MAX_DIGITS
 from tlaverify.language.syntax.nesting import join
 
 _OPERATOR_SYMBOLS: Final = frozenset({"prefix_op_symbol", "infix_op_symbol", "postfix_op_symbol"})
@@ -128,15 +129,18 @@ class Expressions(Chains):
 
     def _number(self, node: Node) -> Expr:
         text = self.text(node)
-        if text[0] == "\\":
-            return ast.NumberLiteral(int(text[2:], _BASE[text[1].lower()]), span=self.span(node))
-        if len(text) > 4000:  # by default, Python converts at most 4300 digits
-            self.fail(node, "this number has more than 4000 digits")
+        based = int(text[2:], _BASE[text[1].lower()]) if text[0] == "\\" else None
+        if len(text) > MAX_DIGITS if based is None else based >= 10**MAX_DIGITS:
+            self.fail(node, f"this number has more than {MAX_DIGITS} digits")
+        if based is not None:
+            return ast.NumberLiteral(based, span=self.span(node))
         if not text.isdecimal():  # the parser takes the level of ``<+>`` for a number
             self.fail(node, f"unexpected {text}")
         return ast.NumberLiteral(int(text), span=self.span(node))
 
     def _decimal(self, node: Node) -> Expr:
+        if len(self.text(node)) > MAX_DIGITS + len("."):
+            self.fail(node, f"this number has more than {MAX_DIGITS} digits")
         if self.text(node).startswith("."):
             hint = "write 0 before the dot"
             self.fail(node, "numbers must start with a digit", hint)

@@ -17,6 +17,10 @@ MAX_COLUMN: Final = 30_000
 MAX_LISTS: Final = 100
 MAX_PROOFS: Final = 60
 MAX_LEVEL: Final = 9_999
+MAX_DEPTH: Final = 300
+"""The nesting of expressions, definitions, proofs and values.  Real modules stay below 60."""
+MAX_DIGITS: Final = 4_000
+"""Of a number, also in a configuration or a log.  By default, Python converts at most 4,300."""
 _SPLIT: Final = "split it into smaller definitions or lemmas"
 
 _LONG_LINE = re.compile(rf"^[^\n]{{{MAX_COLUMN},}}\S", re.MULTILINE)

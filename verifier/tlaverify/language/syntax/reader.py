@@ -14,11 +14,9 @@ from tlaverify.kernel.diagnostic import error_at
 from tlaverify.language.syntax.ast import Span
 from tlaverify.language.syntax.blank import Blanked
 from tlaverify.language.syntax.layout import Insertions
+from tlaverify.language.syntax.limits import MAX_DEPTH
 from tlaverify.language.syntax.operators import CANONICAL, LONGEST_SYMBOL, RESERVED
 from tlaverify.language.syntax.rewrite import boxed_keywords
-
-#: The maximal nesting of expressions, definitions and proofs; real modules stay below 60.
-MAX_DEPTH: Final = 300
 
 _IDENTIFIER = re.compile(r"[0-9_]*[A-Za-z][A-Za-z0-9_]*")
 

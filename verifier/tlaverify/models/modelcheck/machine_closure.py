@@ -11,6 +11,7 @@ from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.rewrite import canonical, conjuncts
 from tlaverify.kernel.shapes import is_call, is_universal
 from tlaverify.kernel.term import Bound, Level, Symbol, Term, builtin, is_builtin_of
+from tlaverify.language.semantics.binders import bound_patterns
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.instance import Instance
@@ -32,7 +33,7 @@ def may_need_fairness(formulas: Iterable[Term | None], system: TransitionSystem)
             return True
         inner = unfold_head(formula, system.definitions)
         if is_universal(inner):
-            return is_safety(open_bind(inner)[1])
+            return is_safety(open_bind(bound_patterns(inner))[1])
         return is_builtin_of(inner, ("/\\", "[]")) and all(map(is_safety, inner.args))
 
     return not all(is_safety(formula) for formula in formulas if formula is not None)

@@ -17,6 +17,7 @@ from msgspec import Struct
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.shapes import is_declared, is_quantified
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.language.semantics.binders import bound_patterns
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.kleene import all_of, any_of, negate
 from tlaverify.models.evaluate.values import Truth
@@ -161,7 +162,7 @@ class _Translation:
         term = unfold_head(term, self._instance.own_definitions)
         if is_quantified(term):
             names = tuple(bound.symbol.name for bound in term.bounds)
-            bounds, body = self._opened.setdefault((term, names), open_bind(term))
+            bounds, body = self._opened.setdefault((term, names), open_bind(bound_patterns(term)))
             cases = [self.of(body, (*bindings, *row)) for row in self._rows(bounds, bindings)]
             return both(cases) if term.binder is Binder.FORALL else either(cases)
         if not isinstance(term, Apply) or term.op.kind is not Kind.BUILTIN:

@@ -107,29 +107,29 @@ class _Splitter:
         self._place = place
         self._place_of = place_of
 
-    def split(self, term: Term, bounds: tuple[Bound, ...], inside: Symbol | None) -> Iterator[Action]:
+    def split(self, term: Term, bounds: tuple[Bound, ...], inside: Symbol | None) -> list[Action]:
         """Split ``term``; ``inside`` is the definition that contains it."""
         if is_builtin(term, "\\/"):
+            actions = []
             for part in term.args:
-                yield from self.split(part, bounds, inside)
-        elif is_existential(term):
-            yield from self._bound(term, bounds, inside)
-        elif isinstance(term, Let) and not any(d.recursive for d in term.defs):
-            yield from self.split(without_let(term), bounds, inside)
-        elif is_call(term):
+                actions += self.split(part, bounds, inside)
+            return actions
+        if is_existential(term):
+            return self._bound(term, bounds, inside)
+        if isinstance(term, Let) and not any(d.recursive for d in term.defs):
+            return self.split(without_let(term), bounds, inside)
+        if is_call(term):
             definition = self._definitions.get(term.op)
             place = (definition and definition.place) or self._place
             body = unfold_head(term, self._definitions)
             if definition and not definition.recursive and self._groups(body):
-                inner = list(self.split(body, bounds, term.op))
-                yield from inner if len(inner) > 1 else (replace(a, wrapper=term.op.name) for a in inner)
-            else:
-                yield Action(term.op.name, bounds, term, place)
-        elif (call := self._guarded(term, bounds)) is not None:
-            yield call
-        else:
-            own_place = None if inside is None else self._place_of(term, inside)
-            yield Action("Next" if inside is None else inside.name, bounds, term, own_place or self._place)
+                inner = self.split(body, bounds, term.op)
+                return inner if len(inner) > 1 else [replace(a, wrapper=term.op.name) for a in inner]
+            return [Action(term.op.name, bounds, term, place)]
+        if (call := self._guarded(term, bounds)) is not None:
+            return [call]
+        own_place = None if inside is None else self._place_of(term, inside)
+        return [Action("Next" if inside is None else inside.name, bounds, term, own_place or self._place)]
 
     def _guarded(self, term: Term, bounds: tuple[Bound, ...]) -> Action | None:
         """The action of a formula that only adds conditions to a named one; None for other formulas.
@@ -158,7 +158,7 @@ class _Splitter:
             return any(self._groups(a) for a in body.args)
         return is_call(body) and body.op.level is Level.ACTION
 
-    def _bound(self, term: Bind, bounds: tuple[Bound, ...], inside: Symbol | None) -> Iterator[Action]:
+    def _bound(self, term: Bind, bounds: tuple[Bound, ...], inside: Symbol | None) -> list[Action]:
         """Split the body of \\E.  The parameters of an action get different names."""
         # An outer name must not be captured, even if only a condition beside this term uses it.
         taken = {*self._outer, *(bound.symbol.name for bound in bounds)}
@@ -169,4 +169,4 @@ class _Splitter:
             return placeholder(name)
 
         own, body = open_bind(term, parameter)
-        yield from self.split(body, (*bounds, *own), inside)
+        return self.split(body, (*bounds, *own), inside)

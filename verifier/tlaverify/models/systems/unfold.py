@@ -8,6 +8,7 @@ from tlaverify.kernel.rewrite import conjuncts, expand_call
 from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.shapes import is_call, is_choose, is_universal, is_variable
 from tlaverify.kernel.term import Apply, Bind, Bound, Let, Term, is_builtin, is_builtin_of
+from tlaverify.language.semantics.binders import bound_patterns
 from tlaverify.language.semantics.unfold import CannotUnfold, without_let
 
 
@@ -51,7 +52,7 @@ def universal_conjuncts(
     r"""The unfolded parts under ``/\`` and ``\A``, each with the variables that are bound around it."""
     inner = unfold_head(formula, definitions)
     if is_universal(inner):
-        bounds, body = open_bind(inner)
+        bounds, body = open_bind(bound_patterns(inner))
         yield from universal_conjuncts(body, definitions, (*around, *bounds))
     elif is_builtin(inner, "/\\"):
         for part in inner.args:

@@ -19,6 +19,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from tlaverify.kernel.verdict import Outcome, text_digest
+from tlaverify.solvers.schedule.network import is_on_network
 from tlaverify.solvers.schedule.stored import structure, to_json
 
 FORMAT: Final = 1
@@ -203,14 +204,17 @@ def _connect(path: Path, thorough: bool) -> sqlite3.Connection:
         if not new and thorough and connection.execute("PRAGMA quick_check(1)").fetchone() != ("ok",):
             raise _Unusable("damaged")
         connection.execute("PRAGMA synchronous = NORMAL")
+        if connection.execute("SELECT 1 FROM sqlite_master WHERE name = 'journal'").fetchone() is None:
+            # A write-ahead log needs memory that all processes share, which a network cannot offer.
+            connection.execute(f"PRAGMA journal_mode = {'DELETE' if is_on_network(path.parent) else 'WAL'}")
         if new:
-            connection.execute("PRAGMA journal_mode = WAL")
             connection.executescript(
                 f"BEGIN IMMEDIATE; PRAGMA application_id = {_APPLICATION}; PRAGMA user_version = {FORMAT};"
                 f"CREATE TABLE IF NOT EXISTS outcome {_COLUMNS};"
                 f"CREATE TABLE IF NOT EXISTS document {_COLUMNS}; COMMIT;"
             )
         connection.execute(f"CREATE TABLE IF NOT EXISTS hint {_COLUMNS}")
+        connection.execute("CREATE TABLE IF NOT EXISTS journal (chosen)")  # the choice takes time
     except sqlite3.OperationalError, _Unusable:
         connection.close()
         raise

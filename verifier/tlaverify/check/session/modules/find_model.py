@@ -1,6 +1,5 @@
 """Find and load the TLC model of a specification."""
 
-import os
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -8,6 +7,7 @@ from tlaverify.check.session.modules.translations import require_current_transla
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.escapes import quote_path
+from tlaverify.kernel.memory import count_processors
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.files import may_be_file
@@ -90,4 +90,4 @@ def resources_of(jobs: int | None, memory: int, cluster: str = "") -> Resources:
     def connect() -> Cluster:
         return ClusterPool(cluster, None)
 
-    return Resources(jobs or os.cpu_count() or 1, memory, cluster=connect if cluster else None)
+    return Resources(jobs or count_processors(), memory, cluster=connect if cluster else None)

@@ -33,6 +33,7 @@ from tlaverify.frontends.cli.signals import listen, one_command, reporting
 from tlaverify.kernel.deep import more_recursion
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.garbage import rarely_collected
+from tlaverify.kernel.memory import count_processors
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.writing import write_atomically
 from tlaverify.models.states.tlc.find import (
@@ -89,7 +90,7 @@ def answer_models(
                     raise UsageProblem(message, f"name only {named}, or the configuration itself")
     own = replace(settings, jobs=1, cluster="")
     tasks = [_Task(file, replace(flags, config=configuration), own) for file, configuration in models]
-    jobs = min(settings.jobs or os.cpu_count() or 1, len(tasks))
+    jobs = min(settings.jobs or count_processors(), len(tasks))
     results: list[ModelResult] = []
     with suppress(KeyboardInterrupt):
         if jobs <= 1 and not settings.cluster:

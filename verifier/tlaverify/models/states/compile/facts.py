@@ -300,6 +300,10 @@ class TermProperties:
         """TLC evaluates a constant definition without parameters only once."""
         return bool(definition.params) or self.body_reads(definition) != NOTHING
 
+    def has_binder(self, term: Term) -> bool:
+        """Whether a variable is bound in the term, or in a definition that it uses."""
+        return self._reaches("binder", term, lambda part: isinstance(part, Bind), everywhere=True)
+
     def _reaches(
         self, question: str, term: Term, is_wanted: Callable[[Term], bool], everywhere: bool = False
     ) -> bool:

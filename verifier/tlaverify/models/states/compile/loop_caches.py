@@ -229,7 +229,7 @@ def remembering(
         return plain
     if facts.random(body) or facts.enumerates_infinite(body):
         return plain
-    if not any(isinstance(part, Bind) for part in facts.all_of(body)):
+    if not facts.has_binder(body):
         return plain
     if w.tracked:
         return _once_per_state(plain)

@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.words import plural
+from tlaverify.language.syntax.limits import MAX_DEPTH, MAX_DIGITS
 from tlaverify.models.evaluate.values import (
     TRUE,
     Boolean,
@@ -91,6 +92,11 @@ def _parse(run: TlcRun, text: str, file: Path, first_line: int) -> Value:
         return _from_json(run, json.loads(text, parse_float=Decimal))
     except json.JSONDecodeError as error:
         raise refuse(f"is not JSON: {error.msg.lower()}", "fix or remove the line", error.pos) from None
+    except ValueError:
+        at = next((match.start() for match in re.finditer(rf"\d{{{MAX_DIGITS + 1}}}", text)), 0)
+        raise refuse(f"has a number of more than {MAX_DIGITS} digits", "write it as a string", at) from None
+    except RecursionError:
+        raise refuse("is nested too deeply", f"{MAX_DEPTH} levels are always read", 0) from None
     except TypeError:
         found = next(match for match in _STRING_OR_NO_VALUE.finditer(text) if match[1])
         raise refuse(f"has {found[1]}, which is no TLA+ value", "leave it out", found.start()) from None

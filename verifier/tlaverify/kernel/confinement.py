@@ -1,7 +1,8 @@
 """Restrict a process to reading below the served folders.
 
 Modules name other files in many ways: EXTENDS, INSTANCE, configurations, ledgers, links.  An audit hook (PEP
-578) sees every file that Python opens, so no reader can forget the rule.  Forked workers inherit the hook.
+578) sees every file that Python opens, so no reader can forget the rule.  Forked workers inherit the hook,
+and the others install it themselves.
 It confines this program's handling of untrusted modules; it is no sandbox for untrusted Python code.
 """
 
@@ -26,6 +27,15 @@ _FORBIDDEN: Final = frozenset({
 """The audit events that change files, start programs, or use the network."""
 
 _MEMORY_USE: Final = re.compile(r"/proc/\d+/statm")
+
+
+class _Confined:
+    folders: tuple[Path, ...] | None = None
+
+
+def get_confinement() -> tuple[Path, ...] | None:
+    """The folders to which this process is confined; None if it is not."""
+    return _Confined.folders
 
 
 def is_below(path: str | Path, folders: Iterable[Path]) -> bool:
@@ -62,4 +72,5 @@ def confine(folders: Sequence[Path]) -> None:
             return
         raise PermissionError(errno.EACCES, "it is outside the folders of the MCP server", name)
 
+    _Confined.folders = tuple(folders)
     sys.addaudithook(hook)
