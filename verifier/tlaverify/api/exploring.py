@@ -1,6 +1,5 @@
 """Explore TLC models without searching for proofs, and report them, as ``verify check`` does."""
 
-import shlex
 from collections.abc import Callable, Iterator, Sequence
 from functools import cached_property, partial
 from pathlib import Path
@@ -23,6 +22,7 @@ from tlaverify.check.session.outcome.results import Run
 from tlaverify.check.session.outcome.transcript import CheckTable
 from tlaverify.check.session.selection.project import Project
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
+from tlaverify.kernel.escapes import join_words
 from tlaverify.language.semantics.files import DISK
 from tlaverify.language.semantics.readings import ONE_FIXED_VALUE
 from tlaverify.models.evaluate.show import show_value
@@ -212,7 +212,7 @@ def _model_lines(result: ExploredModel, table: CheckTable, task: ModelTask, widt
         )
     if task.symbolic_depth is not None:
         flags += ("--symbolic", "--depth", str(task.symbolic_depth))
-    yield f"{table.title} {shlex.join(flags)}".rstrip() + (" (interrupted)" if result.interrupted else "")
+    yield f"{table.title} {join_words(flags)}".rstrip() + (" (interrupted)" if result.interrupted else "")
     rows, findings = [(row.name, row.summary) for row in table.rows], [o.finding for o in result.outcomes]
     yield from model_rows(rows, findings, result.model.model.module, width)
     if not result.interrupted:

@@ -28,6 +28,7 @@ from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct, ValidationError, convert, field
 
+from tlaverify.kernel.text_files import read_text
 from tlaverify.kernel.verdict import Answer, Cause
 
 OptionValue = str | int | float | bool
@@ -114,8 +115,8 @@ def load_driver(name: str) -> Driver:
 def read_driver(path: Path) -> Driver:
     """The driver in the file ``path``.  Raises DriverError."""
     try:
-        return convert(tomllib.loads(path.read_text(encoding="utf-8")), Driver)
-    except (OSError, UnicodeDecodeError) as problem:
+        return convert(tomllib.loads(read_text(path)), Driver)
+    except OSError as problem:
         raise DriverError(f"cannot read the solver driver {path}: {problem}") from problem
     except (ValueError, ValidationError) as problem:
         raise DriverError(f"bad solver driver {path}: {problem}") from problem

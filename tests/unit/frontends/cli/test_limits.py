@@ -43,6 +43,8 @@ def test_a_long_chain_of_definitions_is_explored(check, first):
 PAST = {
     "chain": (chain(2100), "", "more than 4000 levels deep"),
     "LET": ("Inv == LET " + "\n".join(f"  a{n} == 1" for n in range(501)) + " IN TRUE", "", "more than 500"),
+    "constant": ("CONSTANT N\nInv == x < N", "CONSTANT N = " + "9" * 5000, "more than 4000 digits"),
+    "nested sets": ("CONSTANT N\nInv == N = N", "CONSTANT N = " + "{" * 50_000, "more than 300 levels"),
     "hexadecimal": ("Inv == x < \\h" + "F" * 3500, "", "more than 4000 digits"),
 }
 
@@ -54,6 +56,12 @@ def test_past_a_limit_the_refusal_names_it(check, name):
     assert code == 4
     assert words in said and said.count("error[") == 1
     assert re.search(r"--> M\.(tla|cfg):\d+", said)
+
+
+def test_a_configuration_at_the_limits_is_read(check):
+    constants = f"CONSTANTS N = {'9' * 4000} S = {'{' * 300}{'}' * 300}"
+    code, said = check("CONSTANTS N, S\nInv == x < N /\\ S # {}", constants)
+    assert code == 0, said
 
 
 def test_a_long_chain_of_modules_is_refused(check, tmp_path):

@@ -74,6 +74,8 @@ HARMFUL = {
     "string": ("Count.tla", COUNTER.replace(b"Inv ==", b'S == "\xe9"\nInv =='), "Count.tla:7:7", 4),
     "name": ("Count.tla", COUNTER.replace(b"VARIABLE x", b"VARIABLE x\xe9"), "Count.tla:3:11", 4),
     "UTF-16": ("Count.tla", COUNTER.decode().encode("utf-16"), "Count.tla:1:1", 4),
+    "constant": ("Count.cfg", MODEL + b'CONSTANT S = "\xe9"', "Count.cfg:3:15", 4),
+    "invariant": ("Count.cfg", MODEL.replace(b"Inv", b"Inv\xe9"), "Count.cfg:2:14", 4),
     "setting": ("tlaverify.toml", b"# \xe9\nroots = ['caf\xe9']\n", "tlaverify.toml:2:14", 2),
     "settings in UTF-16": ("pyproject.toml", "[tool.tlaverify]\n".encode("utf-16"), "pyproject.toml:1:1", 2),
 }
@@ -86,6 +88,17 @@ def test_a_foreign_byte_that_matters_gets_its_place_and_the_cause(verify, tmp_pa
     done = verify("check", "Count.tla")
     assert done.returncode == code
     assert all(text in done.stderr for text in ("is not UTF-8", place, "save the file as UTF-8"))
+
+
+@pytest.mark.parametrize("broken", [b"models = [", b"[[models]]\nconfig = 3", b"\xff\xfe"])
+@pytest.mark.parametrize("command", ["check", "inductive", "infer"])
+def test_broken_settings_stop_only_their_own_project(verify, tmp_path, broken, command):
+    other = {"other/Other.tla": COUNTER.replace(b"Count", b"Other"), "other/Other.cfg": MODEL}
+    save(tmp_path, **other, **{"other/tlaverify.toml": broken, ".git/HEAD": b""})
+    done = verify(command, "Count.tla")
+    assert done.returncode == 0, done.stderr
+    done = verify(command, "other/Other.tla")
+    assert done.returncode in (2, 4) and "other/tlaverify.toml" in done.stderr
 
 
 def test_edits_keep_the_foreign_bytes_of_comments(verify, tmp_path):

@@ -4,7 +4,6 @@ This is decided once, as terms of the user's own modules.  Added assumptions can
 """
 
 import re
-import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
@@ -19,6 +18,7 @@ from tlaverify.check.session.modules.translations import judge_staleness, requir
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
+from tlaverify.kernel.escapes import quote_path, quote_word
 from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.structs import replace
@@ -110,7 +110,8 @@ class Question(Struct, frozen=True):
             *(("hint", formula) for formula in self.hints if infers),
         )
         words = (word for flag, value in given if value for word in (f"--{flag}", str(value)))
-        return shlex.join(["verify", command, str(self.file), *words, *self.overrides.flags(), *more])
+        given = (*words, *self.overrides.flags(), *more)
+        return " ".join(["verify", command, quote_path(self.file), *map(quote_word, given)])
 
 
 class Subject(Struct, frozen=True):
@@ -371,7 +372,7 @@ def _choose_between(
         return own  # a test of other properties from a chosen state, which only lends its constants
     hints = (
         "for the module's own, give --spec Spec",
-        f"for the other, give --config {shlex.quote(model.place.path)}",
+        f"for the other, give --config {quote_path(model.place.path)}",
     )
     raise refuse_rivals(
         f"the module and {model.name} have different specifications", [own, configured], *hints

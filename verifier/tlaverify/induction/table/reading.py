@@ -29,6 +29,7 @@ from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Level, Term, is_builtin
+from tlaverify.kernel.text_files import read_text
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.printing import ONE_LINE, show
@@ -181,7 +182,7 @@ def read_last_proof(context: QuestionContext, options: InductiveOptions) -> Proo
     if options.last_proof:
         return read_proof_file(source_of(path, options.last_proof))
     is_readable = path.is_file() and os.access(path, os.R_OK)
-    if is_readable and is_proof_file(path.read_text(encoding="utf-8", errors="replace")):
+    if is_readable and is_proof_file(read_text(path)):
         return read_proof_file(read_source(path))
     return ProofFile()
 

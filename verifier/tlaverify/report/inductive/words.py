@@ -1,6 +1,5 @@
 """The sentences about a table. The terminal, the page, the editor and JSON share them."""
 
-import shlex
 import textwrap
 from collections import Counter
 from collections.abc import Iterator
@@ -22,6 +21,7 @@ from tlaverify.induction.table.table import (
     Inductiveness,
     Unanswered,
 )
+from tlaverify.kernel.escapes import quote_path
 from tlaverify.kernel.structs import replace
 from tlaverify.report.document import Suggestion
 from tlaverify.report.sizes import describe_sizes
@@ -153,7 +153,7 @@ def notes(table: InductionTable) -> Iterator[str]:
         if has_other_steps and not table.question.specification and subject.model.specified:
             yield (
                 f"the steps that {name} names ({', '.join(subject.model.specified)}) are not used; "
-                f"to use them, give --config {name} and name a state predicate with --invariant"
+                f"to use them, give --config {quote_path(name)} and name a state predicate with --invariant"
             )
         if table.replaced:
             replaced = enumerated(table.replaced)
@@ -237,7 +237,7 @@ def next_step(table: InductionTable) -> Suggestion:
 
 def step_after_writing(table: InductionTable, file: str) -> Suggestion:
     if table.proof is not None:
-        return Suggestion("check the proof", shlex.join(["verify", "all", file]))
+        return Suggestion("check the proof", f"verify all {quote_path(file)}")
     open_ = [cell.lemma for cell in table.cells if cell.lemma and not cell.was_skipped]
     if not open_ or not (table.passes or table.conclusion is Inductiveness.UNKNOWN):
         return next_step(table)
@@ -245,7 +245,7 @@ def step_after_writing(table: InductionTable, file: str) -> Suggestion:
     # Unlike an id, a line also selects a theorem outside the project's paths.
     lines = enumerate((table.draft or "").split("\n"), 1)
     places = (f"{file}:{number}" for number, line in lines if line.split()[1:3] == [open_[0], "=="])
-    return Suggestion(advice, shlex.join(["verify", "prove", next(places, file)]))
+    return Suggestion(advice, f"verify prove {quote_path(next(places, file))}")
 
 
 def list_findings(table: InductionTable) -> list[Cell]:

@@ -1,11 +1,11 @@
 """The worker processes of a command.  Its runs share them, because starting one is slow."""
 
-import os
 from functools import cached_property
 from importlib import import_module
 from typing import Final
 
 from tlaverify.kernel.diagnostic import Diagnostic, warn_of
+from tlaverify.kernel.memory import count_processors
 from tlaverify.kernel.verdict import Answer, Cause
 from tlaverify.solvers.schedule.options import RUNNER, Options
 lazy from tlaverify.solvers.pool import Pool
@@ -103,5 +103,5 @@ class WorkerPool:
         self._sender = None  # new workers will have the same numbers
 
     def _local_pool(self) -> Pool:
-        jobs = self._options.jobs if self._options.jobs is not None else (os.cpu_count() or 1)
+        jobs = self._options.jobs if self._options.jobs is not None else count_processors()
         return Pool(RUNNER, self.plan, jobs, self._options.memory)

@@ -12,6 +12,7 @@ from tlaverify.check.session.selection.folders import Folders
 from tlaverify.check.session.selection.selectors import IdSelector, LineSelector, PathSelector, Selector
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, warn_of
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.text_files import read_text
 from tlaverify.language.semantics.files import DISK, expand_pattern, named_path, stays_inside, walk_files
 from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.models.states.tlc.find import linked_folders, used_modules
@@ -145,7 +146,7 @@ def _fits(name: str, selector: IdSelector) -> bool:
 
 
 def _declares(file: Path, keywords: str, name: str) -> bool:
-    text = file.read_text(encoding="utf-8", errors="replace") if DISK.is_file(file) else ""
+    text = read_text(file) if DISK.is_file(file) else ""
     return re.search(rf"\b(?:{keywords})\s+{re.escape(name)}\b", text) is not None
 
 

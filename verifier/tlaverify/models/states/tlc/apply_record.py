@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator
 from typing import Final
 
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
+from tlaverify.kernel.escapes import quote_path
 from tlaverify.kernel.rewrite import all_subterms
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Level, Str
@@ -70,8 +71,9 @@ def apply_record(configuration: Configuration, record: ModelRecord, module: Modu
         for name in sections.get(section, ()):
             place = configuration.places.get(name)
             if module.scope.lookup(name) is None:
+                config = quote_path(str(record.config))
                 hints = did_you_mean(name, [*module.exports, *KEYWORDS]) or (
-                    f"if the module is not {module.name}, name it: MODULE.tla --config {record.config}",
+                    f"if the module is not {module.name}, name it: MODULE.tla --config {config}",
                 )
                 raise error_at("configuration", f"the module defines no {name}", place, hints=hints)
             require_formula(name, module, place, section)

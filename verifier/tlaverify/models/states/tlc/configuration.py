@@ -4,6 +4,7 @@ Source: L. Lamport, "Specifying Systems", section 14.7.1; where it is silent, th
 """
 
 import re
+from bisect import bisect_right
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Final, NamedTuple
@@ -13,8 +14,10 @@ from msgspec import Struct, field
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
+from tlaverify.kernel.text_files import FOREIGN, refuse_foreign
 from tlaverify.language.semantics.problems import did_you_mean
-from tlaverify.language.syntax.blank import comment_end
+from tlaverify.language.syntax.blank import comment_end, find_line_starts
+from tlaverify.language.syntax.limits import MAX_DEPTH, MAX_DIGITS
 from tlaverify.models.evaluate.values import Model, Value, boolean
 
 _TOKEN: Final = re.compile(
@@ -113,7 +116,10 @@ class _Token(NamedTuple):
 
 class _Reader:
     def __init__(self, text: str, path: str) -> None:
-        self._text, self._path = text, path
+        self._text = text
+        self._path = path
+        self._line_starts = find_line_starts(text)
+        self._depth = 0
         self._tokens = [*self._scanned(), _Token("", len(text))]
         self._at = 0
         self._values: dict[str, Value] = {}
@@ -129,6 +135,8 @@ class _Reader:
         at = 0
         while at < len(self._text):
             found = _TOKEN.match(self._text, at)
+            if foreign := FOREIGN.search(self._text, at, found.end("token") if found else at + 1):
+                raise refuse_foreign(self._path, self._text, foreign.start())
             if found is None:
                 raise self._refuse(f"unexpected {self._text[at]}", _Token("", at))
             if found["token"]:
@@ -166,8 +174,8 @@ class _Reader:
         return error_at("configuration", message, self._place(token or self._tokens[self._at]), hints=hints)
 
     def _place(self, token: _Token) -> Place:
-        line = self._text.count("\n", 0, token.start) + 1
-        column = token.start - self._text.rfind("\n", 0, token.start)
+        line = bisect_right(self._line_starts, token.start)
+        column = token.start - self._line_starts[line - 1] + 1
         return Place(self._path, line, column, line, column + max(len(token.text), 1))
 
     def read(self) -> Configuration:
@@ -230,10 +238,16 @@ class _Reader:
             self._replaced[name] = self._next() if _OPERATOR.fullmatch(self._peek()) else self._name()
 
     def _bracketed(self, closing: str, may_be_empty: bool = False) -> tuple[Value, ...]:
+        if self._depth == MAX_DEPTH:
+            raise self._refuse(
+                f"this is nested more than {MAX_DEPTH} levels deep", None, "define it in the module"
+            )
+        self._depth += 1
         self._next()
         found = [] if may_be_empty and self._peek() == closing else [self._value()]
         while self._next(",", closing) == ",":
             found.append(self._value())
+        self._depth -= 1
         return tuple(found)
 
     def _value(self) -> Value:
@@ -242,6 +256,8 @@ class _Reader:
         if token == "{":
             return frozenset(self._bracketed("}", may_be_empty=True))
         if token.removeprefix("-").isdecimal():
+            if len(token.removeprefix("-")) > MAX_DIGITS:
+                raise self._refuse(f"this number has more than {MAX_DIGITS} digits")
             return int(self._next())
         if token.startswith('"'):
             self._names.setdefault(token[1:-1])

@@ -10,6 +10,7 @@ from typing import Final
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.reachable import reachable
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.text_files import read_text
 from tlaverify.language.semantics.files import (
     may_be_file,
     named_path,
@@ -158,7 +159,7 @@ def _extends_file(module: Path, file: Path) -> bool:
 def _code(module: Path) -> str:
     """The text without most comments; empty if it cannot be read."""
     try:
-        return _COMMENT.sub(" ", _text(module)) if module.is_file() else ""
+        return _COMMENT.sub(" ", read_text(module)) if module.is_file() else ""
     except OSError:
         return ""
 
@@ -177,7 +178,7 @@ def is_model(file: Path) -> bool:
     a check.
     """
     try:
-        text = _text(file)
+        text = read_text(file)
     except OSError:
         return may_be_file(file)  # the caller reports that it cannot be read
     specifies = _SPECIFIES.search(_COMMENT.sub(" ", text)) is not None
@@ -213,7 +214,14 @@ def is_guessed(configuration: Path) -> bool:
 
 def _known_module(configuration: Path) -> Path | None:
     namesake = configuration.with_suffix(".tla")
-    return record_of(configuration).module or (namesake if namesake.is_file() else None)
+    try:
+        named = record_of(configuration).module
+    except DiagnosticError as error:
+        # A search for models also passes those of other projects.  Loading this one reports its settings.
+        if any(problem.code == "unreadable-file" for problem in error.diagnostics):
+            raise
+        named = None
+    return named or (namesake if namesake.is_file() else None)
 
 
 def _modules_around(configuration: Path) -> list[Path]:
@@ -254,7 +262,7 @@ def module_of(configuration: Path, file: Path) -> Path:
 def load_configuration(path: Path) -> tuple[Configuration, Place]:
     """Read a ``.cfg`` file, or the CONFIG part of a module's file.  Raises DiagnosticError."""
     try:
-        text = _embedded(path) if path.suffix == ".tla" else _text(path)
+        text = _embedded(path) if path.suffix == ".tla" else read_text(path)
     except OSError as error:
         is_absent = isinstance(error, FileNotFoundError | NotADirectoryError)
         message = f"there is no file {path}" if is_absent else f"cannot read {path}: {error.strerror}"
@@ -264,13 +272,9 @@ def load_configuration(path: Path) -> tuple[Configuration, Place]:
     return read_configuration(text, str(path)), Place(str(path), 1, 1, 1, 1)
 
 
-def _text(path: Path) -> str:
-    return path.read_text(encoding="utf-8-sig", errors="replace")
-
-
 def _embedded(file: Path) -> str | None:
     """The CONFIG part named after the file, preceded by empty lines so that it keeps its line numbers."""
-    text = _text(file)
+    text = read_text(file)
     found = next((m for m in _EMBEDDED.finditer(text) if m[1] == file.stem), None)
     return None if found is None else "\n" * text.count("\n", 0, found.start(2)) + found[2]
 
@@ -282,7 +286,7 @@ def _may_embed(file: Path) -> bool:
 
 def _extends(module: Path, name: str, depth: int = 3) -> bool:
     """Whether the module extends the module ``name``, directly or through modules in the same folder."""
-    found = _EXTENDS.search(_COMMENT.sub(" ", _text(module)))
+    found = _EXTENDS.search(_COMMENT.sub(" ", read_text(module)))
     names = re.split(r"\s*,\s*", found[1]) if found else []
     others = (module.with_name(f"{n}.tla") for n in names)
     return name in names or any(depth and may_be_file(o) and _extends(o, name, depth - 1) for o in others)
