@@ -1,1 +1,4 @@
-"""The kernel: terms, sequents and verdicts.  It imports nothing else of tlaverify."""
+"""The kernel: terms, sequents and verdicts, and the plumbing that all layers share.
+
+It imports nothing else of tlaverify.
+"""

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-pytestmark = pytest.mark.mostly_slow(4)
+pytestmark = pytest.mark.mostly_slow(10)
 
 SAMPLES = Path(__file__).parents[3] / "data/formats"
 TANK = 'module = "Tank.tla"\n'

@@ -110,8 +110,8 @@ class Question(Struct, frozen=True):
             *(("hint", formula) for formula in self.hints if infers),
         )
         words = (word for flag, value in given if value for word in (f"--{flag}", str(value)))
-        given = (*words, *self.overrides.flags(), *more)
-        return " ".join(["verify", command, quote_path(self.file), *map(quote_word, given)])
+        flags = (*words, *self.overrides.flags(), *more)
+        return " ".join(["verify", command, quote_path(self.file), *map(quote_word, flags)])
 
 
 class Subject(Struct, frozen=True):

@@ -19,8 +19,8 @@ from collections.abc import Iterable
 
 from msgspec import Struct
 
-from tlaverify.kernel.binders import bind, fresh, open_bind
-from tlaverify.kernel.rewrite import children, conjuncts, substitute
+from tlaverify.kernel.binders import bind, fresh
+from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import (
     Bind,
     Binder,
@@ -74,34 +74,7 @@ def quantify(binder: Binder, groups: Iterable[Group], body: Term) -> Bind:
     return bind(binder, bounds, body)
 
 
-def bound_patterns(term: Bind) -> Bind:
-    """Give the variables of tuple patterns a domain, so that they can be enumerated.
-
-    \\A x, y : <<x, y>> \\in S => P    becomes  \\A p \\in {p \\in S : p = <<p[1], p[2]>>} : P
-    """
-    if all(bound.domain for bound in term.bounds):
-        return term
-    opened, body = open_bind(term)
-    if not is_builtin(body, "=>" if term.binder is Binder.FORALL else "/\\") or len(body.args) != 2:
-        return term
-    guard, body = body.args
-    bounds = [bound for bound in opened if bound.domain]
-    unbounded = {bound.symbol for bound in opened if not bound.domain}
-    own = {bound.symbol for bound in opened}
-    for test in conjuncts(guard):
-        if not (is_builtin(test, "\\in") and is_builtin(test.args[0], "<<>>")):
-            return term
-        pattern, domain = test.args
-        symbols = tuple(symbol for part in children(pattern) for symbol in part.free if part == ref(symbol))
-        if len({*symbols} & unbounded) != len([*children(pattern)]) or own & domain.free:
-            return term
-        unbounded -= {*symbols}
-        p, shape, body = _projected(Group(symbols, domain, tupled=True), body)
-        bounds.append(Bound(p, bind(Binder.FILTER, (Bound(p, domain),), shape)))
-    return term if unbounded else bind(term.binder, bounds, body)
-
-
-def _projected(group: Group, body: Term) -> tuple[Symbol, Term, Term]:
+def project_pattern(group: Group, body: Term) -> tuple[Symbol, Term, Term]:
     """A fresh variable p for the tuple, ``p = <<p[1], ..., p[n]>>``, and the body with p[i] for the names."""
     p = fresh("_".join(s.name for s in group.symbols) + "_")
     parts = tuple(builtin("APPLY", ref(p), Num(i + 1)) for i in range(len(group.symbols)))
@@ -113,7 +86,7 @@ def filter_set(group: Group, body: Term) -> Bind:
     """``{x \\in S : P}``."""
     if not group.tupled:
         return bind(Binder.FILTER, (Bound(group.symbols[0], group.domain),), body)
-    p, shape, inner = _projected(group, body)
+    p, shape, inner = project_pattern(group, body)
     inner = inner if group.bounds() is not None else builtin("/\\", shape, inner)
     return bind(Binder.FILTER, (Bound(p, group.domain),), inner)
 
@@ -122,7 +95,7 @@ def choose(group: Group, body: Term) -> Bind:
     """``CHOOSE x \\in S : P``."""
     if not group.tupled:
         return bind(Binder.CHOOSE, (Bound(group.symbols[0], group.domain),), body)
-    p, shape, inner = _projected(group, body)
+    p, shape, inner = project_pattern(group, body)
     return bind(Binder.CHOOSE, (Bound(p, group.domain),), builtin("/\\", shape, inner))
 
 
@@ -134,7 +107,7 @@ def map_set(groups: tuple[Group, ...], body: Term) -> Bind:
         if plain is not None:
             bounds.extend(plain)
             continue
-        p, shape, body = _projected(group, body)
+        p, shape, body = project_pattern(group, body)
         bounds.append(Bound(p, bind(Binder.FILTER, (Bound(p, group.domain),), shape)))
     return bind(Binder.MAP, bounds, body)
 
@@ -151,7 +124,7 @@ def function(groups: tuple[Group, ...], body: Term) -> Bind:
             bounds.extend(Bound(s, group.domain) for s in group.symbols)
             continue
         # A pattern over a product is projected, too: the tuple is one of several arguments.
-        p, shape, inner = _projected(group, body)
+        p, shape, inner = project_pattern(group, body)
         if group.bounds() is None:
             inner = builtin("IF", shape, inner, _unspecified_value(p, inner))
         body = inner

@@ -11,12 +11,12 @@ from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.rewrite import canonical, conjuncts
 from tlaverify.kernel.shapes import is_call, is_universal
 from tlaverify.kernel.term import Bound, Level, Symbol, Term, builtin, is_builtin_of
-from tlaverify.language.semantics.binders import bound_patterns
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.actions import disjuncts
+from tlaverify.models.systems.patterns import bound_patterns
 from tlaverify.models.systems.system import Action, TransitionSystem
 from tlaverify.models.systems.unfold import is_fairness, unfold_head, universal_conjuncts
 

@@ -17,13 +17,13 @@ from msgspec import Struct
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.shapes import is_declared, is_quantified
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Term, builtin, is_builtin, is_builtin_of
-from tlaverify.language.semantics.binders import bound_patterns
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.kleene import all_of, any_of, negate
 from tlaverify.models.evaluate.values import Truth
 from tlaverify.models.modelcheck.ground import Bindings
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.patterns import bound_patterns
 from tlaverify.models.systems.unfold import unfold_head
 
 

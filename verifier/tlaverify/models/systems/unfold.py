@@ -8,8 +8,8 @@ from tlaverify.kernel.rewrite import conjuncts, expand_call
 from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.shapes import is_call, is_choose, is_universal, is_variable
 from tlaverify.kernel.term import Apply, Bind, Bound, Let, Term, is_builtin, is_builtin_of
-from tlaverify.language.semantics.binders import bound_patterns
 from tlaverify.language.semantics.unfold import CannotUnfold, without_let
+from tlaverify.models.systems.patterns import bound_patterns
 
 
 def unfold_call(term: Term, definitions: Definitions) -> Term | None:
