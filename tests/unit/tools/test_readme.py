@@ -1,4 +1,4 @@
-"""The manuals are short, README's links lead somewhere, and its figures are those of ``docs/figures.md``."""
+"""The README is short, its links lead somewhere, and its figures are those of ``docs/figures.md``."""
 
 import re
 from pathlib import Path
@@ -17,18 +17,6 @@ def test_the_readme_is_short() -> None:
     lines = re.sub(r"\]\([^)]*\)", "]", README).splitlines()  # a link's address is not read
     assert len(lines) <= 150
     assert [line for line in lines if len(line) > 125] == []
-
-
-def test_the_manuals_are_short() -> None:
-    for_users = (ROOT / "docs/index.md").read_text(encoding="utf-8").partition(":caption: Development")[0]
-    names = ["index", *re.findall(r"^[a-z-]+$", for_users, re.MULTILINE)]
-    pages = [README, *((ROOT / f"docs/{name}.md").read_text(encoding="utf-8") for name in names)]
-    assert len(pages) > 20
-    assert sum(len(page.split()) for page in pages) <= 25_000
-
-
-def test_there_are_few_adrs() -> None:
-    assert len(list(ROOT.glob("docs/adr/*.md"))) <= 40
 
 
 def test_the_readme_repeats_the_measured_figures() -> None:

@@ -357,7 +357,7 @@ def test_fail_fast_stops_and_says_so():
     assert "--fail-fast" in done.stdout
 
 
-def test_a_reader_that_goes_away_changes_nothing():
+def test_a_reader_that_goes_away_hides_no_failure():
     process = subprocess.Popen(
         [*VERIFY, "all", "Mixed.tla", *FAST], cwd=HERE, env=environment(),
         stdout=subprocess.PIPE, stderr=subprocess.PIPE, stdin=subprocess.DEVNULL,
@@ -366,7 +366,7 @@ def test_a_reader_that_goes_away_changes_nothing():
     error = process.stderr.read()
     process.stderr.close()
     assert process.wait(timeout=120) == 10
-    assert error == b""
+    assert error == b"error[output]: cannot write the output: the pipe was closed before its end\n"
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="signals are different on Windows")

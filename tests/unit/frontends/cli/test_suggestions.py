@@ -57,7 +57,7 @@ part of what this prints."""
 
 def test_every_suggestion_has_a_case() -> None:
     functions = inspect.getmembers(suggestions, inspect.isfunction)
-    assert sorted(LEADS_ON) == [name for name, _ in functions if not name.startswith("_")]
+    assert sorted(LEADS_ON) == [name for name, f in functions if f.__module__ == suggestions.__name__]
 
 
 LONG = {"explain_failure", "find_smaller_steps"}
