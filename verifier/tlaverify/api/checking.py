@@ -229,7 +229,14 @@ def _check_proofs(
     project = selection.judge_selectors(project)
     observer.on_read(project)
     run = check_project(
-        project, options, pool, observer, caches, confirm=request.confirm, started=started
+        project,
+        options,
+        pool,
+        observer,
+        caches,
+        confirm=request.confirm,
+        started=started,
+        overrides=selection.overrides,
     ).run
     if request.confirm_tlapm and not run.interrupted:
         run = confirmed_by_tlapm(run, project, options)
@@ -300,12 +307,15 @@ def check_project(
     known: Callable[[Obligation], Result | None] = lambda _: None,
     *,
     test: bool = False,
+    overrides: ModelRecord | None = None,
 ) -> CheckResult:
     """Check only the proofs of a project; ``session.run.run_project`` explains the arguments.
 
     test  whether to test the statements of proved theorems even without ``confirm``.
     """
-    run = run_project(project, options, pool, caches, observer, started=started, known=known)
+    run = run_project(
+        project, options, pool, caches, observer, started=started, known=known, overrides=overrides
+    )
     if confirm and not run.interrupted:
         outcomes = caches.outcomes if caches else None
         confirmed = confirmed_run(run, project.obligations, options, pool, outcomes)

@@ -17,7 +17,7 @@ from tlaverify.check.session.outcome.results import covers
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.selection.project import Project, SelectedModule, SelectedTheorem
 from tlaverify.check.session.usage import UsageProblem
-from tlaverify.check.session.vacuity.contexts import consistency_of_proof
+from tlaverify.check.session.vacuity.contexts import check_proof
 from tlaverify.explain.render.trace_text import trace_lines
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.sequent import Obligation, Place, Sequent
@@ -308,8 +308,7 @@ class ProofRequest(Struct, frozen=True):
             if not made or not all(r.proved for r in results):
                 left = () if whole else _open_obligations(theorem, attempt.draft, step)
                 return conditional or FoundProof(theorem, step, attempt, False, diagnostics=absurd, open=left)
-            blamed, said = consistency_of_proof(theorem, made, results, self.options, self.pool)
-            diagnostics = () if said is None else (said,)
+            blamed, diagnostics = check_proof(theorem, made, results, self.options, self.pool)
             certificate = certify(
                 asked_for,
                 module=theorem.module,
@@ -325,7 +324,7 @@ class ProofRequest(Struct, frozen=True):
             wrong = {fact.place for fact, state in unproved.items() if state == "refuted"}
             wrong |= {h.place for h in blamed if h.name and h.place is not None}
             more = wrong - refuted
-            is_vacuous = said is not None and said.severity == "error"
+            is_vacuous = any(said.severity == "error" for said in diagnostics)
             if is_vacuous:
                 absurd = diagnostics
             if not more and is_vacuous:

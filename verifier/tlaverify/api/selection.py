@@ -31,6 +31,7 @@ class CheckSelection(Struct, frozen=True):
     project      the selected proofs, if they are read already.  The cache cannot stand in for unsaved texts.
     tables       the ``[[inductive]]`` tables about the selected modules.
     left_out     those among them that the flags exclude.
+    overrides    what the flags say about the models; None if nothing.
     """
 
     texts: Sequence[str]
@@ -44,6 +45,7 @@ class CheckSelection(Struct, frozen=True):
     project: Project | None = None
     tables: Sequence[InductiveRecord] = ()
     left_out: Sequence[InductiveRecord] = ()
+    overrides: ModelRecord | None = None
 
     def judge_selectors(self, project: Project) -> Project:
         """Give the project an error for each selector that matches neither a theorem nor a model.
@@ -108,6 +110,7 @@ def select_paths(
         unmatched=unmatched,
         tables=() if is_narrowed else records,
         left_out=records if is_narrowed else (),
+        overrides=None if given == NO_OVERRIDES else given,
     )
 
 

@@ -74,6 +74,7 @@ CODES: dict[str, str] = {
     "contradictory": "the assumptions of a theorem contradict one another",
     "solver-failed": "a solver has crashed, or has refused a query",
     "solvers-disagree": "one solver has a model of a query that another finds unsatisfiable",
+    "bounded-set": "the assumptions leave fewer than two elements to a set that a property ranges over",
     "undecided-context": "the check of vacuity has found neither an example nor evidence",
     "vacuous": "a proof is only about empty sets, or about a specification that lacks behaviours",
     # verdicts

@@ -18,15 +18,25 @@ def describe_sizes(
     otherwise: str = "constants of every size",
     *,
     switches: Sequence[str] = (),
+    bounds: Sequence[str] = (),
 ) -> str:
     r"""``for N = 2``, or ``for every nonempty Node with Nil \notin Node, with SkipCheck = FALSE``.
 
     fixed     the phrases of ``constants.sizes.list_fixed_sizes``.
     guesses   the assumptions that the user has not stated.  Each is named.
     switches  the values of the model's switches on which the proof rests.
+    bounds    the limits that follow from the assumptions: ``Proc has at most 1 element``.
     """
-    sizes = _describe_constants([phrase for phrase in fixed if phrase not in switches], guesses, otherwise)
+    plain = [phrase for phrase in fixed if phrase not in switches]
+    sizes = _describe_constants(plain, guesses, "constants" if bounds else otherwise)
+    if unsaid := [bound for bound in bounds if not _is_said(bound, plain)]:
+        sizes += f" where {enumerated(unsaid)}"
     return f"{sizes}, with {enumerated(switches)}" if switches else sizes
+
+
+def _is_said(bound: str, fixed: Sequence[str]) -> bool:
+    """Whether a phrase such as ``Faulty = {}`` already gives the set's value."""
+    return bound in fixed or any(phrase.startswith(f"{bound.partition(' ')[0]} = ") for phrase in fixed)
 
 
 def _describe_constants(fixed: Sequence[str], guesses: Sequence[Term], otherwise: str) -> str:

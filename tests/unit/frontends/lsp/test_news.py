@@ -87,7 +87,7 @@ def test_what_was_proved_for_an_edit_is_known_once_it_is_made(edit: Edit, tmp_pa
 def test_of_steps_without_news_nothing_is_made_anew(tmp_path: Path) -> None:
     """A module may have hundreds of steps, and a result comes for each."""
     snapshot = Workspace().change(tmp_path / "Offers.tla", MODULE)
-    reading = ReadText(MODULE, 1, snapshot, cited=(), links={}, renamed={})
+    reading = ReadText(MODULE, 1, snapshot, cited=(), links={}, renamed={}, premises={})
     states, messages, known = States(), Messages("file:///Offers.tla"), Results()
     before = [*states.state(reading, known).steps()]
     marks, _ = messages.of(states.state(reading, known))

@@ -190,19 +190,24 @@ def test_the_specification_is_found_in_other_forms_of_a_theorem(folder: Folder, 
 
 
 def test_a_lemma_may_assume_something_impossible_about_a_specification(folder: Folder) -> None:
-    theorem = r"Spec /\ <>(x = 1) => []Inv"
+    theorem = r"Never == Spec /\ <>(x = 1) => []Inv"
     folder.module("M", SYSTEM.format(init="x = 0", theorem=theorem))
+    assert folder.verify("check M.tla") == 11
+    folder.edit("M.tla", "\n====", "\nTHEOREM Spec => []Inv \\/ []~(x = 1) BY Never, PTL\n====")
     assert folder.verify("check M.tla") == 0
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "command", ["check M.tla", "ledger update", "infer M.tla -p Inv", "inductive M.tla --inv Inv"]
+    ("command", "code"),
+    [("check M.tla", 0), ("ledger update", 0), ("infer M.tla -p Inv", 11), ("inductive M.tla --inv Inv", 11)],
 )
-def test_the_summary_says_if_there_is_neither_an_example_nor_evidence(folder: Folder, command: str) -> None:
+def test_the_summary_says_if_there_is_neither_an_example_nor_evidence(
+    folder: Folder, command: str, code: int
+) -> None:
     folder.module("M", SYSTEM.format(init=FERMAT, theorem="Spec => []Inv"))
     for _ in ("cold", "from the cache"):
-        assert folder.verify(f"{command} --quiet") == 0
+        assert folder.verify(f"{command} --quiet") == code
         assert DOUBT in folder.output
 
 

@@ -4,7 +4,7 @@ Theorems are added after those that they cite (``selection.cited.in_citation_ord
 added yet counts as not checked.  So no theorem can depend on itself, whatever the order.
 """
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import cache
 from typing import Final, Protocol
 
@@ -107,8 +107,8 @@ class _Checked(Struct, frozen=True):
     """A theorem that was added.
 
     state               as in OpenFact; empty if its own steps are proved.
-    own_contradictions  the contradictory assumptions of its ASSUME/PROVE.  They do not matter to a proof that
-                        cites the theorem, because that proof must establish them.
+    own_contradictions  the facts of a contradiction that needs its own premise.  They do not matter to a
+                        proof that cites the theorem, because that proof must establish the premise.
     """
 
     dependencies: Dependencies
@@ -130,71 +130,103 @@ class DependencyGraph:
         meanings  those of the module in which it was checked.
         absurd    the contradictory assumptions of the theorem, or its premises of the kind "vacuous".
         """
-        own = theorem.outline.id
-        by_key: dict[tuple[str, str, str], Dependency] = {}
-        open_: dict[Identity, OpenFact] = {}
-        for fact in absurd:
-            key = self._identity(f"{fact.fact}/{fact.name}" if fact.fact == own else fact.fact, fact.place)
-            state = "vacuous" if fact.kind == "vacuous" else "contradictory"
-            open_[key] = OpenFact(fact.name, fact.fact, state, fact.place)
-        later: list[OpenFact] = []
+        outline = theorem.outline
         linked = any(result.kind == LINK for result in theorem.results)
-        local = tuple(OpenFact(f.name, f.fact, "contradictory", f.place) for f in absurd if f.fact == own)
-        trusted: list[str] = []
-        assumed: list[str] = []
-        solvers = {name for result in theorem.results for name in _solvers(result)}
-
-        def put(dependency: Dependency) -> None:
-            file = "" if dependency.place is None else self._identity("", dependency.place).file
-            key = dependency.kind, dependency.name, "" if dependency.kind == "ptl" else file
-            if key not in by_key or len(dependency.chain) < len(by_key[key].chain):
-                by_key[key] = dependency
-
-        for dependency in _own(theorem):
-            put(dependency)
+        collector = _Collector(theorem, self._identity)
+        collector.add_absurd(absurd)
         for cited in dict.fromkeys(c for r in theorem.results for c in r.rests_on):
             if cited.kind != "theorem":
-                put(Dependency(cited.kind, cited.fact, (own,), cited.place))
-                trusted.append(cited.name)
-                assumed += [cited.name] if cited.kind != "trusted-library" else []
-                continue
-            key = self._identity(cited.fact, cited.place)
-            known = self._known.get(key)
-            if self._citations.is_misread(cited, meanings, theorem.outline.place if linked else None):
-                put(Dependency("unchecked", cited.fact, (own,), cited.place))
-                open_[key] = OpenFact(cited.name, cited.fact, MISREAD, cited.place)
-                continue
-            if known is None:
-                put(Dependency("unchecked", cited.fact, (own,), cited.place))
+                collector.add_trusted(cited)
+            elif self._citations.is_misread(cited, meanings, outline.place if linked else None):
+                collector.add_unchecked(cited, MISREAD)
+            elif (known := self._known.get(self._identity(cited.fact, cited.place))) is None:
+                collector.add_unchecked(cited, "not checked")
             else:
-                solvers.update(known.dependencies.solvers)
-                for dependency in known.dependencies.all:
-                    put(replace(dependency, chain=(own, *dependency.chain)))
-            if known is None or known.state:
-                state = known.state if known else "not checked"
-                open_.setdefault(key, OpenFact(cited.name, cited.fact, state, cited.place))
-            else:
-                later += (f for f in known.dependencies.open if f not in known.own_contradictions)
-                if linked:  # the same ASSUME/PROVE is just as vacuous here
-                    local = known.own_contradictions
-                    open_ |= {self._identity(f"{f.id}/{f.name}", f.place): f for f in local}
-                trusted += known.dependencies.trusted
-                assumed += known.dependencies.assumed
-        for other in later:
-            open_.setdefault(self._identity(other.id, other.place), replace(other, name=other.id))
-        order = list(KINDS)
-        found = sorted(by_key.values(), key=lambda s: (order.index(s.kind), s.name))
-        dependencies = Dependencies(
-            tuple(dict.fromkeys(trusted)),
-            tuple(open_.values()),
-            tuple(found),
-            tuple(sorted(solvers)),
-            tuple(dict.fromkeys(assumed)),
-        )
-        identity = self._identity(own, theorem.outline.place)
-        self._known[identity] = _Checked(dependencies, _state(theorem), local)
-        self._citations.add(theorem.outline, theorem.results, meanings)
+                collector.add_checked(cited, known, linked)
+        dependencies = collector.finish()
+        checked = _Checked(dependencies, _state(theorem), collector.own_contradictions)
+        self._known[self._identity(outline.id, outline.place)] = checked
+        self._citations.add(outline, theorem.results, meanings)
         return dependencies
+
+
+class _Collector:
+    """Collects the dependencies of one theorem, citation by citation."""
+
+    def __init__(self, theorem: _Theorem, identity: Callable[[str, Place], Identity]) -> None:
+        self._id: Final = theorem.outline.id
+        self._identity: Final = identity
+        self._all: Final[dict[tuple[str, str, str], Dependency]] = {}
+        self._open: Final[dict[Identity, OpenFact]] = {}
+        self._indirectly_open: Final[list[OpenFact]] = []
+        self._trusted: Final[list[str]] = []
+        self._assumed: Final[list[str]] = []
+        self._solvers: Final = {name for result in theorem.results for name in _solvers(result)}
+        self.own_contradictions: tuple[OpenFact, ...] = ()
+        for dependency in _own(theorem):
+            self._put(dependency)
+
+    def add_absurd(self, facts: Sequence[Cited]) -> None:
+        found = []
+        for fact in facts:
+            name = f"{fact.fact}/{fact.name}" if fact.fact == self._id else fact.fact
+            state = "vacuous" if fact.kind == "vacuous" else "contradictory"
+            found.append(OpenFact(fact.name, fact.fact, state, fact.place))
+            self._open[self._identity(name, fact.place)] = found[-1]
+        # If the contradiction needs the theorem's own premise, the other facts are not to blame.
+        if any(fact.fact == self._id for fact in facts):
+            self.own_contradictions = tuple(found)
+
+    def add_trusted(self, cited: Cited) -> None:
+        self._put(Dependency(cited.kind, cited.fact, (self._id,), cited.place))
+        self._trusted.append(cited.name)
+        if cited.kind != "trusted-library":
+            self._assumed.append(cited.name)
+
+    def add_unchecked(self, cited: Cited, state: str) -> None:
+        self._put(Dependency("unchecked", cited.fact, (self._id,), cited.place))
+        self._add_open(cited, state)
+
+    def add_checked(self, cited: Cited, known: _Checked, is_link: bool) -> None:
+        below = known.dependencies
+        self._solvers.update(below.solvers)
+        for dependency in below.all:
+            self._put(replace(dependency, chain=(self._id, *dependency.chain)))
+        if known.state:
+            self._add_open(cited, known.state)
+            return
+        self._indirectly_open.extend(fact for fact in below.open if fact not in known.own_contradictions)
+        if is_link:  # the same premise is just as impossible here
+            self.own_contradictions += known.own_contradictions
+            self._open.update(
+                {self._identity(f"{f.id}/{f.name}", f.place): f for f in known.own_contradictions}
+            )
+        self._trusted.extend(below.trusted)
+        self._assumed.extend(below.assumed)
+
+    def finish(self) -> Dependencies:
+        for fact in self._indirectly_open:
+            self._open.setdefault(self._identity(fact.id, fact.place), replace(fact, name=fact.id))
+        order = list(KINDS)
+        return Dependencies(
+            trusted=tuple(dict.fromkeys(self._trusted)),
+            open=tuple(self._open.values()),
+            all=tuple(sorted(self._all.values(), key=lambda one: (order.index(one.kind), one.name))),
+            solvers=tuple(sorted(self._solvers)),
+            assumed=tuple(dict.fromkeys(self._assumed)),
+        )
+
+    def _add_open(self, cited: Cited, state: str) -> None:
+        key = self._identity(cited.fact, cited.place)
+        if state == MISREAD or key not in self._open:
+            self._open[key] = OpenFact(cited.name, cited.fact, state, cited.place)
+
+    def _put(self, dependency: Dependency) -> None:
+        """Keep the shortest chain to each dependency."""
+        file = "" if dependency.place is None else self._identity("", dependency.place).file
+        key = dependency.kind, dependency.name, "" if dependency.kind == "ptl" else file
+        if key not in self._all or len(dependency.chain) < len(self._all[key].chain):
+            self._all[key] = dependency
 
 
 def _own(theorem: _Theorem) -> Iterator[Dependency]:

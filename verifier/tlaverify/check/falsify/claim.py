@@ -11,7 +11,6 @@ from msgspec import Struct
 from tlaverify.explain.counterexample.skolemise import skolemise_goal
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Definitions, New, Place, Sequent
-from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Kind, Level, Symbol, Term, builtin, ref
 from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit, with_assumptions
 from tlaverify.language.semantics.scope import FactEntry
@@ -61,26 +60,13 @@ def theorems_by_place(module: ModuleInfo) -> dict[Place, StatedTheorem]:
     return {theorem.unit.place: theorem for top in module.citation_order for theorem in theorems_in(top)}
 
 
-def split_theorem(theorem: StatedTheorem) -> TheoremClaim:
-    """The claim that the theorem follows from the assumptions in its scope."""
-    return _split(theorem, _as_sequent(theorem.unit.statement))
-
-
-def claim_of_contradiction(theorem: StatedTheorem) -> TheoremClaim:
-    """The claim that FALSE follows from the theorem's own assumptions and those in its scope.
-
-    Its NEW symbols are those of the theorem's obligations.
-    """
-    return _split(theorem, replace(_as_sequent(theorem.unit.opened), goal=builtin("FALSE")))
-
-
-def _as_sequent(statement: Term | Sequent) -> Sequent:
-    return statement if isinstance(statement, Sequent) else Sequent((), statement)
-
-
-def _split(theorem: StatedTheorem, sequent: Sequent) -> TheoremClaim:
+def split_theorem(theorem: StatedTheorem, statement: Sequent | None = None) -> TheoremClaim:
+    """The claim that the theorem, or another statement in its place, follows from its assumptions."""
+    unit = theorem.unit
     assumptions = [fact.statement for fact in theorem.assumptions]
-    return split_sequent(sequent, assumptions, theorem.unit.before.declared, theorem.unit.inner.definitions)
+    return split_sequent(
+        statement or unit.statement, assumptions, unit.before.declared, unit.inner.definitions
+    )
 
 
 def split_sequent(
@@ -90,7 +76,8 @@ def split_sequent(
     definitions: Definitions,
 ) -> TheoremClaim:
     """The claim that the statement follows from the assumptions, for all values of the declared symbols."""
-    sequent, symbols = _as_sequent(statement), list(declared)
+    sequent = statement if isinstance(statement, Sequent) else Sequent((), statement)
+    symbols = list(declared)
     premises = [a for a in assumptions if isinstance(a, Term)]
     rules = [a for a in assumptions if isinstance(a, Sequent)]
     for element in sequent.context:

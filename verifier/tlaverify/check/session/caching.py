@@ -86,6 +86,7 @@ class Caches(Struct, frozen=True):
                 before,
                 results={**record.results, **before.results},
                 meanings=replace(before.meanings, statements=statements),
+                lemmas=before.lemmas.difference(record.premises) | record.lemmas,
                 premises={**before.premises, **record.premises},
                 searched={**before.searched, **record.searched},
             )
@@ -123,7 +124,7 @@ def _record(module: SelectedModule, results: Mapping[str, Result]) -> ModuleReco
         goals=goals,
         files=module.files,
         whole=module.whole,
-        notes=module.notes,
+        lemmas=module.lemmas,
         meanings=_select_meanings(module),
         premises=module.premises,
         searched=module.searched,

@@ -10,11 +10,12 @@ from typing import Final
 from tlaverify.check.audit.dependencies import MISREAD, DependencyGraph
 from tlaverify.check.session.caching import Caches, disagreements, recheck_modules
 from tlaverify.check.session.outcome.results import ModuleRun, Run, TheoremRun
-from tlaverify.check.session.selection.cited import Assumed, in_citation_order, list_assumed
+from tlaverify.check.session.selection.cited import in_citation_order, list_assumed
 from tlaverify.check.session.selection.misreading import explain_misreading
 from tlaverify.check.session.selection.project import Project, SelectedModule
 from tlaverify.check.session.usage import usage_problems
-from tlaverify.check.session.vacuity.contexts import CODES, with_consistency
+from tlaverify.check.session.vacuity.consistency import CODES
+from tlaverify.check.session.vacuity.contexts import VacuityRun
 from tlaverify.check.session.vacuity.idle import with_idle_actions
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.premise import UNEXAMINED
@@ -24,6 +25,7 @@ from tlaverify.kernel.verdict import Unknown
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result, result_for
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
+lazy from tlaverify.models.states.tlc.record import ModelRecord
 lazy from tlaverify.solvers.schedule.run import run as run_obligations
 
 INTERRUPTED: Final = "interrupted"
@@ -52,12 +54,14 @@ def run_project(
     observer: Observer | None = None,
     started: float | None = None,
     known: Callable[[Obligation], Result | None] = lambda _: None,
+    overrides: ModelRecord | None = None,
 ) -> Run:
     """Prove the selected obligations, and those of the theorems that they depend on.
 
     caches   the caches that were used for reading the modules; ``pool`` uses their solver outcomes.
     started  the start of the run, from ``time.perf_counter``; by default, now.
     known    gives an earlier result of an obligation, if any.  A proof is reused only for an equal one.
+    overrides  what flags such as ``--set`` say about the TLC model, if anything.  It may be an example.
 
     The run has the project's diagnostics and new ones, such as errors for wrong cache entries that
     ``options.recheck`` finds.
@@ -89,12 +93,15 @@ def run_project(
             observer.warn(cache_errors)
         if not halted:
             try:
-                batch = [_with_text_if_needed(module, assumed, project) for module in batch]
-                batch = with_consistency(batch, assumed, results, options, pool, caches=caches)
-                batch = with_idle_actions(batch)
+                memory = None if caches is None or options.recheck else caches.modules
+                vacuity = VacuityRun(
+                    batch, assumed, results, options, pool, memory=memory, overrides=overrides
+                )
+                read = [_with_text(m, project) if vacuity.needs_text(m) else m for m in batch]
+                batch = with_idle_actions([*map(vacuity.examine, read)])
             except KeyboardInterrupt:
                 halted = INTERRUPTED
-            new = [d for m in batch for d in m.warnings if d.code in CODES and m.record is None]
+            new = [d for m in batch for d in m.warnings if d.code in CODES]
             diagnostics += new
             observer.warn(new)
         by_id = {r.id: r for r in results}
@@ -117,10 +124,8 @@ def run_project(
     )
 
 
-def _with_text_if_needed(module: SelectedModule, assumed: Assumed, project: Project) -> SelectedModule:
-    """Read a cached module if a linked proof has changed the assumptions under its theorems."""
-    if module.record is None or assumed[module.path].items() <= module.searched.items():
-        return module
+def _with_text(module: SelectedModule, project: Project) -> SelectedModule:
+    """Read a cached module, so that its premises can be examined again."""
     snapshot = project.workspace().snapshot(module.path, module.roots)
     if snapshot.program is None:
         raise DiagnosticError(snapshot.refused)

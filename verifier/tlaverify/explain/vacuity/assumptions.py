@@ -1,35 +1,34 @@
-"""Read the assumptions of a module for the check of vacuity (``session.vacuity``)."""
+"""Read the assumptions of a module for the check of vacuity (``vacuity.check``)."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice, product
 from typing import Final
 
-from tlaverify.kernel.binders import instantiate
+from tlaverify.explain.counterexample.finite_search import as_formula
+from tlaverify.explain.vacuity.sets import EMPTY
+from tlaverify.kernel.binders import instantiate, open_bind
 from tlaverify.kernel.hypotheses import restate
 from tlaverify.kernel.mentions import reached_subterms, symbols_in
 from tlaverify.kernel.sequent import Definitions, Hypothesis
-from tlaverify.kernel.shapes import is_choose, is_declared, is_universal
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Kind,
-    Num,
-    Symbol,
-    Term,
-    builtin,
-    conjunction,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
+from tlaverify.kernel.shapes import is_choose, is_declared, is_filter, is_universal
+from tlaverify.kernel.term import Apply, Bind, Kind, Num, Symbol, Term, builtin, conjunction, is_builtin, ref
 from tlaverify.models.evaluate.evaluate import Interpretation, truth
 from tlaverify.models.evaluate.sorts import Sorts
-from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
+from tlaverify.models.systems.unfold import all_conjuncts, unfold_head, universal_conjuncts
 from tlaverify.obligations.replace import terms_of
 
-EMPTY: Final = builtin("{}")
-_MAX_INSTANCES: Final = 27
+_MAX_INSTANCES: Final = 64
 """Of one formula.  That covers three variables without a domain."""
+_INFINITE: Final = ("Nat", "Int", "Real", "STRING", "Seq")
+_SEQUENCES: Final = (builtin("<<>>"), builtin("<<>>", Num(1)))
+_BY_SHAPE: Final[Mapping[str, Sequence[Term]]] = {
+    "integer": (Num(0), Num(1), builtin("-.", Num(1))),
+    "set": (EMPTY, builtin("{}", Num(1)), builtin("Nat")),
+    "function": _SEQUENCES,
+    "tuple": _SEQUENCES,
+    "Boolean": (builtin("TRUE"), builtin("FALSE")),
+}
+_OF_ANY_SHAPE: Final = (EMPTY, Num(1), builtin("{}", Num(1)), builtin("<<>>"))
 
 
 def list_constants(facts: Sequence[Hypothesis], definitions: Definitions) -> list[Symbol]:
@@ -52,45 +51,90 @@ def depends_on_choice(terms: Sequence[Term], definitions: Definitions) -> bool:
     return any(is_choose(t) for t in reached_subterms(terms, choosing))
 
 
+def is_infinite_claim(fact: Hypothesis, definitions: Definitions) -> bool:
+    r"""Whether the fact says something of infinitely many values, like ``\A s \in Seq(Node) : ...``."""
+    formula = as_formula(fact.statement)
+    if formula is None:
+        return True
+    domains = [bound.domain for _, around in universal_conjuncts(formula, definitions) for bound in around]
+    used = (symbol for domain in domains if domain is not None for symbol in symbols_in(domain, definitions))
+    return None in domains or any(s.kind is Kind.BUILTIN and s.name in _INFINITE for s in used)
+
+
 def with_boundary_cases(fact: Hypothesis, definitions: Definitions) -> Hypothesis:
     r"""Add instances for the values that people forget.  A solver tries only terms that the query has.
 
     ``\A Q \in SUBSET S : P(Q)``  gains  ``{} \in SUBSET S => P({})``  and  ``S \in SUBSET S => P(S)``.
     """
-    if not isinstance(fact.statement, Term):
+    formula = as_formula(fact.statement)
+    if formula is None:
         return fact
-    parts = all_conjuncts(fact.statement, definitions)
-    cases = (case for part in parts for case in islice(_instantiate(part, definitions), _MAX_INSTANCES))
-    return restate(fact, conjunction([fact.statement, *cases]))
+    parts = all_conjuncts(formula, definitions)
+    cases = [case for part in parts for case in islice(_instantiate(part, definitions), _MAX_INSTANCES)]
+    return restate(fact, conjunction([formula, *cases])) if cases else fact
 
 
 def _instantiate(formula: Term, definitions: Definitions) -> Iterator[Term]:
+    """The instances of the universal quantifiers that the formula asserts, also under a condition."""
     whole = unfold_head(formula, definitions)
+    if is_builtin(whole, "=>"):
+        yield from (builtin("=>", whole.args[0], case) for case in _instantiate(whole.args[1], definitions))
+    elif is_builtin(whole, "/\\"):
+        yield from (case for part in whole.args for case in _instantiate(part, definitions))
     if not is_universal(whole):
         return
     # A variable with the value None stays bound.
-    for values in product(*(_list_boundary(b.domain, definitions) or [None] for b in whole.bounds)):
+    for values in product(*(own or [None] for own in _list_boundaries(whole, definitions))):
         if any(value is not None for value in values):
             pairs = zip(values, whole.bounds, strict=True)
             guards = [
                 builtin("\\in", v, b.domain) for v, b in pairs if v is not None and b.domain is not None
             ]
             body = instantiate(whole, values)
-            for case in [*_instantiate(body, definitions)] or [body]:
+            cases = [*_instantiate(body, definitions)]
+            for case in cases if is_universal(unfold_head(body, definitions)) and cases else [body, *cases]:
                 yield builtin("=>", conjunction(guards), case)
 
 
-def _list_boundary(domain: Term | None, definitions: Definitions) -> list[Term | None]:
-    if domain is None:
-        return [EMPTY, Num(1), builtin("{}", Num(1))]
+def _list_boundaries(quantified: Bind, definitions: Definitions) -> Iterator[Sequence[Term | None]]:
+    """The values for each variable.  Its domain suggests them, or else its uses do."""
+    bounds, body = open_bind(quantified, lambda bound: Symbol(bound.name, Kind.CONSTANT, scope="boundary"))
+    sorts = Sorts(definitions)
+    if any(bound.domain is None for bound in bounds):
+        sorts.analyse([body])
+    for bound in bounds:
+        if bound.domain is None:
+            yield _BY_SHAPE.get(sorts.of(bound.symbol).shape, _OF_ANY_SHAPE)
+        else:
+            yield _list_boundary(bound.domain, definitions)
+
+
+def _list_boundary(domain: Term, definitions: Definitions) -> Sequence[Term]:
     whole = unfold_head(domain, definitions)
     if is_builtin(whole, "SUBSET"):
         return [EMPTY, whole.args[0]]
+    if is_builtin(whole, "\\"):
+        return _list_boundary(whole.args[0], definitions)
+    if is_filter(whole) and (base := whole.bounds[0].domain) is not None:
+        return _list_boundary(base, definitions)
     if is_builtin(whole, "Seq"):
         return [builtin("<<>>")]
     if is_builtin(whole, ".."):
-        return [*whole.args]
-    return [Num(0), Num(1)] if is_builtin_of(whole, ("Nat", "Int")) else []
+        return whole.args
+    if is_builtin(whole, "Nat"):
+        return [Num(0), Num(1)]
+    return _BY_SHAPE["integer"] if is_builtin(whole, "Int") else []
+
+
+def states_emptiness(fact: Hypothesis, members: Term, definitions: Definitions) -> bool:
+    """Whether the fact has the conjunct ``members = {}``."""
+    if not isinstance(fact.statement, Term):
+        return False
+    parts = (unfold_head(part, definitions) for part in all_conjuncts(fact.statement, definitions))
+    sides = (
+        {unfold_head(side, definitions) for side in part.args} for part in parts if is_builtin(part, "=")
+    )
+    return {unfold_head(members, definitions), EMPTY} in sides
 
 
 def without_fixed_values(fact: Hypothesis, definitions: Definitions) -> Hypothesis:

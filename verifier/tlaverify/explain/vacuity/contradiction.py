@@ -3,61 +3,87 @@
 A contradiction is intended in a proof by contradiction and in an impossible CASE.  It then depends on an
 assumption that was made for the argument.  It is a defect if it does not depend on such an assumption:
 
-- For a theorem: the contradiction is among its own ASSUMEs, the facts of modules that its proof cites, and
+- For a theorem: the contradiction is among its own premise, the facts of modules that its proof cites, and
   the assumptions that the cited theorems rest on.
   All other facts follow from these, or are assumed for some argument.  If the theorem's own goal is FALSE, it
-  is a proof by contradiction, and its ASSUMEs do not count.
+  is a proof by contradiction, and its ASSUMEs do not count.  Nor do those of a lemma that a proof cites.
 - For a step: the contradiction is among the usable facts that were known before the outermost CASE, ASSUME,
   SUFFICES, HAVE or TAKE around it.
 
 The prover tries to derive FALSE from these facts, with a small budget.  If it fails, the facts may still be
-contradictory.  ``session.vacuity`` then examines the assumptions of modules alone.
+contradictory.  ``vacuity.check`` then examines the premise without any lemma.
 """
 
 from collections.abc import Sequence
 from typing import Final
 
-from tlaverify.explain.counterexample.skolemise import skolemise_goal
+from tlaverify.explain.vacuity.initial import eliminate_variables
 from tlaverify.kernel.binders import map_body
 from tlaverify.kernel.declarations import free_locals
+from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Definitions, Hypothesis, New, Obligation, Place, Sequent
 from tlaverify.kernel.shapes import is_universal, list_memberships
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.kernel.term import (
+    Apply,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    disjunction,
+    is_builtin,
+    is_builtin_of,
+)
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import library_modules
+from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.language.semantics.scope import FactEntry
 from tlaverify.language.syntax import ast
+from tlaverify.models.systems.premises import TheoremCase, split_cases
+from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.models.systems.verification_conditions import initiation
 from tlaverify.obligations.cite import stated
 from tlaverify.obligations.outline import step_names
 from tlaverify.obligations.replace import terms_of
 
+_CONNECTIVES: Final = ("TRUE", "FALSE", "~", "/\\", "\\/", "=>", "<=>")
+
 
 def context_of_theorem(
-    theorem: TheoremUnit, name: str, obligations: Sequence[Obligation], assumed: Sequence[FactEntry]
+    theorem: TheoremUnit,
+    name: str,
+    obligations: Sequence[Obligation],
+    assumed: Sequence[FactEntry],
+    is_lemma: bool = False,
 ) -> Obligation | None:
     """Build the obligation ``facts |- FALSE`` from all that a theorem rests on.
 
     name         the theorem's id.
     obligations  the theorem's obligations.
     assumed      the ASSUMEs and AXIOMs that the proof uses through other theorems.
+    is_lemma     whether to leave out the theorem's own premise, because it may be an impossible case.
 
     Returns None if nothing is assumed: consequences of consistent facts are consistent.
     """
     usable = [o for o in obligations if not o.omitted and not o.refused]
     if not usable:
         return None
-    own: set[Term | Sequent] = set()
-    restricts = False
-    if isinstance(theorem.opened, Sequent) and not is_builtin(theorem.opened.goal, "FALSE"):
-        own = _assumptions(theorem.opened)
-        restricts = not all(map(_is_harmless, theorem.opened.context))
+    premise = Sequent((), builtin("FALSE")) if is_lemma else read_own_premise(theorem)
+    own = _assumptions(premise)
+    restricts = has_own_premise(premise)
     inherited = [stated(theorem.before, fact, fact.statement) for fact in assumed]
     facts = dict.fromkeys(h for o in usable for h in o.hypotheses if h.statement in own or _is_of_module(h))
+    written = _assumptions(theorem.opened) if isinstance(theorem.opened, Sequent) else {}
+    antecedents = [
+        assume(formula, usable[0].definitions, "", theorem.place) for formula in own if formula not in written
+    ]
+    facts |= dict.fromkeys(antecedents)
     indirect = [fact.hypothesis for fact in inherited if fact.hypothesis not in facts]
     is_direct = restricts or any(h.assumed and _is_of_module(h) for h in facts)
     if not is_direct and not indirect:
@@ -68,7 +94,8 @@ def context_of_theorem(
     about_module = [h for h in facts if h.assumed and _is_about_constants(h, usable[0])]
     if any(h.statement in own for h in about_module):
         visible |= {s for s in _list_definitions(about_module, usable[0]) if s.scope not in library_modules()}
-    declared = tuple(dict.fromkeys(s for o in usable for s in o.declared))
+    new = (element.symbol for element in premise.context if isinstance(element, New))
+    declared = tuple(dict.fromkeys((*(s for o in usable for s in o.declared), *new)))
     rests = [*(r for o in usable for r in o.rests_on), *(r for fact in inherited for r in fact.rests)]
     whole = replace(usable[0], declared=declared, visible=visible, rests_on=tuple(dict.fromkeys(rests)))
     if not is_direct:
@@ -113,8 +140,8 @@ def _is_temporal(statement: Term | Sequent, context: Obligation) -> bool:
     return any(level_of(term, context.definitions) is Level.TEMPORAL for term in terms_of((statement,)))
 
 
-def context_of_module(theorem: TheoremUnit, name: str, assumed: Sequence[FactEntry]) -> Obligation | None:
-    """Build ``assumptions |- FALSE`` from these ASSUMEs and AXIOMs; None if all are the library's."""
+def context_of_module(theorem: TheoremUnit, name: str, assumed: Sequence[FactEntry]) -> Obligation:
+    """Build ``assumptions |- FALSE`` from these ASSUMEs and AXIOMs, without those of the library."""
     scope = theorem.before
     facts = [stated(scope, fact, fact.statement) for fact in assumed if not fact.library]
     around = Obligation(
@@ -129,17 +156,81 @@ def context_of_module(theorem: TheoremUnit, name: str, assumed: Sequence[FactEnt
         visible=frozenset(),
         rests_on=tuple(cited for fact in facts for cited in fact.rests),
     )
-    return context_of_assumptions(around, [fact.hypothesis for fact in facts], name)
+    return with_facts(_absurd(around, (), name), [fact.hypothesis for fact in facts])
 
 
-def list_antecedents(statement: Term | Sequent, definitions: Definitions) -> tuple[list[Term], Term]:
-    """The formulas that a theorem assumes, without those about its NEW or bound symbols, and its goal."""
+def read_own_premise(theorem: TheoremUnit) -> Sequent:
+    r"""Build ``ASSUME what the theorem takes for granted PROVE FALSE``, with the NEW symbols of its proof.
+
+    ``\A x \in S : P => Q`` is read as ``ASSUME NEW x \in S, P PROVE Q``.  Of several cases, one must be
+    possible.  Temporal antecedents are left to ``systems.premises``.  A proof by contradiction takes nothing
+    for granted.
+    """
+    statement = theorem.opened
     sequent = statement if isinstance(statement, Sequent) else Sequent((), statement)
-    opened = skolemise_goal(sequent.goal, definitions)
-    own = {*opened.symbols, *(e.symbol for e in sequent.context if isinstance(e, New))}
-    stated = (*(e for e in sequent.context if isinstance(e, Term)), *opened.stated)
-    parts = (part for formula in stated for part in conjuncts(formula))
-    return [part for part in parts if own.isdisjoint(symbols_in(part))], opened.goal
+    absurd = builtin("FALSE")
+    if sequent.goal == absurd:
+        return Sequent((), absurd)
+    definitions = theorem.inner.definitions
+    is_bare = not any(isinstance(element, Term) for element in sequent.context)
+    # ``split_cases`` opens the definition of a goal only if nothing is assumed.
+    cases = split_cases(Sequent((), sequent.goal), definitions if is_bare else {})
+    if (
+        sequent.boxed
+        or _is_law_of_logic(sequent.goal)
+        or any(case.is_refutation or not case.antecedents for case in cases)
+    ):
+        return replace(sequent, goal=absurd)
+    plain = [_list_plain_premises(case, definitions) for case in cases]
+    stated = plain[0] if len(plain) == 1 else [disjunction([conjunction(parts) for parts in plain])]
+    symbols = dict.fromkeys(symbol for case in cases for symbol in case.symbols)
+    return Sequent((*sequent.context, *map(New, symbols), *stated), absurd)
+
+
+def _is_law_of_logic(goal: Term) -> bool:
+    r"""Whether the goal has only connectives and declared symbols.  ``P /\ ~P => Q`` means what it says."""
+    used = symbols_in(goal)
+    return all(s.name in _CONNECTIVES if s.kind is Kind.BUILTIN else s.kind is not Kind.DEFINED for s in used)
+
+
+def _list_plain_premises(case: TheoremCase, definitions: Definitions) -> list[Term]:
+    """Beside a temporal premise, a state predicate is a part of the specification."""
+    levels = {premise: level_of(premise, definitions) for premise in case.premises}
+    has_temporal = Level.TEMPORAL in levels.values()
+    return [premise for premise, level in levels.items() if level is Level.CONSTANT or not has_temporal]
+
+
+def has_own_premise(premise: Sequent) -> bool:
+    """Whether the result of ``read_own_premise`` may be impossible."""
+    return not all(map(_is_harmless, premise.context))
+
+
+def context_of_case(theorem: TheoremUnit, name: str, assumed: Sequence[FactEntry]) -> Obligation:
+    """Build ``assumptions, the theorem's own premise |- FALSE``, in which all definitions are visible."""
+    premise = read_own_premise(theorem)
+    around = context_of_module(theorem, name, assumed)
+    definitions = theorem.inner.definitions
+    own = [assume(formula, definitions, "", theorem.place) for formula in _assumptions(premise)]
+    declared = (*around.declared, *(new.symbol for new in premise.context if isinstance(new, New)))
+    return with_facts(replace(around, declared=declared, definitions=definitions), [*around.hypotheses, *own])
+
+
+def context_of_system(system: TransitionSystem) -> Obligation:
+    """Build ``assumptions, initial predicate |- FALSE``, without the variables that surely have a value."""
+    whole = initiation(system, builtin("FALSE"))
+    declared = tuple(dict.fromkeys((*whole.declared, *system.constants)))
+    rest = eliminate_variables(system.init, system.definitions)
+    initial = assume(rest, system.definitions, show(system.init, ONE_LINE), system.place)
+    return with_facts(
+        _absurd(replace(whole, declared=declared), (), whole.step), [*whole.hypotheses[:-1], initial]
+    )
+
+
+def with_facts(context: Obligation, facts: Sequence[Hypothesis]) -> Obligation:
+    """The context with other hypotheses, whose definitions are all visible."""
+    levels = (level_of(term, context.definitions) for term in terms_of(h.statement for h in facts))
+    level = max(levels, default=Level.CONSTANT)
+    return replace(context, hypotheses=tuple(facts), visible=_list_definitions(facts, context), level=level)
 
 
 def context_of_assumptions(
@@ -187,9 +278,9 @@ def _absurd(obligation: Obligation, facts: tuple[Hypothesis, ...], name: str) ->
     return replace(obligation, id=f"{name}/context", kind="context", hypotheses=facts, goal=builtin("FALSE"))
 
 
-def _assumptions(sequent: Sequent) -> set[Term | Sequent]:
+def _assumptions(sequent: Sequent) -> dict[Term | Sequent, None]:
     memberships = list_memberships(e for e in sequent.context if isinstance(e, New))
-    return {*memberships, *(e for e in sequent.context if not isinstance(e, New))}
+    return dict.fromkeys((*memberships, *(e for e in sequent.context if not isinstance(e, New))))
 
 
 def _is_harmless(element: New | Term | Sequent) -> bool:

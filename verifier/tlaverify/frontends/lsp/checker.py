@@ -16,10 +16,11 @@ from msgspec import Struct, field
 from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.outcome.results import covers
 from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.vacuity.memory import ExaminedPremise
 from tlaverify.frontends.lsp.checks import ModuleTask, hints_for
 from tlaverify.frontends.lsp.glance import first_state
-from tlaverify.frontends.lsp.grounds import Contradictions, find_contradictions
-from tlaverify.frontends.lsp.reading import ModuleReader, ReadText, keep_whole, whole_module
+from tlaverify.frontends.lsp.grounds import examine_proved
+from tlaverify.frontends.lsp.reading import ModuleReader, ReadText, keep_whole
 from tlaverify.frontends.lsp.repair import outcomes_of
 from tlaverify.frontends.lsp.results import RememberingProver, Results
 from tlaverify.frontends.lsp.state import ModuleState, States
@@ -90,7 +91,6 @@ class DocumentChecker:
         self.roots = setup.roots
         """The folders in which to look for modules, after the module's own folder."""
         self._gone: list[Path] = []
-        self._ungrounded: list[Result] = []
         self._reading = False
         self._renewed = False
         self._closed = False
@@ -261,9 +261,9 @@ class DocumentChecker:
                 self._place(first_state(path, new.text, new.version, reader.outline(path, new.text), {}))
         recorded = [reader.recorded(found[path]) for path in first]
         with self._changed:
-            for results, contradictions in recorded:
+            for results, premises in recorded:
                 self._known.restore(results)
-                self._known.absurd.update(contradictions)
+                self._known.premises.update(premises)
             unsaved = {path: self._known.unsaved(reading.snapshot) for path, reading in found.items()}
             news = []
             for path, reading in found.items():
@@ -274,15 +274,15 @@ class DocumentChecker:
             self._drop_unwanted()
         for path, proved in unsaved.items():
             reader.save(path, proved)
-            self._look_soon(path, [result for _, result in proved])
+            if proved:
+                self._look_soon(path)
         return news
 
-    def _look_soon(self, path: Path, proved: Sequence[Result]) -> None:
-        """Check the presuppositions of theorems that were proved before their text was inserted."""
+    def _look_soon(self, path: Path) -> None:
+        """Examine the premises of theorems that were proved before their text was inserted."""
         with self._changed:
-            self._ungrounded += proved
-            if proved and self._run is None and self._next is None:
-                self._hand_over(ModuleTask(path), lambda prover, token: self._end(prover, path, token, []))
+            if self._run is None and self._next is None:
+                self._hand_over(ModuleTask(path), lambda prover, token: self._end(prover, path, token))
 
     def _place(self, state: ModuleState) -> None:
         """Keep the places of a module's steps until there is a better state."""
@@ -372,7 +372,7 @@ class DocumentChecker:
         if isinstance(prover.cache, SqliteCache):
             cache = ModuleCache(prover.cache, self.setup.options)
             cache.keep_verdicts(run.path, [o for _, o in goals if o.id in found], found)
-        reading = self._end(prover, run.path, run.token, [*found.values()])
+        reading = self._end(prover, run.path, run.token)
         if reading is not None and not run.token.cancelled:
             self._compare_with_ledger(run)
             failed = [(d, o) for d, o in goals if o.id in found and not found[o.id].proved]
@@ -393,31 +393,26 @@ class DocumentChecker:
                 if (document := self._documents.get(run.path)) is not None:
                     document.outcomes = state.snapshot, outcomes
 
-    def _end(
-        self, prover: Prover, path: Path, token: Cancellation, results: Sequence[Result]
-    ) -> ReadText | None:
-        """Check whether the theorems' presuppositions are consistent, and save the module's state.
+    def _end(self, prover: Prover, path: Path, token: Cancellation) -> ReadText | None:
+        """Examine the premises of the proved theorems, and save the module's state.
 
-        results  the new results.
-
-        Returns the module's reading.
+        Returns the module's reading; None if the check was cancelled before that was done.
         """
         with self._changed:
             document = self._documents.get(path)
-            reading, known = None if document is None else document.reading, dict(self._known.results)
-            results, self._ungrounded = [*results, *self._ungrounded], []
-        absurd: Contradictions = {}
-        if reading is not None and not token.cancelled:
+            reading = None if document is None or token.cancelled else document.reading
+            known = dict(self._known.results)
+        examined: dict[str, ExaminedPremise] = {}
+        if reading is not None:
             try:
-                absurd = find_contradictions(
-                    whole_module(reading.snapshot), reading.cited, known, results, prover
-                )
-            except KeyboardInterrupt:  # the run is cancelled, so the module must not be saved as consistent
+                examined = examine_proved(reading, known, prover)
+            except KeyboardInterrupt:
                 reading = None
             with self._changed:
-                self._known.absurd.update(absurd)
+                self._known.premises.update(examined)
         if isinstance(prover.cache, SqliteCache):
-            if reading is not None and not any(absurd.values()):
+            # A glance shows this state without the premises, so none of them may be in question.
+            if reading is not None and not any(one.blamed for one in examined.values()):
                 keep_whole(ModuleCache(prover.cache, self.setup.options), reading.snapshot, known)
             prover.cache.close()
             with self._changed:  # theorems of other modules may depend on these

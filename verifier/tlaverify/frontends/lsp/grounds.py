@@ -1,53 +1,50 @@
-"""Check whether the presuppositions of an open module's theorems are consistent (``vacuity.consistency``)."""
+"""Examine the premises of an open module's proved theorems (``session.vacuity``)."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
-from tlaverify.check.session.caching import Caches
-from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.selection.cited import list_assumed
-from tlaverify.check.session.selection.project import SelectedModule
-from tlaverify.check.session.vacuity.contexts import with_consistency
-from tlaverify.kernel.sequent import Cited
+from tlaverify.check.session.vacuity.contexts import VacuityRun
+from tlaverify.check.session.vacuity.memory import ExaminedPremise
+from tlaverify.frontends.lsp.reading import ReadText, whole_module
 from tlaverify.kernel.structs import replace
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.result import Result
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
-Contradictions = dict[tuple[str, ...], tuple[Cited, ...]]
-"""For each theorem, by the digests of its obligations: the presuppositions that imply FALSE."""
 
+def examine_proved(
+    reading: ReadText, known: Mapping[str, Result], prover: Prover
+) -> dict[str, ExaminedPremise]:
+    """The results for the proved theorems, by the digests in ``reading.premises``.  Raises KeyboardInterrupt.
 
-def find_contradictions(
-    module: SelectedModule,
-    cited: Sequence[SelectedModule],
-    known: Mapping[str, Result],
-    results: Sequence[Result],
-    prover: Prover,
-) -> Contradictions:
-    """Find contradictions in the presuppositions of the proved theorems.
-
-    module   the whole module, as from ``reading.whole_module``.
-    cited    the modules whose theorems it cites.
-    known    all results, by digest.
-    results  the new results.
+    known  all results, by digest.
     """
-    snapshot = module.snapshot
-    assert snapshot is not None
-    proved = {
-        t.id
-        for t in snapshot.theorems.values()
-        if all((result := known.get(digest)) is not None and result.proved for digest in t.digests)
+    whole = whole_module(reading.snapshot)
+    results = dict(_list_proved(reading, known))
+    module = replace(whole, theorems=tuple(t for t in whole.theorems if t.outline.id in results))
+    memory = ModuleCache(prover.cache, prover.options) if isinstance(prover.cache, SqliteCache) else None
+    assumed = list_assumed([*reading.cited, whole])
+    every = [result for own in results.values() for result in own]
+    module = VacuityRun([module], assumed, every, prover.options, prover.pool, memory=memory).examine(module)
+    return {
+        reading.premises[name]: ExaminedPremise(
+            found, module.contradictions.get(name, ()), name in module.lemmas
+        )
+        for name, found in module.premises.items()
     }
-    assumed = list_assumed([*cited, module])
-    module = replace(module, theorems=tuple(t for t in module.theorems if t.outline.id in proved))
-    caches = None
-    if isinstance(prover.cache, SqliteCache):
-        caches = Caches(prover.cache, ModuleCache(prover.cache, prover.options))
-    (module,) = with_consistency([module], assumed, results, prover.options, prover.pool, caches=caches)
-    # An edit of a lemma's proof can end a contradiction, although the theorem's digests stay the same.
-    return by_digests(snapshot, {**dict.fromkeys(proved, ()), **module.contradictions})
 
 
-def by_digests(snapshot: Snapshot, found: Mapping[str, tuple[Cited, ...]]) -> Contradictions:
-    return {snapshot.theorems[name].digests: facts for name, facts in found.items()}
+def _list_proved(reading: ReadText, known: Mapping[str, Result]) -> Iterator[tuple[str, Sequence[Result]]]:
+    """The theorems whose own steps are proved, with the results under the present ids."""
+    for name, theorem in reading.snapshot.theorems.items():
+        results = []
+        for obligation, digest in zip(theorem.obligations, theorem.digests, strict=True):
+            first = reading.renamed[digest][0] if digest in reading.renamed else digest
+            found = known.get(digest) or known.get(first)
+            if found is not None and found.proved:
+                results.append(
+                    replace(found, id=obligation.id, step=obligation.step, rests_on=obligation.rests_on)
+                )
+        if results and len(results) == len(theorem.obligations):
+            yield name, results

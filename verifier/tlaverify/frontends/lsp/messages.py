@@ -12,6 +12,7 @@ from lsprotocol import types
 from msgspec import Struct
 
 from tlaverify.check.session.outcome.transcribe import checked
+from tlaverify.check.session.vacuity.consistency import BOUNDED, UNDECIDED
 from tlaverify.explain.refute import refutation_of
 from tlaverify.frontends.lsp.merge import places, together
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState, ObligationState, StepState
@@ -91,6 +92,7 @@ def hover(step: StepState) -> str:
     """The status, with the reason if the step is not proved."""
     lines = [_status(step)]
     lines += [conditional_message(step.outline.name, step.open)] if step.open else []
+    lines += (*step.premise.doubts, *step.premise.bounds)
     for one in step.obligations:
         lines += [describe_failure(one).message] if one.status is EditorStatus.FAILED else []
         lines += _advice(one)
@@ -128,6 +130,17 @@ def _failures(state: ModuleState, step: StepState, uri: str) -> Iterator[types.D
         severity = _SEVERITY["error" if step.status is EditorStatus.FAILED else "warning"]
         where, said = state.lines.range(step.outline.head), conditional_message(step.outline.name, step.open)
         yield types.Diagnostic(where, said, severity, code="conditional", source="verify")
+    if step.status is EditorStatus.PROVED:
+        where = state.lines.range(step.outline.head)
+        for code, phrases in ((UNDECIDED, step.premise.doubts), (BOUNDED, step.premise.bounds)):
+            for phrase in phrases:
+                yield types.Diagnostic(
+                    where,
+                    f"{step.outline.name} is proved, but {phrase}",
+                    _SEVERITY["note"],
+                    code=code,
+                    source="verify",
+                )
     for one in step.obligations:
         if one.status is EditorStatus.FAILED and one.result is not None:
             found = _convert(describe_failure(one), state.lines.range(one.obligation.place), *_advice(one))

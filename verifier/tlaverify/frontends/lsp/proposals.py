@@ -13,7 +13,7 @@ from tlaverify.check.session.advice.fact_checker import FactChecker
 from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.selection.project import Project, SelectedModule
-from tlaverify.check.session.vacuity.contexts import consistency_of_proof
+from tlaverify.check.session.vacuity.contexts import check_proof
 from tlaverify.frontends.lsp.reading import whole_module
 from tlaverify.frontends.lsp.state import ModuleState, StepCursor
 from tlaverify.obligations.generate import ProofContext
@@ -123,9 +123,10 @@ def _prove_leaves(prover: Prover, theorem: ProofContext, step: str, draft: Draft
     results = [found[number] for number in range(len(own))]
     if not all(result.proved for result in results):
         return False
-    blamed, said = consistency_of_proof(theorem, own, results, prover.options, prover.pool)
-    if said is not None and said.code == "vacuous":
-        raise NothingFound(said.message)
+    blamed, diagnostics = check_proof(theorem, own, results, prover.options, prover.pool)
+    for said in diagnostics:
+        if said.code == "vacuous":
+            raise NothingFound(said.message)
     if blamed:
         names = " and ".join(dict.fromkeys(h.name or "an assumption" for h in blamed))
         raise NothingFound(f"only a proof from a contradiction was found: {names} cannot hold together")

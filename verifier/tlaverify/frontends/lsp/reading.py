@@ -18,10 +18,9 @@ from tlaverify.check.audit.citations import LINK
 from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.run import in_dependency_order
-from tlaverify.check.session.selection.cited import Verdicts, add_cited, list_assumed
+from tlaverify.check.session.selection.cited import Assumed, Verdicts, add_cited, list_assumed
 from tlaverify.check.session.selection.project import Project, SelectedModule, SelectedTheorem
-from tlaverify.check.session.vacuity.contexts import known_contradictions
-from tlaverify.frontends.lsp.grounds import Contradictions, by_digests
+from tlaverify.check.session.vacuity.memory import ExaminedPremise, digest_premises, recall_premises
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
 from tlaverify.kernel.structs import replace
@@ -56,6 +55,7 @@ class ReadText(Struct, frozen=True):
              after those that it cites.
     links    by the id of a theorem without a proof, its link to a proof in another module.
     renamed  obligations that had another id before.  Their results are stored under their first digests.
+    premises  by a theorem's id, the digest of what it takes for granted.
     """
 
     text: str
@@ -64,6 +64,7 @@ class ReadText(Struct, frozen=True):
     cited: tuple[SelectedModule, ...]
     links: Mapping[str, Obligation]
     renamed: Renamed
+    premises: Mapping[str, str]
 
 
 class ModuleReader:
@@ -139,7 +140,11 @@ class ModuleReader:
                 self._last[path] = replace(last, text=text, version=version)
                 continue
             cited, links = self._load_cited(snapshot)
-            self._last[path] = ReadText(text, version, snapshot, cited=cited, links=links, renamed=renamed)
+            whole = whole_module(snapshot)
+            premises = digest_premises(whole, list_assumed([*cited, whole]))
+            self._last[path] = ReadText(
+                text, version, snapshot, cited=cited, links=links, renamed=renamed, premises=premises
+            )
         return dict(self._last)
 
     def forget(self, path: Path) -> None:
@@ -147,16 +152,17 @@ class ModuleReader:
         self._last.pop(path, None)
         self._workspace.forget(path)
 
-    def recorded(self, read: ReadText) -> tuple[dict[str, Result], Contradictions]:
-        """The results of earlier runs by digest, and the contradictions that they have found."""
-        snapshot, every = read.snapshot, read.snapshot.by_digest
+    def recorded(self, read: ReadText) -> tuple[dict[str, Result], dict[str, ExaminedPremise]]:
+        """The results of earlier runs for obligations and for premises, each by its digest."""
+        snapshot = read.snapshot
+        every = snapshot.by_digest
         with self._memory() as memory:
             if memory is None:
                 return {}, {}
-            verdicts, module = memory.verdicts(snapshot.path, every.values()), whole_module(snapshot)
-            absurd = known_contradictions(module, list_assumed([*read.cited, module]), memory)
+            verdicts = memory.verdicts(snapshot.path, every.values())
+            examined = recall_premises(memory, snapshot.path, read.premises)
         results = {digest: result_for(o, verdicts[o.id]) for digest, o in every.items() if o.id in verdicts}
-        return results, by_digests(snapshot, absurd)
+        return results, {read.premises[name]: found for name, found in examined.items()}
 
     def save(self, path: Path, proved: Sequence[tuple[Obligation, Result]]) -> None:
         """Save proofs of the module's obligations, so that ``recorded`` finds them."""
@@ -175,8 +181,14 @@ class ModuleReader:
             cited = in_dependency_order(project.cited)
             if memory is not None:
                 assumed = list_assumed(cited)
-                cited = [replace(m, contradictions=known_contradictions(m, assumed, memory)) for m in cited]
+                cited = [_with_evidence(module, assumed, memory) for module in cited]
         return tuple(cited), {o.step: o for o in project.obligations if o.kind == LINK}
+
+
+def _with_evidence(module: SelectedModule, assumed: Assumed, memory: ModuleCache) -> SelectedModule:
+    """The module, with the premises that earlier runs have found to be impossible."""
+    known = recall_premises(memory, module.path, digest_premises(module, assumed))
+    return replace(module, contradictions={name: one.blamed for name, one in known.items() if one.blamed})
 
 
 def _depends_on_a_link(read: ReadText) -> bool:

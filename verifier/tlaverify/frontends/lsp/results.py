@@ -8,8 +8,8 @@ from msgspec import Struct, field
 
 from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.vacuity.memory import ExaminedPremise
 from tlaverify.explain.citations.missing import MissingCitations
-from tlaverify.frontends.lsp.grounds import Contradictions
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Proved
 from tlaverify.solvers.schedule.job import Goal
@@ -26,14 +26,14 @@ class Results(Struct, frozen=True):
 
     missing  citations with which an obligation is proved.
     lemmas   as for ``server.state.ObligationState``.
-    absurd   contradictory presuppositions of theorems.
+    premises  by the digests of ``ReadText.premises``.  A theorem without an entry does not count as proved.
     running  the obligations that are being proved.
     """
 
     results: OrderedDict[str, Result] = field(default_factory=OrderedDict)
     missing: dict[str, MissingCitations] = field(default_factory=dict)
     lemmas: dict[str, tuple[str, ...]] = field(default_factory=dict)
-    absurd: Contradictions = field(default_factory=dict)
+    premises: dict[str, ExaminedPremise] = field(default_factory=dict)
     running: Collection[str] = ()
     _unsaved: set[str] = field(default_factory=set)
 

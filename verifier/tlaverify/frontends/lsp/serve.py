@@ -10,6 +10,7 @@ from typing import Any, Final
 
 from lsprotocol import types
 
+from tlaverify.check.session.outcome.results import MAY_BE_VACUOUS
 from tlaverify.frontends.lsp.actions import CHECK, STOP, check_command
 from tlaverify.frontends.lsp.checker import Setup
 from tlaverify.frontends.lsp.edits import register_edits
@@ -17,7 +18,7 @@ from tlaverify.frontends.lsp.lookup import definition_text, register_lookup, reg
 from tlaverify.frontends.lsp.lsp import OpenDocument, Server
 from tlaverify.frontends.lsp.messages import Messages, hover
 from tlaverify.frontends.lsp.renaming import register_renaming
-from tlaverify.frontends.lsp.state import EditorStatus, ModuleState
+from tlaverify.frontends.lsp.state import EditorStatus, ModuleState, StepState
 from tlaverify.frontends.lsp.text import lines_of, path_of
 
 _CURRENT: Final = "tlaplus.tlaps.currentProofStep.set.lsp"
@@ -30,6 +31,13 @@ _IN_WORDS: Final = {
     EditorStatus.MISSING: "no proof",
 }
 """What the code lenses say where the status alone would not be understood."""
+
+
+def _describe_status(theorem: StepState) -> str:
+    if theorem.status is not EditorStatus.PROVED:
+        return _IN_WORDS.get(theorem.status, theorem.status)
+    doubt = MAY_BE_VACUOUS if theorem.premise.doubts else ""
+    return "; ".join((theorem.status, *theorem.premise.bounds)) + doubt
 
 
 def _register_commands(server: Server) -> None:
@@ -130,7 +138,7 @@ def _register_views(server: Server) -> None:
             document.lenses = [theorem.status for theorem in state.theorems]
         for theorem in state.theorems:
             where = state.lines.range(theorem.outline.head)
-            title = f"Check this theorem ({_IN_WORDS.get(theorem.status, theorem.status)})"
+            title = f"Check this theorem ({_describe_status(theorem)})"
             out.append(types.CodeLens(where, check_command(title, uri, state.version, where)))
         return out
 

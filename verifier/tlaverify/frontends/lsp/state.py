@@ -13,11 +13,13 @@ from tlaverify.check.session.modules.snapshot import Snapshot, TheoremSnapshot
 from tlaverify.check.session.outcome.results import covers
 from tlaverify.check.session.selection.cited import in_citation_order
 from tlaverify.check.session.selection.project import SelectedModule, SelectedTheorem
+from tlaverify.check.session.vacuity.memory import ExaminedPremise
 from tlaverify.explain.citations.missing import MissingCitations
 from tlaverify.frontends.lsp.reading import ReadText, Renamed
 from tlaverify.frontends.lsp.results import Results
 from tlaverify.frontends.lsp.text import TextLines, range_of, text_of
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.premise import HAS_EXAMPLE, UNEXAMINED, PremiseFindings
 from tlaverify.kernel.sequent import Obligation, Place
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Omitted, Proved
@@ -69,6 +71,7 @@ class StepState(Struct, frozen=True):
     status       the status, including all steps below it.
     obligations  its own obligations.
     open         for a theorem whose own steps are proved, the unproved facts on which it depends.
+    premise      for such a theorem, what is known of its premise.
     """
 
     outline: StepOutline
@@ -76,6 +79,7 @@ class StepState(Struct, frozen=True):
     obligations: tuple[ObligationState, ...]
     children: tuple[StepState, ...] = ()
     open: tuple[OpenFact, ...] = ()
+    premise: PremiseFindings = HAS_EXAMPLE
 
     def walk(self) -> Iterator[StepState]:
         """This step and all steps below it, in the order of the text."""
@@ -195,7 +199,8 @@ class States:
 
     def state(self, reading: ReadText, known: Results) -> ModuleState:
         """The present state."""
-        snapshot, links = reading.snapshot, reading.links
+        snapshot = reading.snapshot
+        links = reading.links
         proofs = {}
         for name, proof in snapshot.theorems.items():
             if name in links:
@@ -203,24 +208,51 @@ class States:
             elif proof.obligations:
                 proofs[name] = _proof(proof, known, reading.renamed, self._proofs.get(name))
         self._proofs = proofs
+        examined = _recall_premises(reading, known, proofs)
         own = SelectedModule(
             snapshot.path,
             tuple(proof.selected for proof in proofs.values()),
             snapshot=snapshot,
-            contradictions={name: known.absurd.get(snapshot.theorems[name].digests, ()) for name in proofs},
+            contradictions={name: one.blamed for name, one in examined.items()},
         )
         # The two kinds of theorems are ordered together, because a linked proof may cite this module.
-        dependency_graph, open_ = DependencyGraph(), {}
+        dependency_graph = DependencyGraph()
+        open_ = {}
         for module, theorem in in_citation_order((*reading.cited, own)):
             dependencies = dependency_graph.add(
                 theorem, module.meanings, module.contradictions.get(theorem.outline.id, ())
             )
             if module is own:
                 open_[theorem.outline.id] = dependencies.open
-        theorems = tuple(_conditional(proof.step, open_[name]) for name, proof in proofs.items())
+        theorems = tuple(
+            _with_premise(_conditional(proof.step, open_[name]), examined.get(name))
+            for name, proof in proofs.items()
+        )
         return ModuleState(
             snapshot.path, reading.text, reading.version, snapshot, snapshot.diagnostics, theorems=theorems
         )
+
+
+def _recall_premises(
+    reading: ReadText, known: Results, proofs: Mapping[str, _Proof]
+) -> dict[str, ExaminedPremise]:
+    """The results that still apply, by a theorem's id.  That of a lemma needs a proof that cites it."""
+    # A link has the premise of the proof that it leads to.
+    found = dict.fromkeys(reading.links, ExaminedPremise(HAS_EXAMPLE))
+    found |= {name: known.premises[key] for name, key in reading.premises.items() if key in known.premises}
+    if not any(one.is_lemma for one in found.values()):
+        return found
+    cited = {fact.fact for proof in proofs.values() for s in proof.states for fact in s.obligation.rests_on}
+    return {name: one for name, one in found.items() if not one.is_lemma or name in cited}
+
+
+def _with_premise(step: StepState, examined: ExaminedPremise | None) -> StepState:
+    """A theorem counts as proved only after its premise was examined."""
+    if step.status is not EditorStatus.PROVED:
+        return step
+    if examined is None:
+        return replace(step, status=EditorStatus.PENDING, premise=UNEXAMINED)
+    return step if examined.findings == HAS_EXAMPLE else replace(step, premise=examined.findings)
 
 
 def _proof(proof: TheoremSnapshot, known: Results, renamed: Renamed, before: _Proof | None) -> _Proof:

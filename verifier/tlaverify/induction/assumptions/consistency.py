@@ -1,9 +1,9 @@
-"""Refuse assumptions that make every proof vacuous (``session.vacuity``), or that allow no instance."""
+"""Refuse assumptions that make every proof vacuous (``vacuity.check``), or that allow no instance."""
 
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.vacuity.check import VacuityCheck
+from tlaverify.check.session.vacuity.check import Findings, VacuityCheck, has_evidence
 from tlaverify.explain.vacuity.contradiction import context_of_assumptions
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
@@ -19,27 +19,30 @@ from tlaverify.models.systems.verification_conditions import initiation
 from tlaverify.obligations.context import ContextFact
 
 
-def require_consistent(
-    problem: Problem, prover: Prover, work: float = 0.0, is_brief: bool = False
-) -> tuple[Hypothesis, ...]:
-    """Return the assumptions if no constants were found that satisfy them, and otherwise ().
+def require_consistent(problem: Problem, prover: Prover) -> None:
+    """Raise DiagnosticError if a brief search finds that the assumptions contradict, or leave a set empty."""
+    examine_assumptions(problem, VacuityCheck(prover.options, prover.pool, is_brief=True))
 
-    work  the nominal seconds that the hardest proof step took; 0 if there is no proof yet.
-    is_brief  as for ``VacuityCheck``.
 
-    Raises DiagnosticError if the assumptions are contradictory, or leave a set empty.
-    """
+def examine_assumptions(problem: Problem, check: VacuityCheck) -> Findings:
+    """The doubts about the assumptions.  Raises DiagnosticError like ``require_consistent``."""
     system = problem.system
     facts = [_name_by_formula(f.hypothesis, problem) for f in system.assumptions]
     context = context_of_assumptions(
         initiation(system, builtin("TRUE")), facts, f"{system.module.name}!{system.name}"
     )
-    found = context and VacuityCheck(prover.options, prover.pool, work, is_brief=is_brief).check_assumptions(
-        context, system
-    )
-    if found and found.is_evidence:
-        raise DiagnosticError([found.describe(system.name, system.place)])
-    return found.facts if found else ()
+    found = () if context is None else check.check_assumptions(context, system)
+    if has_evidence(found):
+        raise DiagnosticError([found[0].describe(system.name, system.place)])
+    return found
+
+
+def without_unused(problem: Problem, used: Container[Term]) -> Problem:
+    """Drop the TLC model's assumptions on which a proof does not rest.  They are no part of its premise."""
+    system = problem.system
+    unused = {formula for formula in problem.from_model if formula not in used}
+    kept = tuple(fact for fact in system.assumptions if fact.hypothesis.statement not in unused)
+    return replace(problem, system=replace(system, assumptions=kept)) if unused else problem
 
 
 def _name_by_formula(fact: Hypothesis, problem: Problem) -> Hypothesis:

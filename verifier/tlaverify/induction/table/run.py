@@ -11,9 +11,10 @@ from tlaverify.check.ledger.model import QuestionPart
 from tlaverify.check.proofs.recipe import Recipe
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.vacuity.check import VacuityCheck
-from tlaverify.check.session.vacuity.consistency import UNDECIDED, possibly_vacuous
-from tlaverify.induction.assumptions.consistency import require_consistent
+from tlaverify.check.session.vacuity.check import Findings, VacuityCheck
+from tlaverify.check.session.vacuity.consistency import UNDECIDED
+from tlaverify.check.session.vacuity.finding import summarise
+from tlaverify.induction.assumptions.consistency import require_consistent, without_unused
 from tlaverify.induction.assumptions.missing_assumptions import guess_assumptions
 from tlaverify.induction.assumptions.shapes import list_assigned, list_typed
 from tlaverify.induction.engine.checker import Checker
@@ -21,7 +22,7 @@ from tlaverify.induction.engine.effort import ALL_PASSES
 from tlaverify.induction.finite.constants import FixedConstants
 from tlaverify.induction.finite.decider import CellDecider
 from tlaverify.induction.graph.builder import CellBuilder
-from tlaverify.induction.graph.cells import INIT, CellKey, CellPlan
+from tlaverify.induction.graph.cells import CellKey, CellPlan
 from tlaverify.induction.graph.graph import Conjunct, ProofGraph, Role
 from tlaverify.induction.graph.prover import UNREADABLE, CellProver
 from tlaverify.induction.graph.trials import explain_failure
@@ -40,6 +41,7 @@ from tlaverify.induction.table.in_model import check_assertions, check_in_model,
 from tlaverify.induction.table.loop import CellLoop
 from tlaverify.induction.table.open_table import OpenTable
 from tlaverify.induction.table.options import InductiveOptions
+from tlaverify.induction.table.premise import examine_fixed_premise, examine_premise
 from tlaverify.induction.table.reading import list_left_out, list_properties, read_candidate, read_last_proof
 from tlaverify.induction.table.rounds import Round, load_round, save_round
 from tlaverify.induction.table.start import starts_from_candidate
@@ -61,7 +63,7 @@ from tlaverify.induction.table.written.proof_file import ProofFile
 from tlaverify.induction.table.written.table_proof import TableProof
 from tlaverify.induction.table.written.theorems import UserTheorems
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.kernel.premise import HAS_EXAMPLE, UNEXAMINED, PremiseFindings, merge_findings
+from tlaverify.kernel.premise import UNEXAMINED
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, builtin, conjunction
 from tlaverify.kernel.verdict import Cause
@@ -282,7 +284,7 @@ class _Run:
     def check_assumptions(self) -> None:
         """Refuse contradictory assumptions, for a table without a proof.  A counterexample satisfies them."""
         if not self._has_given_constants and not self._fixed.refuted:
-            check = partial(require_consistent, self._problem, self._context.prover, is_brief=True)
+            check = partial(require_consistent, self._problem, self._context.prover)
             self._search_unless_failed("contradiction", check)
 
     @property
@@ -291,7 +293,8 @@ class _Run:
 
     def certify(self) -> None:
         """Check the proved cells again as one proof, and make sure that the answer is not vacuous."""
-        unproved, work = self._graph.list_open_cells(), 0.0
+        unproved = self._graph.list_open_cells()
+        work = 0.0
         if not unproved or not all(map(self._fixed.suffices, self._view.keys)):
             self._objection, work = self._check_proof()
         if unproved and not self._objection:
@@ -302,34 +305,24 @@ class _Run:
             self.cells.theorems.audit(
                 u.name for u in self._builder.outline.own if u.keyword and u.name.isidentifier()
             )
-        initial = [
-            a for key, a in self._fixed.answers.items() if key.column == INIT and self._fixed.suffices(key)
-        ]
-        has_state = initial[0].is_enabled if initial else None
-        self._premise = HAS_EXAMPLE
-        # Nothing has evaluated the assumptions about unknown constants, unless a state is confirmed.
-        is_doubtful = has_state is None and bool(self._fixed.decider.constants.unknowns)
-        if is_doubtful or not self._has_given_constants:
-            check = partial(require_consistent, self._problem, self._context.prover, work)
-            if unmet := self._search_unless_failed("contradiction", check):
-                self._warnings += (possibly_vacuous(None, unmet),)
-                self._premise = PremiseFindings(doubts=("no constants were found for the assumptions",))
-        if has_state is not None:
-            if not has_state:
-                self._premise = PremiseFindings(("no state satisfies the initial predicate",), doubts=())
-            return
-        prover, system = self._context.prover, self._system
-        found = VacuityCheck(prover.options, prover.pool, work).check(None, system)
-        if found:
-            self._premise = merge_findings([self._premise, found.as_findings()])
-        if found and found.is_evidence:
-            return
-        if found:
-            self._warnings += (found.describe(system.name, system.place),)
-        elif initial:  # the state that this check has found may need other constants
-            message = "no initial state could be confirmed for these constants"
-            self._warnings += (Diagnostic(UNDECIDED, message, severity="warning"),)
-            self._premise = PremiseFindings(doubts=(message,))
+        found = self._examine_premise(work)
+        self._premise = summarise(found)
+        system = self._system
+        self._warnings += tuple(
+            one.describe(system.name, system.place) for one in found if one.code == UNDECIDED
+        )
+
+    def _examine_premise(self, work: float) -> Findings:
+        """``work``: the nominal seconds of the hardest step of the proof."""
+        prover = self._context.prover
+        check = VacuityCheck(prover.options, prover.pool, work)
+        if self._options.fixed_constants or self._graph.list_open_cells():
+            return examine_fixed_premise(self._problem, self._fixed, check)
+        problem = without_unused(self._problem, self._list_assumed())
+        invariant = self._candidate.formula
+        key = implication(problem.system, problem.system.specification, invariant)
+        examine = partial(examine_premise, problem, invariant, check)
+        return self._checker.search_unless_failed("vacuity", key, examine) or ()
 
     def find_false_conjuncts(self) -> None:
         if self._options.fail_fast or (

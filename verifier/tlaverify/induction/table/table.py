@@ -136,7 +136,9 @@ class Inductiveness(Enum):
     HOLDS = "holds"
     """The question is only about the model, and every cell holds there, within the user's own bounds."""
     VACUOUS = "vacuous"
-    """The candidate is proved inductive, but the specification seems to have no initial state."""
+    """The candidate is proved inductive, but there is evidence that the proof is about nothing."""
+    MAY_BE_VACUOUS = "may be vacuous"
+    """The same, but there is neither such evidence nor an example."""
     STEP_ONLY = "step only"
     """All cells are proved, but the initial predicate is the candidate itself."""
     MODEL_NOT_CHECKED = "model not checked"
@@ -321,4 +323,6 @@ class InductionTable(Struct, frozen=True):
             return Inductiveness.MODEL_NOT_CHECKED
         if self.premise.evidence:
             return Inductiveness.VACUOUS
+        if self.premise.doubts:
+            return Inductiveness.MAY_BE_VACUOUS
         return Inductiveness.HOLDS if self.scope.only_model else Inductiveness.INDUCTIVE

@@ -68,12 +68,14 @@ class FairnessDoubt(Struct, frozen=True):
     is_fatal    whether the specification must not pass.  Otherwise the user gets a warning.
     is_certain  whether it is known that no behaviour is fair.
     is_dead_end  whether some behaviours are fair, but none that passes through a certain reachable state.
+    has_behaviour  whether a fair behaviour was found, and no such state.
     """
 
     reason: str
     is_fatal: bool
     is_certain: bool = False
     is_dead_end: bool = False
+    has_behaviour: bool = False
 
     def make_finding(self, coverage: Coverage) -> Finding:
         return Finding(Status.NOT_CHECKED, coverage, reason=self.reason, hints=(FAIRNESS_HINT,))
@@ -122,7 +124,9 @@ def check_fairness(
         state = shorten(instance.show_state(dead_end), _SHOWN_WIDTH)
         return FairnessDoubt(f"{_DEAD_END} ({state})", is_fatal=True, is_dead_end=True)
     if found:  # other behaviours may still lack a fair continuation
-        return replace(doubt, is_fatal=False) if doubt and doubt.reason in _FAULTS else None
+        return (
+            replace(doubt, is_fatal=False, has_behaviour=True) if doubt and doubt.reason in _FAULTS else None
+        )
     doubt = doubt or FairnessDoubt("Next does not list each action under WF or SF", is_fatal=False)
     return replace(doubt, reason=f"{_NONE_FOUND}, and {doubt.reason}")
 

@@ -209,7 +209,9 @@ def _role(component: Component) -> str:
 def proved_line(name: str, attempt: ProvedAttempt) -> str:
     """The verdict for a proved invariant or temporal property."""
     outcome, checked = attempt.outcome, attempt.temporal.checked if attempt.temporal else None
-    scope = describe_sizes(attempt.fixed_sizes, attempt.guesses, switches=attempt.switches)
+    scope = describe_sizes(
+        attempt.fixed_sizes, attempt.guesses, switches=attempt.switches, bounds=attempt.bounds
+    )
     if isinstance(outcome, Synthesised):
         if checked is None:
             return proved_sentence(name, outcome, scope)

@@ -5,6 +5,7 @@ from itertools import groupby
 from typing import Final
 
 from tlaverify.check.session.outcome.results import MAY_BE_VACUOUS
+from tlaverify.explain.layout import enumerated
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.printing import ONE_LINE, show
@@ -52,7 +53,9 @@ def success_line(report: InferReport) -> str:
     fixed = dict.fromkeys(size for proof in proofs for size in proof.fixed_sizes)
     guesses = dict.fromkeys(guess for proof in proofs for guess in proof.guesses)
     switches = dict.fromkeys(switch for proof in proofs for switch in proof.switches)
-    sizes = describe_sizes([*fixed], [*guesses], "every size", switches=[*switches])
+    sizes = describe_sizes(
+        [*fixed], [*guesses], "every size", switches=[*switches], bounds=report.premise.bounds
+    )
     text = f"{title(report)}: {plural(len(selected), 'check')} passed, {proved} proved {sizes}"
     if explored := sum(a.is_settled_by_exploration for a in selected):
         text += f", {explored} settled by exploration"
@@ -90,10 +93,18 @@ def _summarise_proof(answer: CheckAnswer, numbers: Mapping[Term, int] | None) ->
     if numbers is not None:
         names = list(_ranges(sorted({numbers[f] for f in formulas})))
     proof = answer.attempt
-    sizes = describe_sizes(proof.fixed_sizes, proof.guesses, "every size", switches=proof.switches)
+    sizes = describe_sizes(
+        proof.fixed_sizes, proof.guesses, "every size", switches=proof.switches, bounds=answer.premise.bounds
+    )
     if proof.guesses and len(sizes) > _MAX_SCOPE:
-        sizes = describe_sizes([*proof.fixed_sizes, "constants like the model's"], switches=proof.switches)
+        sizes = describe_sizes(
+            [*proof.fixed_sizes, "constants like the model's"],
+            switches=proof.switches,
+            bounds=answer.premise.bounds,
+        )
     text = f"proved {sizes}" + (f", assuming {', '.join(names)}" if formulas else "")
+    if not answer.premise.has_example:
+        return f"{text}, but {enumerated((*answer.premise.evidence, *answer.premise.doubts))}"
     if answer.proof is not None and answer.proof.gap:
         return f"{text}; {answer.proof.gap}"
     replaced = answer.finding.coverage.replaced

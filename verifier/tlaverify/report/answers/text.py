@@ -4,7 +4,6 @@ import textwrap
 from collections.abc import Iterable, Iterator, MutableSet
 from typing import Final
 
-from tlaverify.check.session.vacuity.consistency import fact_label
 from tlaverify.explain.layout import wrap_text
 from tlaverify.explain.refute import refutation_of
 from tlaverify.explain.render.trace_text import path_lines
@@ -135,7 +134,9 @@ def _proof_lines(
     if not left:
         assumed = found.list_assumptions(problem)
         fixed = list_fixed_sizes(problem.system, (formula for _, formula in assumed))
-        scope = describe_sizes(fixed, list_guesses(assumed), switches=name_switches(assumed))
+        scope = describe_sizes(
+            fixed, list_guesses(assumed), switches=name_switches(assumed), bounds=found.bounds
+        )
         yield from textwrap.wrap(proved_sentence(name, found, scope), width)
         return
     if found.checked.interrupted:
@@ -172,12 +173,7 @@ def proved_sentence(name: str, found: Synthesised, scope: str) -> str:
     obligations = plural(
         found.written.obligations if found.written else len(found.checked.results), "obligation"
     )
-    said = f"{name} is proved {scope}, {how} ({obligations})"
-    if not found.unmet:
-        return said
-    holds = "holds" if len(found.unmet) == 1 else "hold"
-    unmet = " and ".join(map(fact_label, found.unmet))
-    return f"{said}, if there are any for which {unmet} {holds}: none were found"
+    return f"{name} is proved {scope}, {how} ({obligations})"
 
 
 def _assumption_lines(problem: Problem, found: Synthesised, width: int) -> Iterator[str]:

@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Final
 
 from tlaverify.check.session.outcome.results import MAY_BE_VACUOUS
+from tlaverify.check.session.vacuity.finding import EXAMPLE_HINT
 from tlaverify.explain.layout import enumerated, wrap_text
 from tlaverify.explain.render.text import action_text, headline, reading_lines
 from tlaverify.induction.graph.prover import UNREADABLE
@@ -57,13 +58,16 @@ def summary(table: InductionTable) -> str:
     scope = table.scope
     sizes = describe_constants(table)
     if table.proof:
-        sizes = describe_sizes(scope.fixed_sizes, scope.guesses, switches=scope.switches)
-    vacuous = enumerated(table.premise.evidence) if table.premise.evidence else ""
+        sizes = describe_sizes(
+            scope.fixed_sizes, scope.guesses, switches=scope.switches, bounds=table.premise.bounds
+        )
+    objections = "; ".join((*table.premise.evidence, *table.premise.doubts))
     conclusion = {
         Inductiveness.INDUCTIVE: f"the invariant is inductive {sizes}",
         Inductiveness.HOLDS: _describe_holding(table),
         Inductiveness.STEP_ONLY: "every step preserves the invariant, but no initial state was checked",
-        Inductiveness.VACUOUS: f"the invariant is inductive, but {vacuous}",
+        Inductiveness.VACUOUS: f"the invariant is inductive, but {objections}",
+        Inductiveness.MAY_BE_VACUOUS: f"the invariant is inductive, but {objections}",
         Inductiveness.MODEL_NOT_CHECKED: "the invariant is inductive, but the model is not checked",
         Inductiveness.FALSE: _falsehood(table),
         Inductiveness.NOT_INDUCTIVE: "the invariant is not inductive",
@@ -212,6 +216,8 @@ def next_step(table: InductionTable) -> Suggestion:
         return Suggestion("assume the module's constants", command(table, "--cinit", scope.initialisers[0]))
     if conclusion is Inductiveness.STEP_ONLY:
         return Suggestion("define the real initial predicate as Init, or name it with --init")
+    if conclusion is Inductiveness.MAY_BE_VACUOUS:
+        return Suggestion(f"check the assumptions and the initial predicate, or {EXAMPLE_HINT}")
     if conclusion is Inductiveness.VACUOUS:
         return Suggestion("check that some behaviour satisfies the specification")
     if conclusion is Inductiveness.MODEL_NOT_CHECKED:

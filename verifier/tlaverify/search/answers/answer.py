@@ -44,12 +44,14 @@ class ProvedAttempt(_Attempt, frozen=True, kw_only=True):
     assumptions  what it assumes, each with its name, or with ``--assume`` or the configuration's name.
     fixed_sizes  the sizes to which the module or the user limits it, such as ``N = 2``.
     guesses      the assumptions that the user has not stated.
+    bounds       the limits on its sets that follow from the assumptions.
     """
 
     checked: Checked
     assumptions: tuple[tuple[str, Term], ...]
     fixed_sizes: tuple[str, ...] = ()
     guesses: tuple[Term, ...] = ()
+    bounds: tuple[str, ...] = ()
 
     proved: ClassVar[Literal[True]] = True
     violation: ClassVar[None] = None
@@ -145,6 +147,8 @@ class CheckAnswer(ModelAnswer):
     @property
     def holds(self) -> bool:
         """Whether the check is answered positively.  A property must hold for every size."""
+        if self.status is Status.PROVED and not self.premise.has_example:
+            return False
         if self.check.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY):
             return self.status is Status.PROVED or self.is_settled_by_exploration
         return self.decision.passed

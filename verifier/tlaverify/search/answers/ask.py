@@ -7,7 +7,6 @@ from typing import Final
 
 from msgspec import Struct, field
 
-from tlaverify.check.session.vacuity.consistency import possibly_vacuous
 from tlaverify.induction.assumptions.constants import Strength
 from tlaverify.induction.engine.turns import BudgetSpent
 from tlaverify.induction.finite.problem import TOO_LARGE
@@ -92,11 +91,6 @@ class InvariantSearch(Struct, dict=True):
         """Where the search for an invariant stands, as a clause; empty if it has not begun."""
         runs = [shared.runs[formula] for shared in self._shared.values() if formula in shared.runs]
         return describe_obstacle(runs[-1]) if runs else ""
-
-    def list_warnings(self, attempt: ProofAttempt) -> list[Diagnostic]:
-        """A warning if no constants are known that satisfy the proof's assumptions."""
-        unmet = attempt.outcome.unmet if isinstance(attempt.outcome, Synthesised) else ()
-        return [possibly_vacuous(None, unmet)] if unmet else []
 
     def _certify(self, formula: Term, problem: Problem, outcome: Inference) -> ProofAttempt:
         """Turn the outcome into a ProofAttempt."""

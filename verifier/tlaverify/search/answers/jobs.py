@@ -33,6 +33,7 @@ from tlaverify.search.answers.findings import RunFindings
 lazy from tlaverify.induction.question.context import QuestionContext
 lazy from tlaverify.search.answers.ask import InvariantSearch
 lazy from tlaverify.search.answers.narrowing import Narrowing
+lazy from tlaverify.search.answers.premises import ProofPremises
 lazy from tlaverify.search.answers.properties import PropertySearch
 
 _FIRST_SECONDS: Final = 1.5
@@ -86,6 +87,8 @@ class ProofJobs:
         self._options, self._listener = known.options, known.listener
         self._is_exploring = True
         """Whether the exploration still takes turns with the searches."""
+        self.premises: ProofPremises | None = None
+        """None until there is a proof."""
 
     @cached_property
     def search(self) -> InvariantSearch:
@@ -143,7 +146,7 @@ class ProofJobs:
         self._is_exploring = False
         for check in filter(self._known.is_refuted_by_search, self._known.checks):
             if not self._may_get_own_trace(check):
-                self._announce(check, self._known.attempts[check])
+                self._known.announce(check)
 
     def narrow(self, checks: Sequence[Check]) -> None:
         """Search briefly for proofs that assume more about the constants."""
@@ -282,8 +285,13 @@ class ProofJobs:
             )
         if check.formula is not None or attempt.proved:
             self._known.attempts[check] = attempt
+        if attempt.proved:
+            if self.premises is None:
+                work = max((result.work for result in attempt.checked.results), default=0.0)
+                self.premises = ProofPremises(self._known, self._prover, work)
+            self._known.attempts[check] = self.premises.add_bounds(check, attempt)
         if attempt.proved or (attempt.violation is not None and not self._may_get_own_trace(check)):
-            self._announce(check, attempt)
+            self._known.announce(check)
         if attempt.interrupted:
             raise KeyboardInterrupt
 
@@ -295,7 +303,3 @@ class ProofJobs:
         if self._is_exploring and finding.status is Status.TRUE_SO_FAR:
             return True
         return self._known.is_refuted_by_search(check) and not self._known.fails_elsewhere(check)
-
-    def _announce(self, check: Check, attempt: ProofAttempt) -> None:
-        self._known.announce(check)
-        self._known.warn(self.search.list_warnings(attempt))

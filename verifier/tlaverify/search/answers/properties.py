@@ -97,8 +97,7 @@ class PropertySearch(Struct):
         self.progress("searching for a proof as verify prove does")
         with suppress(NotExplored, NotSearched, *TOO_LARGE):
             problem = self.invariants.make_problem(NO_GOAL, self._context.assumptions)
-            if require_consistent(problem, self._context.prover):  # the proof might be vacuous
-                return None
+            require_consistent(problem, self._context.prover)
             if checked := prove_as_theorem(problem, self._formula, self._context.trials):
                 stated = tuple(problem.list_assumptions(checked.unused_assumptions))
                 temporal = PropertyOutcome(checked=checked)

@@ -6,17 +6,14 @@ from typing import Final
 
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.vacuity.check import VacuityCheck
 from tlaverify.induction.engine.turns import get_seconds_spent
 from tlaverify.induction.question.assertions import calls_assert, note_sample, sample_assertions
 from tlaverify.induction.question.pacing import RUN_SECONDS, open_exploration
 from tlaverify.induction.question.subject import Question, read_subject
-from tlaverify.kernel.premise import HAS_EXAMPLE
 from tlaverify.kernel.structs import replace
 from tlaverify.models.modelcheck.decision import contradiction
 from tlaverify.models.modelcheck.exploration import Exploration, ExplorationListener
 from tlaverify.models.modelcheck.instances import check_small_instances
-from tlaverify.models.modelcheck.machine_closure import may_need_fairness
 from tlaverify.models.modelcheck.results import (
     ASSERTIONS,
     ASSUMPTIONS,
@@ -250,23 +247,12 @@ class _Session:
             self._known.warn([note_sample(finding)])
 
     def _check_vacuity(self) -> None:
-        """Say so if the proofs may be about a specification that does nothing."""
-        system = next(
-            a.problem.system for a in self._known.attempts.values() if a.proved and a.problem is not None
-        )
-        self._known.premises = dict.fromkeys(self._known.proofs, HAS_EXAMPLE)
-        explored = self._known.exploration is not None and self._known.exploration.coverage.states
-        if not explored and INITIAL not in self._known.list_problems():
-            vacuity = VacuityCheck(self._prover.options, self._prover.pool, resources=self._options.resources)
-            found = vacuity.check(
-                None, system, may_need_fairness((c.formula for c in self._known.proofs), system)
-            )
-            if found:
-                self._known.premises = dict.fromkeys(self._known.proofs, found.as_findings())
-            if found and found.is_evidence:
-                finding = Finding(Status.NOT_CHECKED, reason=found.reason, hints=(found.hint,))
-                self._known.vacuity[found.lacking] = finding
-            elif found:
-                self._known.warn([found.describe(system.name, system.place)])
-        if INITIAL not in self._known.list_problems():
-            self._known.warn(tuple(idle_actions(system)))
+        """Say so if the proofs may be about nothing, or about a specification that does nothing."""
+        known = self._known
+        proofs = {check: attempt for check, attempt in known.attempts.items() if attempt.proved}
+        assert self._jobs.premises is not None
+        for check, proof in proofs.items():
+            self._jobs.premises.finish(check, proof)
+        if INITIAL not in known.list_problems():
+            system = next(proof.problem.system for proof in proofs.values() if proof.problem is not None)
+            known.warn(tuple(idle_actions(system)))

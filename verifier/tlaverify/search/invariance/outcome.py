@@ -7,7 +7,6 @@ from msgspec import Struct, field
 from tlaverify.explain.layout import enumerated
 from tlaverify.induction.graph.graph import Conjunct
 from tlaverify.induction.problem.problem import Problem
-from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.models.evaluate.values import Value
@@ -55,7 +54,7 @@ class Synthesised(Struct, frozen=True):
     reasons      why each lemma is needed.
     inductive    whether the SAT solver showed consecution in every instance in which it was asked.
     largest      the sizes of the constants in the largest of these instances.
-    unmet        assumptions for which neither a model nor a contradiction was found.
+    bounds       the limits on its sets that the check of vacuity has proved afterwards.
     interrupted  whether Ctrl-C came after the proof was checked.
     written      the proof in the written module, which the reports then describe.
     """
@@ -65,7 +64,7 @@ class Synthesised(Struct, frozen=True):
     reasons: tuple[Reason, ...] = ()
     inductive: bool = False
     largest: tuple[tuple[Symbol, int], ...] = ()
-    unmet: tuple[Hypothesis, ...] = ()
+    bounds: tuple[str, ...] = ()
     interrupted: bool = False
     written: ProofSummary | None = None
 

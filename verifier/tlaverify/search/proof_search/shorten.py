@@ -8,7 +8,7 @@ from msgspec import Struct
 from tlaverify.check.proofs.edit import Edit, ModuleEditor
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.selection.project import SelectedModule
-from tlaverify.check.session.vacuity.contexts import contradictory_steps
+from tlaverify.check.session.vacuity.steps import contradictory_steps
 from tlaverify.explain.citations.needed import NeededCitations, needed_citations
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.kernel.diagnostic import Diagnostic

@@ -208,17 +208,24 @@ class ModuleCache:
 
     def recall(self, what: str, path: Path, obligations: Iterable[Obligation]) -> list[object]:
         """The values that ``remember`` stored for obligations with the same statement, or None."""
+        return self.recall_keys(what, path, map(obligation_digest, obligations))
+
+    def recall_keys(self, what: str, path: Path, keys: Iterable[str]) -> list[object]:
+        """The values that ``remember_keys`` stored under these keys, or None."""
         stored = self._read_table(self._table_key(what, path))
-        return [stored.get(obligation_digest(o)) if stored else None for o in obligations]
+        return [stored.get(key) for key in keys]
 
     def remember(self, what: str, path: Path, values: Iterable[tuple[Obligation, object]]) -> None:
         """Store plain values about obligations of the module in ``path``; not verdicts, which are sealed.
 
         what  the kind of value, as part of the key.
         """
+        self.remember_keys(what, path, ((obligation_digest(o), value) for o, value in values))
+
+    def remember_keys(self, what: str, path: Path, values: Iterable[tuple[str, object]]) -> None:
+        """Like ``remember``, under keys that cover all that the values depend on."""
         key = self._table_key(what, path)
-        stored = self._read_table(key) | {obligation_digest(o): value for o, value in values}
-        self._write_table(key, stored)
+        self._write_table(key, self._read_table(key) | dict(values))
 
     def results(self, path: Path, obligations: Iterable[Obligation]) -> dict[str, Result]:
         """The results, by id, of the obligations that an earlier run proved or failed to prove."""

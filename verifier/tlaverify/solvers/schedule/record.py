@@ -69,7 +69,7 @@ class _ModuleFacts(Struct, frozen=True, kw_only=True):
     files        the module files that were read, except the package library.
     whole        false if only the theorems that other modules have cited have results.
     keys         by id, what each theorem's obligations depend on (``modules.unchanged.theorem_keys``).
-    notes        by id, the notes about theorems whose assumptions could not be decided.
+    lemmas       the theorems whose own premises were not examined, because a proof cites them.
     premises     by id, what is known of each theorem's premise.
     searched     by id, the digests of the assumptions among which no contradiction was found.
     """
@@ -82,7 +82,7 @@ class _ModuleFacts(Struct, frozen=True, kw_only=True):
     meanings: Meanings = field(default_factory=Meanings)
     whole: bool = True
     keys: Mapping[str, str] = field(default_factory=dict)
-    notes: Mapping[str, Diagnostic] = field(default_factory=dict)
+    lemmas: frozenset[str] = frozenset()
     premises: Mapping[str, PremiseFindings] = field(default_factory=dict)
     searched: Mapping[str, frozenset[str]] = field(default_factory=dict)
 

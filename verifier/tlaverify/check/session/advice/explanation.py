@@ -11,7 +11,7 @@ from tlaverify.check.session.advice.trials import Trials
 from tlaverify.check.session.outcome.results import Run
 from tlaverify.check.session.run import run_project
 from tlaverify.check.session.selection.project import Project
-from tlaverify.check.session.vacuity.contexts import contradictory_steps
+from tlaverify.check.session.vacuity.steps import contradictory_steps
 from tlaverify.explain.citations.missing import (
     MissingCitations,
     first_hints,

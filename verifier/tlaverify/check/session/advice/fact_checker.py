@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from tlaverify.check.session.outcome.results import covers
 from tlaverify.check.session.standing import Standing, Stated
-from tlaverify.check.session.vacuity.contexts import proves_anything
+from tlaverify.check.session.vacuity.steps import proves_anything
 lazy from tlaverify.check.session.selection.project import Project, SelectedModule
 lazy from tlaverify.kernel.sequent import Hypothesis, Obligation
 lazy from tlaverify.obligations.step_outline import StepOutline

@@ -224,7 +224,12 @@ class _Citations:
         record = None if self._find is None else self._find(path, roots)
         if record is not None:
             return SelectedModule(
-                path, record=record, roots=roots, premises=record.premises, searched=record.searched
+                path,
+                record=record,
+                roots=roots,
+                premises=record.premises,
+                lemmas=record.lemmas,
+                searched=record.searched,
             )
         snapshot = self._project.workspace().snapshot(path, roots)
         if snapshot.program is None:

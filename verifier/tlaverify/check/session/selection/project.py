@@ -27,6 +27,7 @@ from tlaverify.check.session.selection.selectors import (
     select,
 )
 from tlaverify.check.session.usage import UsageProblem
+from tlaverify.check.session.vacuity.consistency import CODES
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.premise import PremiseFindings
@@ -92,8 +93,8 @@ class SelectedModule(Struct, frozen=True):
     cited          theorems that were not selected, but on which selected ones depend (``selection.cited``).
     contradictions  by a theorem's id, the premises that make it vacuous (``vacuity.contexts``).
     premises       by a theorem's id, what is known of its premise.  A missing one was not examined.
-    notes          by a theorem's id, the diagnostic about its assumptions.
-    unchanged      the proved theorems that an edit has not affected.  They keep their results and notes.
+    lemmas         the theorems whose own premises were not examined (``vacuity.lemmas``).
+    unchanged      the proved theorems that an edit has not affected.  They keep their results.
     searched       by a theorem's id, the digests of the assumptions that were searched for a contradiction.
     """
 
@@ -107,7 +108,7 @@ class SelectedModule(Struct, frozen=True):
     cited: tuple[SelectedTheorem, ...] = ()
     contradictions: Mapping[str, tuple[Cited, ...]] = field(default_factory=dict)
     premises: Mapping[str, PremiseFindings] = field(default_factory=dict)
-    notes: Mapping[str, Diagnostic] = field(default_factory=dict)
+    lemmas: frozenset[str] = frozenset()
     unchanged: frozenset[str] = frozenset()
     searched: Mapping[str, frozenset[str]] = field(default_factory=dict)
 
@@ -308,10 +309,18 @@ class _Opener(Struct):
         return replace(module, theorems=theorems, roots=tuple(file.roots), whole=len(chosen) == len(names))
 
     def _restore_module(self, file: ModuleFile, record: ModuleRecord) -> SelectedModule:
-        self._report(record.diagnostics)
+        # The run reports these, unless it examines the premises again.
+        about_premises = tuple(d for d in record.diagnostics if d.code in CODES)
+        self._report(d for d in record.diagnostics if d.code not in CODES)
         theorems = tuple(SelectedTheorem(o, (), (), record.results.get(o.id, ())) for o in record.outlines)
         return SelectedModule(
-            file.path, theorems, record=record, premises=record.premises, searched=record.searched
+            file.path,
+            theorems,
+            record=record,
+            warnings=about_premises,
+            premises=record.premises,
+            lemmas=record.lemmas,
+            searched=record.searched,
         )
 
     def _report(self, diagnostics: Iterable[Diagnostic]) -> None:
@@ -343,7 +352,6 @@ class _Opener(Struct):
             theorems,
             snapshot,
             warnings=snapshot.warnings,
-            notes=last.notes,
             searched=last.searched,
             unchanged=frozenset(unchanged),
         )
@@ -359,7 +367,6 @@ class _Opener(Struct):
         return replace(
             last,
             results=proved,
-            notes={name: note for name, note in last.notes.items() if name in proved},
             searched={name: assumed for name, assumed in last.searched.items() if name in proved},
         )
 

@@ -1,7 +1,7 @@
 """Search briefly for a contradiction among the facts of one proof, and word the result.
 
 Contradictory facts prove everything, so a theorem proved from them does not count as proved.  These facts
-include the theorem's own ASSUMEs and its lemmas.  ``session.vacuity`` examines what the module assumes.
+include the theorem's own ASSUMEs and its lemmas.  ``vacuity.check`` examines what the module assumes.
 """
 
 from collections.abc import Sequence
@@ -10,7 +10,7 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
-from tlaverify.kernel.sequent import Hypothesis, Obligation
+from tlaverify.kernel.sequent import Cited, Hypothesis, Obligation
 from tlaverify.kernel.statement import obligation_digest
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
@@ -27,6 +27,9 @@ lazy from tlaverify.solvers.schedule.worker_pool import WorkerPool
 CONTRADICTORY: Final = "contradictory"
 VACUOUS: Final = "vacuous"
 UNDECIDED: Final = "undecided-context"
+BOUNDED: Final = "bounded-set"
+CODES: Final = (CONTRADICTORY, VACUOUS, UNDECIDED, BOUNDED, "idle-action")
+"""The codes of the diagnostics that a run adds to the verdicts."""
 
 _MAX_TRIED: Final = 24
 """Unsat cores with more facts than this are not minimised."""
@@ -38,11 +41,13 @@ class Consistency(Struct, frozen=True):
     contradictory  a small contradictory subset of them; empty if no contradiction was proved.
     cut_short      why the search for a contradiction ended early; empty if it was complete.
     reproducible   false if a timeout, a crash or the user ended a search.  A spent budget is reproducible.
+    has_example    whether an example satisfies them.
     """
 
     contradictory: tuple[Hypothesis, ...] = ()
     cut_short: str = ""
     reproducible: bool = True
+    has_example: bool = False
 
 
 def check_consistency(
@@ -79,16 +84,13 @@ def contradiction(what: str, place: Annotation, facts: Sequence[Hypothesis]) -> 
     )
 
 
-def possibly_vacuous(place: Annotation | None, facts: Sequence[Hypothesis]) -> Diagnostic:
-    """Build the warning for assumptions that were shown neither satisfiable nor contradictory."""
-    marks = [Annotation(h.place, "assumed here") for h in facts if h.place is not None]
-    hold = "holds" if len(facts) == 1 else "hold"
-    return Diagnostic(
-        UNDECIDED,
-        f"no constants were found for which {name_facts(facts)} {hold}",
-        tuple(marks) or (() if place is None else (place,)),
-        severity="warning",
-        notes=("no contradiction was found either; if no such constants exist, the proof is worthless",),
+def cite_facts(context: Obligation, facts: Sequence[Hypothesis]) -> tuple[Cited, ...]:
+    """Facts of the context, as reports name them."""
+    known = {r.place: r for r in context.rests_on}
+    theorem = context.id.removesuffix("/context")
+    return tuple(
+        (h.place and known.get(h.place)) or Cited(fact_label(h), "assume", theorem, h.place or context.place)
+        for h in facts
     )
 
 

@@ -5,7 +5,7 @@ interpretation of the assumptions that it rests on.  So if one of these satisfie
 assumptions, too, then there is no contradiction to find.
 """
 
-from collections.abc import Mapping
+from collections.abc import Container, Mapping, Sequence
 from functools import partial
 from itertools import combinations
 from typing import Final
@@ -15,22 +15,24 @@ from tlaverify.check.audit.dependencies import Dependencies
 from tlaverify.check.falsify.claim import (
     StatedTheorem,
     TheoremClaim,
-    claim_of_contradiction,
     split_sequent,
+    split_theorem,
     theorems_by_place,
 )
 from tlaverify.check.falsify.draw import Lookup
-from tlaverify.check.falsify.search import PossibleCounterexample, SearchOutcome, falsify_claim
+from tlaverify.check.falsify.interpretation import SmallInterpretation
+from tlaverify.check.falsify.search import SearchOutcome, falsify_claim
 from tlaverify.check.session.selection.project import SelectedModule
 from tlaverify.check.session.vacuity.consistency import ask_quickly
-from tlaverify.explain.vacuity.contradiction import context_of_assumptions
+from tlaverify.explain.vacuity.contradiction import context_of_assumptions, read_own_premise
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.identity import identity_of
 from tlaverify.kernel.mentions import reached_subterms
-from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.sequent import Obligation, Sequent
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Num, Symbol, Term, builtin, conjunction, negation, ref
+from tlaverify.models.evaluate.evaluate import Interpretation
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.constants.modelled import term_of_value
 from tlaverify.solvers.schedule.options import Options
@@ -40,6 +42,8 @@ _STEPS: Final = 8_000
 """The evaluator's steps for each theorem: about 20 ms if it finds nothing."""
 _ATOMS: Final = (1, 1, 2)
 """Most assumptions hold in the smallest structure of their kind, such as a graph with one node."""
+_LARGER_ATOMS: Final = (2, 3, 3, 1)
+"""For the module's assumptions, whose sets should have two elements."""
 _MAX_ATOMS: Final = 40
 """The steps do not suffice for larger sets."""
 
@@ -50,20 +54,25 @@ def satisfiable_theorems(
     dependencies: Mapping[str, Dependencies],
     options: Options,
     pool: WorkerPool | None,
+    *,
+    lemmas: Container[str],
 ) -> list[str]:
     """The ids of the theorems whose own assumptions hold in an example, with all those that they rest on.
 
     contexts      the theorems to try: by the id of each, its obligation ``facts |- FALSE``.
     dependencies  what the theorems rest on, by id.
+    lemmas        the theorems whose own assumptions need not hold.
     """
     stated = {} if module.info is None else theorems_by_place(module.info)
     first: dict[object, str] = {}  # many theorems have only the assumptions of their module
-    alike, claims = {}, {}
+    alike = {}
+    claims = {}
     for theorem in module.known:
-        name, place = theorem.outline.id, theorem.outline.place
+        name = theorem.outline.id
+        place = theorem.outline.place
         if name not in contexts or name not in dependencies or place not in stated:
             continue
-        if (claim := _claim(stated[place], dependencies[name])) is None:
+        if (claim := _claim(stated[place], dependencies[name], name in lemmas)) is None:
             continue
         alike[name] = first.setdefault((claim.premises, claim.fairness, claim.rules), name)
         if alike[name] == name:
@@ -72,44 +81,69 @@ def satisfiable_theorems(
     return [name for name in alike if alike[name] in satisfied]
 
 
-def has_example(context: Obligation, options: Options, pool: WorkerPool | None) -> bool:
-    """Whether small values, and a state, were found that satisfy all hypotheses of the context."""
+def guess_example(
+    context: Obligation, options: Options, pool: WorkerPool | None, effort: int = 1
+) -> Interpretation | None:
+    """Small values of the constants for which some state satisfies all hypotheses of the context."""
     facts = [h.statement for h in context.hypotheses]
     claim = split_sequent(context.goal, facts, context.declared, context.definitions)
-    return bool(_find_examples({context.id: (claim, context)}, options, pool))
+    found = _find_examples({context.id: (claim, context)}, options, pool, _LARGER_ATOMS, effort * _STEPS).get(
+        context.id
+    )
+    return None if found is None else Interpretation(found.constants, definitions=context.definitions)
+
+
+def proves_for_values(
+    values: Mapping[Symbol, Value],
+    formulas: Sequence[Term],
+    context: Obligation,
+    options: Options,
+    pool: WorkerPool | None,
+) -> bool:
+    """Whether the formulas are quickly proved for these values of the constants."""
+    question = _ask_for_values(values, formulas, context)
+    return question is not None and ask_quickly([question], options, pool)[question.id].proved
 
 
 def _find_examples(
-    claims: Mapping[str, tuple[TheoremClaim, Obligation]], options: Options, pool: WorkerPool | None
-) -> set[str]:
-    """The names of the claims "these premises imply FALSE" that have a counterexample."""
-    satisfied, questions = set(), {}
+    claims: Mapping[str, tuple[TheoremClaim, Obligation]],
+    options: Options,
+    pool: WorkerPool | None,
+    atoms: Sequence[int] = _ATOMS,
+    steps: int = _STEPS,
+) -> dict[str, SmallInterpretation]:
+    """By their names, the counterexamples to the claims "these premises imply FALSE"."""
+    found: dict[str, SmallInterpretation] = {}
+    possible: dict[str, tuple[SmallInterpretation, Obligation]] = {}
     for name, (claim, context) in claims.items():
         try:
-            outcome = deeply(partial(_find_example, claim))
+            outcome = deeply(partial(_find_example, claim, atoms, steps))
         except Exception:  # a shortcut must not end a run; the search for a contradiction follows
             continue
         if outcome.counterexample is not None:
-            satisfied.add(name)
-        elif outcome.possible and (question := _ask_for_undecided(outcome.possible, context)):
-            questions[name] = question
-    answers = ask_quickly(list(questions.values()), options, pool)
-    return satisfied | {name for name, question in questions.items() if answers[question.id].proved}
+            found[name] = outcome.counterexample
+        elif outcome.possible is not None:
+            example = outcome.possible.interpretation
+            values = {s: v for s, v in example.constants.items() if not isinstance(v, Lookup)}
+            if question := _ask_for_values(values, outcome.possible.undecided, context):
+                possible[name] = example, question
+    answers = ask_quickly([question for _, question in possible.values()], options, pool)
+    return found | {name: example for name, (example, asked) in possible.items() if answers[asked.id].proved}
 
 
-def _find_example(claim: TheoremClaim) -> SearchOutcome:
+def _find_example(claim: TheoremClaim, atoms: Sequence[int], steps: int) -> SearchOutcome:
     """Assumptions such as ``Cardinality(S) >= 5`` get a second search, with enough atoms."""
-    outcome = falsify_claim(claim, _STEPS, _ATOMS)
+    outcome = falsify_claim(claim, steps, atoms)
     if outcome.counterexample or outcome.possible:
         return outcome
     terms = list(reached_subterms(claim.premises, claim.definitions))
     if not any(isinstance(term, Apply) and term.op.name == "Cardinality" for term in terms):
         return outcome
     largest = max((t.value for t in terms if isinstance(t, Num) and t.value < _MAX_ATOMS), default=0)
-    return falsify_claim(claim, _STEPS, (4, max(4, largest + 1)))
+    return falsify_claim(claim, steps, (4, max(4, largest + 1)))
 
 
-def _claim(theorem: StatedTheorem, dependencies: Dependencies) -> TheoremClaim | None:
+def _claim(theorem: StatedTheorem, dependencies: Dependencies, is_lemma: bool) -> TheoremClaim | None:
     """The claim that the theorem's assumptions contradict those that it rests on.
 
     None if a counterexample to it might violate a cited lemma.  That lemma is not proved, or it rests on an
@@ -123,17 +157,19 @@ def _claim(theorem: StatedTheorem, dependencies: Dependencies) -> TheoremClaim |
         return None
     # The proofs of the library are not read, so its assumptions always count as used.
     needed = tuple(fact for fact in theorem.assumptions if fact.library or known[fact] in used)
-    return claim_of_contradiction(replace(theorem, assumptions=needed))
+    own = Sequent((), builtin("FALSE")) if is_lemma else read_own_premise(theorem.unit)
+    return split_theorem(replace(theorem, assumptions=needed), own)
 
 
-def _ask_for_undecided(example: PossibleCounterexample, context: Obligation) -> Obligation | None:
+def _ask_for_values(
+    values: Mapping[Symbol, Value], undecided: Sequence[Term], context: Obligation
+) -> Obligation | None:
     r"""Build ``the constants have these values, ~undecided |- FALSE``; None if a value has no term.
 
     The evaluator cannot decide a quantifier over an infinite set, as in "no path in ``Seq(Node)`` is a
     cycle".  For given values, the solver often can.  An operator gets no value, so the proof covers all.
     """
     atoms: dict[Value, Symbol] = {}
-    values = {s: v for s, v in example.interpretation.constants.items() if not isinstance(v, Lookup)}
     try:
         facts: list[Term] = [
             builtin("=", ref(symbol), term_of_value(v, atoms)) for symbol, v in values.items()
@@ -141,7 +177,7 @@ def _ask_for_undecided(example: PossibleCounterexample, context: Obligation) -> 
     except ValueError:
         return None
     facts += (negation(builtin("=", ref(a), ref(b))) for a, b in combinations(atoms.values(), 2))
-    facts.append(negation(conjunction(example.undecided)))
+    facts.append(negation(conjunction(undecided)))
     around = replace(context, declared=(*context.declared, *atoms.values()), rests_on=())
     hypotheses = [assume(fact, context.definitions) for fact in facts]
     return context_of_assumptions(around, hypotheses, f"{context.id}/example")

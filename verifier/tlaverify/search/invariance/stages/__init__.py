@@ -44,7 +44,7 @@ def infer(run: InferenceRun, quick: bool = False) -> Inference:
     Raises DiagnosticError if no instance can be searched, or if the assumptions are contradictory.
     """
     run.on_status("trying a proof without lemmas")
-    possibly_inconsistent = require_consistent(run.problem, run.prover)
+    require_consistent(run.problem, run.prover)
     run.shared.runs[run.problem.goal] = run
     try:
         result = _try_briefly(run) if quick else _run_stages(run, quick=False) or _give_up(run)
@@ -67,10 +67,7 @@ def infer(run: InferenceRun, quick: bool = False) -> Inference:
         return result
     run.shared.add(result)
     run.shared.runs.pop(run.problem.goal, None)
-    if not possibly_inconsistent:
-        return result
-    hardest = max(r.work for r in result.checked.results)  # look for a contradiction with as much effort
-    return replace(result, unmet=require_consistent(run.problem, run.prover, hardest))
+    return result
 
 
 def _try_briefly(run: InferenceRun) -> Synthesised | None:
