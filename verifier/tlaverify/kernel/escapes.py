@@ -17,6 +17,12 @@ _WORKFLOW_COMMAND: Final = re.compile(r"^([^\S\n]*:):|(##)\[", re.MULTILINE)
 _SHELL_UNSAFE: Final = re.compile(r"[^ -&(-Z^-~]")
 
 
+class Escaped(str):
+    """Text whose colours and workflow commands are our own.  The console makes all other text inert."""
+
+    __slots__ = ()
+
+
 def quote_string(text: str) -> str:
     r"""The string as TLA+ writes it.
 

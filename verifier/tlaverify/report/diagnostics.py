@@ -19,12 +19,6 @@ _MAX_COLUMNS = 500
 _COLOURS = {"error": "31", "warning": "33", "note": "36"}
 
 
-class Painted(str):
-    """Text whose only escape codes are our colours.  The console makes all other text inert."""
-
-    __slots__ = ()
-
-
 def source_lines(path: str) -> Sequence[str]:
     """The lines of a file as diagnostics count them; none if the file is not readable text."""
     try:

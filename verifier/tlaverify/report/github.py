@@ -7,7 +7,7 @@ from collections.abc import Iterable
 
 from tlaverify.check.session.files import repository_path
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.kernel.escapes import escape_controls
+from tlaverify.kernel.escapes import Escaped, escape_controls
 
 _COMMANDS = {"error": "error", "warning": "warning", "note": "notice"}
 
@@ -18,7 +18,7 @@ def workflow_commands(diagnostics: Iterable[Diagnostic]) -> str:
     >>> workflow_commands([Diagnostic("syntax", "100% wrong")])
     '::error title=syntax::100%25 wrong'
     """
-    return "\n".join(_command(d) for d in diagnostics)
+    return Escaped("\n".join(_command(d) for d in diagnostics))
 
 
 def _command(diagnostic: Diagnostic) -> str:

@@ -18,9 +18,9 @@ from tlaverify.check.session.outcome.results import (
 from tlaverify.check.session.outcome.transcribe import depth_of, step_title
 from tlaverify.check.session.outcome.transcript import CheckedModule, CheckTable, Transcript
 from tlaverify.check.session.selection.project import SelectedModule
-from tlaverify.kernel.escapes import as_inert, as_one_line
+from tlaverify.kernel.escapes import Escaped, as_inert, as_one_line
 from tlaverify.kernel.words import plural
-from tlaverify.report.diagnostics import Painted, cut_text, paint_text
+from tlaverify.report.diagnostics import cut_text, paint_text
 
 COLOURS = {
     "proved": "32",
@@ -61,7 +61,7 @@ class Line(Struct, frozen=True):
         verdict = self.verdict.ljust(self.column)
         if self.verdict in COLOURS:
             verdict = paint_text(verdict, COLOURS[self.verdict], colour)
-        return Painted(f"  {verdict} {body}{paint_text(figures, _DIM, colour)}")
+        return Escaped(f"  {verdict} {body}{paint_text(figures, _DIM, colour)}")
 
 
 def theorem_lines(theorem: TheoremRun, failing_only: bool = False) -> Iterator[Line]:

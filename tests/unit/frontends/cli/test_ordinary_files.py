@@ -136,7 +136,7 @@ def test_a_trace_with_any_string_can_be_checked_again(verify, tmp_path, name):
     assert '"two\\nlines"' in done.stdout or "failed\\n::error" in done.stdout
 
 
-@pytest.mark.parametrize("form", ["text", "github", "markdown"])
+@pytest.mark.parametrize("form", ["text", "github", "markdown", "json", "junit"])
 def test_no_string_or_file_name_is_obeyed(verify, tmp_path, form):
     folder = tmp_path / "a\n::warning::\x1b[1m ##[error]<i>`"
     copy_case("strings", folder)
@@ -146,6 +146,8 @@ def test_no_string_or_file_name_is_obeyed(verify, tmp_path, form):
         assert "\x1b" not in line
         is_ours = line.startswith("::error file=")
         assert is_ours or not (line.lstrip().startswith("::") or "##[" in line)
+    assert ("::error file=" in done.stdout) == (form == "github")
+    assert form != "json" or "##[error]" in json.dumps(json.loads(done.stdout))
     page = MarkdownIt("commonmark").enable("table").render((tmp_path / "r.md").read_text())
     assert "&lt;b&gt;bold" in page
     assert not any(text in page for text in ("<b>", "<i>", "\x1b"))

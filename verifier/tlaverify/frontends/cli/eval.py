@@ -12,7 +12,6 @@ from tlaverify.frontends.cli.config import read_settings
 from tlaverify.frontends.cli.flags import Flags, ModelFlags
 from tlaverify.frontends.cli.output.console import make_console
 from tlaverify.frontends.cli.output.reply import reply
-from tlaverify.kernel.escapes import as_inert
 from tlaverify.models.evaluate.values import to_text
 from tlaverify.report.document import Document
 
@@ -39,5 +38,5 @@ def verify_eval(words: Sequence[str], flags: EvalFlags) -> int:
         return reply(Document("eval", Exit.PROVED, ValueJson(to_text(value)), tuple(remarks)))
     console = make_console(True, settings.quiet, settings.color)  # only the value goes to the standard output
     console.diagnostics(remarks)
-    console.document(as_inert(to_text(value)))
+    console.document(to_text(value))
     return Exit.PROVED

@@ -16,9 +16,9 @@ from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.output.streams import write_line
 from tlaverify.frontends.cli.signals import check_stop
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.kernel.escapes import as_inert, as_one_line
+from tlaverify.kernel.escapes import Escaped, as_inert, as_one_line
 from tlaverify.kernel.words import plural
-from tlaverify.report.diagnostics import Lines, Painted, render_diagnostic, source_lines
+from tlaverify.report.diagnostics import Lines, render_diagnostic, source_lines
 lazy from tlaverify.api.settings import Settings
 
 if TYPE_CHECKING:
@@ -73,7 +73,7 @@ class Console(Struct):
     def progress(self, line: str) -> None:
         """Print a progress message on standard error, so that a pipe contains only the result."""
         if self._waiting is not None:
-            self._waiting.print(line if isinstance(line, Painted) else as_inert(line))
+            self._waiting.print(line if isinstance(line, Escaped) else as_inert(line))
         elif not self.quiet:
             self._write(sys.stderr, line)
 
@@ -118,8 +118,8 @@ class Console(Struct):
             self.status()
 
     def document(self, text: str) -> None:
-        """Print the machine-readable document on standard output.  Its format has escaped the text."""
-        write_line(sys.stdout, text)
+        """Print the machine-readable document on standard output.  In JSON, the escapes change no value."""
+        self._write(sys.stdout, text)
 
     def diagnostics(self, diagnostics: Iterable[Diagnostic]) -> None:
         """Print diagnostics on standard error, each followed by an empty line."""
@@ -169,10 +169,10 @@ class Console(Struct):
         terminal = (stream or self.text_stream).isatty()
         width = self.width if terminal else None
         texts = (render_diagnostic(d, lines, width, self.colour and terminal) for d in diagnostics)
-        return [Painted(f"{text}\n") for text in texts]
+        return [Escaped(f"{text}\n") for text in texts]
 
     def _write(self, stream: TextIO, text: str) -> None:
-        write_line(stream, text if isinstance(text, Painted) else as_inert(text))
+        write_line(stream, text if isinstance(text, Escaped) else as_inert(text))
 
 
 def make_console(machine: bool = False, quiet: bool = False, colour: bool = True) -> Console:
