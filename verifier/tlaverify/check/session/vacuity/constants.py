@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from functools import partial
+from math import inf
 from typing import Final
 
 from msgspec import Struct
@@ -24,6 +25,9 @@ from tlaverify.models.modelcheck.results import ASSUMPTIONS
 from tlaverify.models.states.constants.sizes import list_bounded
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts
+
+_WORK_AFTER_DOUBT: Final = 0.2
+"""In nominal seconds."""
 
 
 class _Core(Struct, frozen=True):
@@ -85,9 +89,22 @@ class ConstantsCheck:
 
     def check_sets(self) -> list[Vacuity]:
         """What keeps the sets from having the wished sizes, for facts that have an example."""
-        found = {one: self._check_set(one) for one in self._sets}
-        free = [one for one in self._ranged if found[one] is None]
-        return [*self.plain_bounds, *filter(None, found.values()), *self._check_together(free)]
+        findings = [*self.plain_bounds]
+        free = []
+        end = inf
+        for one in self._sets:
+            found = self._check_set(one)
+            if found is not None:
+                findings.append(found)
+            elif one in self._ranged:
+                free.append(one)
+            if found is not None and found.code == UNDECIDED:
+                # The other sets mostly have the same obstacle, so only cheap evidence is worth looking for.
+                self._is_brief = True
+                end = min(end, self._refuter.spent + _WORK_AFTER_DOUBT)
+            if self._refuter.spent > end or (found is not None and found.is_evidence):
+                return findings
+        return [*findings, *self._check_together(free)]
 
     def _check_set(self, one: ConstantSet) -> Vacuity | None:
         is_ranged = one in self._ranged
@@ -125,7 +142,6 @@ class ConstantsCheck:
                 for part in all_conjuncts(fact.statement, self._system.own):
                     if any(one.term == ref(symbol) for symbol in list_bounded(part, self._system)):
                         return Vacuity(BOUNDED, ASSUMPTIONS, (fact,), show(part, ONE_LINE))
-        self._is_brief = True  # the other sets mostly have the same obstacle, and one doubt is enough
         reason = f"no example was found in which {one.name} has {wanted}"
         return Vacuity(UNDECIDED, ASSUMPTIONS, (), reason, EXAMPLE_HINT)
 

@@ -33,6 +33,11 @@ class Refuter:
         whole = load_portfolio(options.portfolio).total * options.budget
         self._share: Final = next((share for share in _SHARES if work <= share * whole), _SHARES[-1])
 
+    @property
+    def spent(self) -> float:
+        """The nominal seconds of all questions so far."""
+        return sum(result.work for result in self._answers.values())
+
     def ask(self, context: Obligation, facts: Sequence[Hypothesis], thoroughly: bool = False) -> Result:
         """The result of ``facts |- FALSE`` in this context.  A thorough search also looks for a model."""
         key = frozenset(fact.statement for fact in facts), thoroughly
