@@ -122,9 +122,9 @@ FERMAT = "K \\in Nat /\\ \\E a, b, c \\in Nat : a > 0 /\\ b > 0 /\\ a * a * a + 
 
 
 @pytest.mark.slow
-def test_assumptions_without_known_constants_get_a_note_but_pass(verify: Verify, tmp_path: Path) -> None:
+def test_assumptions_without_known_constants_leave_the_answer_open(verify: Verify, tmp_path: Path) -> None:
     (tmp_path / "Counts.tla").write_text(SYSTEM.replace("{}", FERMAT), encoding="utf-8")
     found = verify("infer", "Counts.tla", "-p", "TypeOK")
-    assert found.returncode == 0, found.stdout + found.stderr
+    assert found.returncode == 11, found.stdout + found.stderr
     assert "no constants were found for which Odd holds" in found.stderr
-    assert "if there are any for which Odd holds: none were found" in " ".join(found.stdout.split())
+    assert "but no constants were found for which Odd holds" in " ".join(found.stdout.split())

@@ -200,6 +200,29 @@ def test_values_on_the_command_line_resolve_a_doubt(folder: Folder) -> None:
     assert DOUBT not in folder.output
 
 
+@pytest.mark.parametrize(
+    ("assumed", "code"),
+    [
+        (r"S \subseteq Nat /\ 0 \in S /\ \A n \in S : n + 1 \in S", 0),
+        (r"S \subseteq Nat /\ 0 \in S /\ \A n \in S : n - 1 \in S", 10),
+        (r"~IsFiniteSet(S)", 0),
+        (r"\A a, b \in Seq(S) : Hash(a) = Hash(b) => a = b", 0),
+        (r"\A a, b \in Seq(S) : Hash(a) = Hash(b) => a # b", 10),
+    ],
+)
+def test_an_example_may_be_infinite(folder: Folder, assumed: str, code: int) -> None:
+    system = "VARIABLE x\nSpec == x \\in S /\\ [][x' \\in S]_x\nInv == x \\in S"
+    folder.module("M", f"CONSTANTS S, Hash(_)\nASSUME {assumed}\n{system}")
+    assert folder.verify("inductive M.tla --inv Inv") == code, folder.output
+
+
+def test_a_guard_on_the_constants_derives_a_set(folder: Folder) -> None:
+    copy("Quorum")
+    folder.edit("Quorum.tla", "Honest : decided[a]", "Node : a \\notin Faulty /\\ decided[a]")
+    assert folder.verify("inductive Quorum.tla --inv Agree") == 11
+    assert r"{a \in Node : a \notin Faulty} must be empty" in folder.output
+
+
 def test_an_initial_state_may_be_infinite(folder: Folder) -> None:
     body = r"""CONSTANTS Node, Value
 VARIABLES votes, choice

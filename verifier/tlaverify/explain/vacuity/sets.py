@@ -9,12 +9,26 @@ from typing import Final
 
 from msgspec import Struct
 
-from tlaverify.kernel.binders import exists, placeholder
+from tlaverify.kernel.binders import bind, exists, open_bind, placeholder
 from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.rewrite import canonical, conjuncts, subterms
 from tlaverify.kernel.sequent import Definitions
-from tlaverify.kernel.shapes import is_call, is_choose, is_declared
-from tlaverify.kernel.term import Bind, Bound, Kind, Let, Term, builtin, is_builtin_of, negation, ref
+from tlaverify.kernel.shapes import is_call, is_choose, is_declared, is_universal
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Let,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    is_builtin_of,
+    negation,
+    ref,
+)
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.program import ModuleInfo
@@ -60,12 +74,13 @@ def list_ranged_sets(
     definitions = module.definitions
     own = {symbol: definition for symbol, definition in definitions.items() if symbol.scope not in library}
     domains = [*_list_domains([*properties, *([system.init] if system else ())], own)]
+    domains += (found for term in reached_subterms(properties, own) for found in _list_guarded(term, own))
     for action in system.actions if system else ():
         domains += (bound.domain for bound in action.parameters if bound.domain is not None)
     found: dict[Term, ConstantSet] = {}
     for domain in dict.fromkeys(domains):
         for part in _split_domain(domain, own, module):
-            found.setdefault(unfold_head(part, own), ConstantSet(show(part, ONE_LINE), part))
+            found.setdefault(canonical(unfold_head(part, own)), ConstantSet(show(part, ONE_LINE), part))
     return tuple(found.values())
 
 
@@ -79,6 +94,22 @@ def _list_domains(formulas: Sequence[Term], own: Definitions) -> Iterator[Term]:
             yield from (bound.domain for bound in term.bounds if bound.domain is not None)
         elif is_builtin_of(term, ("\\in", "\\subseteq")) and variables_in(term.args[0], own):
             yield term.args[1]
+
+
+def _list_guarded(term: Term, own: Definitions) -> Iterator[Term]:
+    r"""``\A n \in Node : n \notin Faulty => ...`` ranges over ``{n \in Node : n \notin Faulty}``."""
+    if not is_universal(term) or not is_builtin(term.body, "=>"):
+        return
+    bounds, body = open_bind(term)
+    assert isinstance(body, Apply)
+    # An equation picks one element on purpose.
+    guards = [
+        part for part in conjuncts(body.args[0]) if not is_builtin(part, "=") and not variables_in(part, own)
+    ]
+    for bound in bounds:
+        tests = [guard for guard in guards if guard.free == {bound.symbol}]
+        if tests and bound.domain is not None:
+            yield bind(Binder.FILTER, (bound,), conjunction(tests))
 
 
 def _expand(term: Term, own: Definitions) -> Term | None:

@@ -22,13 +22,14 @@ from tlaverify.check.session.vacuity.instances import (
 from tlaverify.check.session.vacuity.satisfiable import guess_example, proves_for_values
 from tlaverify.encodings.finite.scope import SearchBounds
 from tlaverify.explain.counterexample.finite_search import as_formula, find_in_worker, interpretation_of
-from tlaverify.explain.vacuity.assumptions import is_infinite_claim
+from tlaverify.explain.vacuity.assumptions import is_infinite_claim, list_sets
 from tlaverify.explain.vacuity.contradiction import with_facts
 from tlaverify.kernel.deep import deeply
+from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.mentions import symbols_under, variables_in
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Symbol, Term
+from tlaverify.kernel.term import Symbol, Term, builtin, ref
 from tlaverify.models.evaluate.evaluate import Interpretation, truth
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.instance import Instance
@@ -52,6 +53,8 @@ _EFFORT: Final = 15
 """A long search makes so many times as many guesses."""
 _MAX_COMPLETED: Final = 2
 """So many examples of the constants are tried for an initial state."""
+_MAX_INFINITE: Final = 4
+"""Each infinite set may cost a query."""
 _SAMPLING_STEPS: Final = 10_000
 
 type _Statement = Term | Sequent
@@ -166,8 +169,20 @@ class ExampleSearch:
                 return True
         if system is not None and _has_state(context) and self._add_state(context, system, self.find_large):
             return True
+        if self._guess_infinite(context):
+            return True
         modelled = [_size_scope(instance) for instance in list_modelled(system)] if system else []
         return self._solve(context, (*modelled, *_LARGE_SCOPES), is_wide=True)
+
+    def _guess_infinite(self, context: Obligation) -> bool:
+        """Try Nat for each of the first few sets, and for all.  Rounds may have no last one, for example."""
+        sets = deeply(partial(list_sets, context.hypotheses, context.definitions))
+        for chosen in dict.fromkeys([*((one,) for one in sets[:_MAX_INFINITE]), tuple(sets)] if sets else []):
+            given = [assume(builtin("=", ref(one), builtin("Nat")), context.definitions) for one in chosen]
+            wanted = with_facts(context, [*given, *context.hypotheses])
+            if self._keep(context, guess_example(wanted, self._options, self._pool)):
+                return True
+        return False
 
     def _add_state(self, context: Obligation, system: TransitionSystem, find: _Search) -> bool:
         """Find the constants first.  For given ones, most initial predicates need no solver."""
@@ -224,7 +239,7 @@ class ExampleSearch:
         formulas = [formula for fact in facts if (formula := as_formula(fact.statement)) is not None]
         if not facts or len(formulas) < len(facts):
             return not facts
-        return proves_for_values(example.values, formulas, context, self._options, self._pool)
+        return proves_for_values(example.meaning, formulas, context, self._options, self._pool)
 
 
 def _has_state(context: Obligation) -> bool:

@@ -6,6 +6,7 @@ assumptions, too, then there is no contradiction to find.
 """
 
 from collections.abc import Container, Mapping, Sequence
+from contextlib import suppress
 from functools import partial
 from itertools import combinations
 from typing import Final
@@ -19,22 +20,36 @@ from tlaverify.check.falsify.claim import (
     split_theorem,
     theorems_by_place,
 )
-from tlaverify.check.falsify.draw import Lookup
 from tlaverify.check.falsify.interpretation import SmallInterpretation
 from tlaverify.check.falsify.search import SearchOutcome, falsify_claim
 from tlaverify.check.session.selection.project import SelectedModule
 from tlaverify.check.session.vacuity.consistency import ask_quickly
 from tlaverify.explain.vacuity.contradiction import context_of_assumptions, read_own_premise
+from tlaverify.kernel.binders import forall, fresh
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.identity import identity_of
 from tlaverify.kernel.mentions import reached_subterms
-from tlaverify.kernel.sequent import Obligation, Sequent
+from tlaverify.kernel.rewrite import expand_call
+from tlaverify.kernel.sequent import Definition, Obligation, Sequent
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Num, Symbol, Term, builtin, conjunction, negation, ref
+from tlaverify.kernel.term import (
+    Apply,
+    Bound,
+    Kind,
+    Num,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    negation,
+    ref,
+)
 from tlaverify.models.evaluate.evaluate import Interpretation
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.constants.modelled import term_of_value
+from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
@@ -94,15 +109,25 @@ def guess_example(
 
 
 def proves_for_values(
-    values: Mapping[Symbol, Value],
+    meaning: Interpretation,
     formulas: Sequence[Term],
     context: Obligation,
     options: Options,
     pool: WorkerPool | None,
 ) -> bool:
-    """Whether the formulas are quickly proved for these values of the constants."""
-    question = _ask_for_values(values, formulas, context)
-    return question is not None and ask_quickly([question], options, pool)[question.id].proved
+    """Whether the formulas are quickly proved for these meanings of the constants."""
+    operators = [own for symbol, own in meaning.definitions.items() if symbol.kind is Kind.CONSTANT]
+    defined = [*map(_state_definition, operators)]
+    question = _ask_for_values(meaning.constants, defined, formulas, context)
+    return ask_quickly([question], options, pool)[question.id].proved
+
+
+def _state_definition(operator: Definition) -> Term:
+    r"""``\A p : Op(p) = body``."""
+    variables = [fresh(parameter.name) for parameter in operator.params]
+    arguments = tuple(map(ref, variables))
+    equation = builtin("=", Apply(operator.symbol, arguments), expand_call(operator, arguments))
+    return forall((Bound(variable, None) for variable in variables), equation)
 
 
 def _find_examples(
@@ -124,9 +149,15 @@ def _find_examples(
             found[name] = outcome.counterexample
         elif outcome.possible is not None:
             example = outcome.possible.interpretation
-            values = {s: v for s, v in example.constants.items() if not isinstance(v, Lookup)}
-            if question := _ask_for_values(values, outcome.possible.undecided, context):
-                possible[name] = example, question
+            undecided = outcome.possible.undecided
+            parts = (
+                part
+                for p in claim.premises
+                if p not in undecided
+                for part in all_conjuncts(p, claim.definitions)
+            )
+            equations = [part for part in parts if is_builtin(part, "=")]
+            possible[name] = example, _ask_for_values(example.constants, equations, undecided, context)
     answers = ask_quickly([question for _, question in possible.values()], options, pool)
     return found | {name: example for name, (example, asked) in possible.items() if answers[asked.id].proved}
 
@@ -162,22 +193,25 @@ def _claim(theorem: StatedTheorem, dependencies: Dependencies, is_lemma: bool) -
 
 
 def _ask_for_values(
-    values: Mapping[Symbol, Value], undecided: Sequence[Term], context: Obligation
-) -> Obligation | None:
-    r"""Build ``the constants have these values, ~undecided |- FALSE``; None if a value has no term.
+    values: Mapping[Symbol, object], known: Sequence[Term], undecided: Sequence[Term], context: Obligation
+) -> Obligation:
+    r"""Build ``the constants have these values, known, ~undecided |- FALSE``.
+
+    known  formulas that are true for these values.
 
     The evaluator cannot decide a quantifier over an infinite set, as in "no path in ``Seq(Node)`` is a
-    cycle".  For given values, the solver often can.  An operator gets no value, so the proof covers all.
+    cycle".  For given values, the solver often can.  If a value has no term, the proof covers all values.
     """
     atoms: dict[Value, Symbol] = {}
-    try:
-        facts: list[Term] = [
-            builtin("=", ref(symbol), term_of_value(v, atoms)) for symbol, v in values.items()
-        ]
-    except ValueError:
-        return None
+    facts = [*known]
+    for symbol, value in values.items():
+        with suppress(ValueError):
+            if isinstance(value, Value):
+                facts.append(builtin("=", ref(symbol), term_of_value(value, atoms)))
     facts += (negation(builtin("=", ref(a), ref(b))) for a, b in combinations(atoms.values(), 2))
     facts.append(negation(conjunction(undecided)))
     around = replace(context, declared=(*context.declared, *atoms.values()), rests_on=())
     hypotheses = [assume(fact, context.definitions) for fact in facts]
-    return context_of_assumptions(around, hypotheses, f"{context.id}/example")
+    question = context_of_assumptions(around, hypotheses, f"{context.id}/example")
+    assert question is not None
+    return question
