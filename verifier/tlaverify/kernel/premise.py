@@ -8,6 +8,9 @@ from typing import Final
 
 from msgspec import Struct
 
+VACUITY_CODES: Final = ("contradictory", "vacuous", "undecided-context", "bounded-set", "idle-action")
+"""The codes of the diagnostics that the check of vacuity adds to a run's verdicts."""
+
 
 class PremiseFindings(Struct, frozen=True):
     """The result of the check of vacuity.  Its phrases name no file or line, so a ledger can keep them.

@@ -14,11 +14,10 @@ from tlaverify.check.session.selection.cited import in_citation_order, list_assu
 from tlaverify.check.session.selection.misreading import explain_misreading
 from tlaverify.check.session.selection.project import Project, SelectedModule
 from tlaverify.check.session.usage import usage_problems
-from tlaverify.check.session.vacuity.consistency import CODES
 from tlaverify.check.session.vacuity.contexts import VacuityRun
 from tlaverify.check.session.vacuity.idle import with_idle_actions
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.kernel.premise import UNEXAMINED
+from tlaverify.kernel.premise import UNEXAMINED, VACUITY_CODES
 from tlaverify.kernel.sequent import Obligation, Place
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Unknown
@@ -101,7 +100,7 @@ def run_project(
                 batch = with_idle_actions([*map(vacuity.examine, read)])
             except KeyboardInterrupt:
                 halted = INTERRUPTED
-            new = [d for m in batch for d in m.warnings if d.code in CODES]
+            new = [d for m in batch for d in m.warnings if d.code in VACUITY_CODES]
             diagnostics += new
             observer.warn(new)
         by_id = {r.id: r for r in results}

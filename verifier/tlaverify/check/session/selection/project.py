@@ -27,10 +27,9 @@ from tlaverify.check.session.selection.selectors import (
     select,
 )
 from tlaverify.check.session.usage import UsageProblem
-from tlaverify.check.session.vacuity.consistency import CODES
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.kernel.premise import PremiseFindings
+from tlaverify.kernel.premise import VACUITY_CODES, PremiseFindings
 from tlaverify.kernel.sequent import Cited, Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Omitted
@@ -310,8 +309,8 @@ class _Opener(Struct):
 
     def _restore_module(self, file: ModuleFile, record: ModuleRecord) -> SelectedModule:
         # The run reports these, unless it examines the premises again.
-        about_premises = tuple(d for d in record.diagnostics if d.code in CODES)
-        self._report(d for d in record.diagnostics if d.code not in CODES)
+        about_premises = tuple(d for d in record.diagnostics if d.code in VACUITY_CODES)
+        self._report(d for d in record.diagnostics if d.code not in VACUITY_CODES)
         theorems = tuple(SelectedTheorem(o, (), (), record.results.get(o.id, ())) for o in record.outlines)
         return SelectedModule(
             file.path,

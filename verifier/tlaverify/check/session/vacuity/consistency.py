@@ -28,8 +28,6 @@ CONTRADICTORY: Final = "contradictory"
 VACUOUS: Final = "vacuous"
 UNDECIDED: Final = "undecided-context"
 BOUNDED: Final = "bounded-set"
-CODES: Final = (CONTRADICTORY, VACUOUS, UNDECIDED, BOUNDED, "idle-action")
-"""The codes of the diagnostics that a run adds to the verdicts."""
 
 _MAX_TRIED: Final = 24
 """Unsat cores with more facts than this are not minimised."""
