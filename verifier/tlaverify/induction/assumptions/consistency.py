@@ -3,19 +3,18 @@
 from collections.abc import Container, Sequence
 
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.vacuity.check import Findings, VacuityCheck, has_evidence
-from tlaverify.explain.vacuity.contradiction import context_of_assumptions
+from tlaverify.check.session.vacuity.check import Findings, VacuityCheck, has_evidence, select_findings
+from tlaverify.explain.vacuity.contradiction import context_of_system, with_facts
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.hypotheses import rename
-from tlaverify.kernel.sequent import Hypothesis
+from tlaverify.kernel.sequent import Hypothesis, Obligation
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Term, builtin
+from tlaverify.kernel.term import Term
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.states.constants import are_satisfiable, small_instances
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.models.systems.verification_conditions import initiation
 from tlaverify.obligations.context import ContextFact
 
 
@@ -26,14 +25,30 @@ def require_consistent(problem: Problem, prover: Prover) -> None:
 
 def examine_assumptions(problem: Problem, check: VacuityCheck) -> Findings:
     """The doubts about the assumptions.  Raises DiagnosticError like ``require_consistent``."""
-    system = problem.system
-    facts = [_name_by_formula(f.hypothesis, problem) for f in system.assumptions]
-    context = context_of_assumptions(
-        initiation(system, builtin("TRUE")), facts, f"{system.module.name}!{system.name}"
-    )
-    found = () if context is None else check.check_assumptions(context, system)
+    return _refuse_evidence(check.check_assumptions(_build_context(problem), problem.system), problem)
+
+
+def examine_premise(
+    problem: Problem, properties: Sequence[Term], check: VacuityCheck, has_behaviour: bool = False
+) -> Findings:
+    """The findings for a proof about all constants.  Raises DiagnosticError like ``require_consistent``.
+
+    has_behaviour  as for ``VacuityCheck.check_system``.
+    """
+    # A false AXIOM is quickly found, and an example of the system serves for the other assumptions, too.
+    _refuse_evidence(check.check_axioms(_build_context(problem)), problem)
+    found = check.check_system(problem.system, properties, has_behaviour=has_behaviour)
+    return select_findings([*examine_assumptions(problem, check), *found])
+
+
+def _build_context(problem: Problem) -> Obligation:
+    facts = [_name_by_formula(fact.hypothesis, problem) for fact in problem.system.assumptions]
+    return with_facts(context_of_system(problem.system), facts)
+
+
+def _refuse_evidence(found: Findings, problem: Problem) -> Findings:
     if has_evidence(found):
-        raise DiagnosticError([found[0].describe(system.name, system.place)])
+        raise DiagnosticError([found[0].describe(problem.system.name, problem.system.place)])
     return found
 
 

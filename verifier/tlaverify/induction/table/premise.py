@@ -1,4 +1,4 @@
-"""Make sure that the answer of a table is about something (``session.vacuity``)."""
+"""Make sure that an answer that names its constants is about something (``session.vacuity``)."""
 
 from tlaverify.check.session.vacuity.check import Findings, VacuityCheck, select_findings
 from tlaverify.check.session.vacuity.consistency import UNDECIDED, VACUOUS
@@ -8,19 +8,12 @@ from tlaverify.induction.assumptions.consistency import examine_assumptions
 from tlaverify.induction.graph.cells import INIT
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.table.fixed_cells import FixedCells
-from tlaverify.kernel.term import Term
 from tlaverify.models.modelcheck.results import INITIAL
 from tlaverify.models.systems.read import restrictions
 
 
-def examine_premise(problem: Problem, invariant: Term, check: VacuityCheck) -> Findings:
-    """The findings for an answer about all constants.  Raises DiagnosticError if assumptions contradict."""
-    found = check.check_system(problem.system, [invariant])  # its example serves for the assumptions, too
-    return select_findings([*examine_assumptions(problem, check), *found])
-
-
 def examine_fixed_premise(problem: Problem, fixed: FixedCells, check: VacuityCheck) -> Findings:
-    """The same for an answer that names its constants.  These must have an initial state themselves."""
+    """These constants must have an initial state themselves.  Raises DiagnosticError for contradictions."""
     constants = fixed.decider.constants
     initial = [answer for key, answer in fixed.answers.items() if key.column == INIT and fixed.suffices(key)]
     has_state = initial[0].is_enabled if initial else None

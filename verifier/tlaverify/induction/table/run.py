@@ -14,7 +14,7 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.vacuity.check import Findings, VacuityCheck
 from tlaverify.check.session.vacuity.consistency import UNDECIDED
 from tlaverify.check.session.vacuity.finding import summarise
-from tlaverify.induction.assumptions.consistency import require_consistent, without_unused
+from tlaverify.induction.assumptions.consistency import examine_premise, require_consistent, without_unused
 from tlaverify.induction.assumptions.missing_assumptions import guess_assumptions
 from tlaverify.induction.assumptions.shapes import list_assigned, list_typed
 from tlaverify.induction.engine.checker import Checker
@@ -41,7 +41,7 @@ from tlaverify.induction.table.in_model import check_assertions, check_in_model,
 from tlaverify.induction.table.loop import CellLoop
 from tlaverify.induction.table.open_table import OpenTable
 from tlaverify.induction.table.options import InductiveOptions
-from tlaverify.induction.table.premise import examine_fixed_premise, examine_premise
+from tlaverify.induction.table.premise import examine_fixed_premise
 from tlaverify.induction.table.reading import list_left_out, list_properties, read_candidate, read_last_proof
 from tlaverify.induction.table.rounds import Round, load_round, save_round
 from tlaverify.induction.table.start import starts_from_candidate
@@ -321,7 +321,7 @@ class _Run:
         problem = without_unused(self._problem, self._list_assumed())
         invariant = self._candidate.formula
         key = implication(problem.system, problem.system.specification, invariant)
-        examine = partial(examine_premise, problem, invariant, check)
+        examine = partial(examine_premise, problem, [invariant], check)
         return self._checker.search_unless_failed("vacuity", key, examine) or ()
 
     def find_false_conjuncts(self) -> None:

@@ -1,10 +1,10 @@
 """Make sure that the proofs of a run are about something (``session.vacuity``)."""
 
 from tlaverify.check.session.prove import Prover
-from tlaverify.check.session.vacuity.check import Findings, VacuityCheck, select_findings
+from tlaverify.check.session.vacuity.check import Findings, VacuityCheck
 from tlaverify.check.session.vacuity.consistency import UNDECIDED
 from tlaverify.check.session.vacuity.finding import summarise
-from tlaverify.induction.assumptions.consistency import examine_assumptions, without_unused
+from tlaverify.induction.assumptions.consistency import examine_premise, without_unused
 from tlaverify.induction.engine.turns import suspend_checkpoints
 from tlaverify.kernel.structs import replace
 from tlaverify.models.modelcheck.machine_closure import is_only_fairness
@@ -51,8 +51,7 @@ class ProofPremises:
         assert proof.problem is not None
         problem = without_unused(proof.problem, [formula for _, formula in proof.assumptions])
         formulas = [] if check.formula is None else [check.formula]
-        found = self._check.check_system(problem.system, formulas, has_behaviour=has_behaviour)
-        return select_findings([*examine_assumptions(problem, self._check), *found])
+        return examine_premise(problem, formulas, self._check, has_behaviour)
 
     def _has_explored_behaviour(self) -> bool:
         """Whether the exploration has judged the fairness of the specification as it is written."""

@@ -65,15 +65,19 @@ class VacuityCheck:
 
         system  any specification of the module, which supplies instances.
         """
-
-        def check_each_axiom() -> Findings:
-            return tuple(filter(None, [check_axioms(context, self._refuter)]))
-
-        closed = frozenset(h.statement for h in list_closed(context))
-        axioms = self._recall(("axioms", closed), check_each_axiom) if closed else ()
+        axioms = self.check_axioms(context)
         if has_evidence(axioms):
             return axioms
         return select_findings([*axioms, *self.check_facts(without_axioms(context), system, ranged)])
+
+    def check_axioms(self, context: Obligation) -> Findings:
+        """Examine only the assumptions without constants."""
+        closed = frozenset(h.statement for h in list_closed(context))
+        if not closed:
+            return ()
+        return self._recall(
+            ("axioms", closed), lambda: tuple(filter(None, [check_axioms(context, self._refuter)]))
+        )
 
     def check_facts(
         self, context: Obligation, system: TransitionSystem | None, ranged: Sequence[ConstantSet]
