@@ -10,18 +10,16 @@ All other expressions of sort Int (applications, ``div``, ``mod``, ``ite``, vari
 They are certainly integers: the encoder only makes expressions of sort Int where this is known
 (docs/encoding.md).
 
-The normal forms are proposals: ``identities`` has Z3 confirm each before it is used.
+sympy expands the terms.  Its results are proposals: ``identities`` has Z3 confirm each before it is used.
 See docs/adr/005.
 """
 
-import itertools
-from collections import Counter
 from collections.abc import Callable, Iterable
 from math import gcd, prod
-from operator import add
-from typing import Final
+from typing import Any, Final
 
 from msgspec import Struct
+lazy from sympy import ZZ, grlex, ring
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.smt import FALSE, INT, TRUE, Expr
@@ -93,39 +91,29 @@ type Expand = Callable[[Expr, tuple[Expr, ...]], Polynomial]
 
 def expanded(e: Expr, indeterminates: tuple[Expr, ...]) -> Polynomial:
     """Expand ``e`` to a polynomial over its ``indeterminates``; their order determines that of monomials."""
+    polynomials, *generators = ring([f"x{i}" for i in range(len(indeterminates))], ZZ, grlex)
+    generator_of = dict(zip(indeterminates, generators, strict=True))
+
+    def convert(term: Expr) -> Any:
+        if not smt.is_arithmetic(term):
+            return polynomials(int(term.name)) if term.op is smt.LITERAL else generator_of[term]
+        first, *others = map(convert, term.args)
+        if term.op is smt.MINUS:
+            return first - sum(others) if others else -first
+        return sum(others, first) if term.op is smt.PLUS else prod(others, start=first)
+
     monomials: list[tuple[Expr, int]] = []
     constant = 0
-    coefficients = _expand(e, indeterminates)
-    # The highest degree comes first, and then the order is lexicographic.
-    for powers in sorted(filter(coefficients.get, coefficients), key=lambda p: (sum(p), p), reverse=True):
+    for powers, coefficient in convert(e).terms():  # by falling degree, and then lexicographically
         product = smt.integer(1)
         for x, power in zip(indeterminates, powers, strict=True):
             for _ in range(power):
                 product = smt.mul(product, x)
         if product.op is smt.LITERAL:
-            constant = coefficients[powers]
+            constant = int(coefficient)
         else:
-            monomials.append((product, coefficients[powers]))
+            monomials.append((product, int(coefficient)))
     return Polynomial(tuple(monomials), constant)
-
-
-def _expand(e: Expr, indeterminates: tuple[Expr, ...]) -> Counter[tuple[int, ...]]:
-    """The coefficient of each monomial, by the powers of the indeterminates.  It may be 0."""
-    if not smt.is_arithmetic(e):
-        powers = tuple(int(x is e) for x in indeterminates)
-        return Counter({powers: int(e.name) if e.op is smt.LITERAL else 1})
-    parts = [_expand(a, indeterminates) for a in e.args]
-    left, right = parts if len(parts) > 1 else (Counter[tuple[int, ...]](), parts[0])  # -x is 0 - x
-    if e.op is smt.PLUS:
-        left.update(right)  # the operators + and - of Counter would drop negative coefficients
-        return left
-    if e.op is not smt.TIMES:
-        left.subtract(right)
-        return left
-    result: Counter[tuple[int, ...]] = Counter()
-    for (p, c), (q, d) in itertools.product(left.items(), right.items()):
-        result[tuple(map(add, p, q))] += c * d
-    return result
 
 
 def _indeterminates(terms: Iterable[Expr]) -> tuple[Expr, ...]:

@@ -1,5 +1,6 @@
 """Normal forms of integer polynomials: right, unique, and confirmed before they are used."""
 
+import os
 import subprocess
 import sys
 from collections.abc import Callable, Mapping
@@ -180,7 +181,7 @@ def test_other_arithmetic_is_an_indeterminate() -> None:
     assert normal(e) == expected
 
 
-def test_z3_is_imported_for_products_only() -> None:
+def test_z3_and_sympy_are_imported_for_products_only() -> None:
     code = """
 import sys
 from tlaverify.encodings import smt
@@ -188,13 +189,32 @@ from tlaverify.encodings.identities import normalize
 x, y = (smt.app(n, (), smt.INT) for n in "xy")
 linear = smt.le(smt.mul(smt.integer(2), smt.add(x, y)), smt.mul(smt.sub(y, x), smt.integer(3)))
 assert normalize([linear])[0] is linear
-assert "z3" not in sys.modules
+assert not {"z3", "sympy"} & set(sys.modules)
 normalize([smt.le(smt.mul(x, smt.add(x, y)), x)])
-assert "z3" in sys.modules
+assert {"z3", "sympy"} <= set(sys.modules)
 """
     command = [sys.executable, "-c", f"import sys; sys.path[:0] = {ROOTS!r}\n{code}"]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr
+
+
+@pytest.mark.parametrize(("step", "is_product"), [("2 * (x + 1)", False), ("x * (x + 1)", True)])
+@pytest.mark.parametrize("command", ["check", "inductive -p Inv", "infer -p Inv"])
+@pytest.mark.mostly_slow(3)
+def test_only_a_run_with_products_imports_sympy(
+    installed: str, tmp_path: Path, command: str, step: str, is_product: bool
+) -> None:
+    (tmp_path / "Grow.tla").write_text(
+        f"---- MODULE Grow ----\nEXTENDS Naturals\nVARIABLE x\nNext == x' = {step}\n"
+        "Spec == x = 0 /\\ [][Next]_x\nInv == x \\in Nat\n"
+        "THEOREM Inv /\\ Next => x' >= x BY DEF Inv, Next\n====\n"
+    )
+    words = [installed, *command.split(), "Grow.tla", "--no-cache", "-j1"]
+    (tmp_path / "sympy.py").write_text("open('imported', 'w').close()\n")  # it hides the real one
+    environment = os.environ | {"PYTHONPATH": str(tmp_path)}
+    done = subprocess.run(words, cwd=tmp_path, env=environment, capture_output=True, check=False)
+    assert (tmp_path / "imported").exists() == is_product
+    assert is_product or done.returncode == 0
 
 
 MODULE = """---- MODULE Products ----

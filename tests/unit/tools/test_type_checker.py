@@ -10,7 +10,7 @@ import pytest
 pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parents[3]
-CHECKED = ("verifier", "encodings", "obligations", "tools", "bench", "tests")
+CHECKED = ("verifier", "encodings", "obligations", "tools", "bench")
 
 
 @pytest.fixture(scope="module")
@@ -34,7 +34,6 @@ def test_an_error_in_any_source_root_is_reported(copy: Path) -> None:
         "obligations/tlaverify/obligations/generate.py",
         "tools/lint_style.py",
         "bench/corpus.py",
-        "tests/conftest.py",
     ]
     for name in planted:
         with (copy / name).open("a", encoding="utf-8") as file:

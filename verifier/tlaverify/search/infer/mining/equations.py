@@ -4,17 +4,19 @@ r"""Linear equations between numbers in the state, constants, cardinalities and 
     count[o] = Cardinality({c \in Client : <<c, o>> \in holds})         for o \in Object
 
 They are computed from reachable states.  The coefficients of the equations that hold in all states
-solve a system of linear equations.  It is solved by Gaussian elimination.
+solve a system of linear equations.  sympy solves it.
 
 Source: M. Karr, "Affine relationships among variables of a program", 1976.
 """
 
 from collections.abc import Iterator, Sequence
-from fractions import Fraction
 from functools import reduce
 from itertools import combinations
-from math import gcd, lcm
+from math import gcd
 from typing import Any, Final
+
+lazy from sympy import ZZ
+lazy from sympy.polys.matrices import DomainMatrix
 
 from tlaverify.induction.problem.finiteness import CARDINALITY
 from tlaverify.kernel.binders import bind, open_bind, placeholder
@@ -100,25 +102,9 @@ def _join_counts(sides: Sequence[tuple[Term, int]]) -> list[tuple[Term, int]]:
 
 def _find_null_space(rows: Sequence[Sequence[int]], width: int) -> list[list[int]]:
     """A basis of the integer vectors that are orthogonal to all rows, without those with large entries."""
-
-    def eliminate(row: Sequence[int], pivot: int, by: Sequence[int]) -> Sequence[int]:
-        if not row[pivot]:
-            return row
-        new = [a * by[pivot] - b * row[pivot] for a, b in zip(row, by, strict=True)]
-        divisor = gcd(*new) or 1
-        return [a // divisor for a in new]
-
-    reduced: dict[int, Sequence[int]] = {}
-    for row in rows:
-        for pivot, known in reduced.items():
-            row = eliminate(row, pivot, known)
-        if (first := next((i for i, v in enumerate(row) if v), None)) is not None:
-            reduced = {pivot: eliminate(known, first, row) for pivot, known in reduced.items()} | {first: row}
-    basis = []
-    for free in (i for i in range(width) if i not in reduced):
-        vector = {free: Fraction(1)} | {p: Fraction(-row[free], row[p]) for p, row in reduced.items()}
-        scale = lcm(*(v.denominator for v in vector.values()))
-        basis.append([int(vector.get(i, 0) * scale) for i in range(width)])
+    matrix = DomainMatrix([[*map(ZZ, row)] for row in rows], (len(rows), width), ZZ)
+    vectors = ([*map(int, vector)] for vector in matrix.nullspace().to_list())
+    basis = ([entry // gcd(*vector) for entry in vector] for vector in vectors)
     return [vector for vector in basis if max(map(abs, vector)) <= _MAX_COEFFICIENT]
 
 
