@@ -71,7 +71,7 @@ def proves(programs: Path, folder: Path) -> str:
             sys.exit(f"the installed command does not prove what it should with {solver}:\n{said}")
     run(str(programs / "tlaverify"), "--version", cwd=folder)
     run(str(programs / "python"), "-m", "tlaverify", "--version", cwd=folder)
-    return ", ".join(run(str(programs / "verify"), "version", cwd=folder).splitlines())
+    return ", ".join(run(str(programs / "verify"), "--version", cwd=folder).splitlines())
 
 
 def container_steps() -> list[str]:

@@ -11,7 +11,6 @@ from pygments.token import Comment, Keyword, Name, Number, Operator, String, Tex
 
 from tlaverify import api
 from tlaverify.frontends.cli.main import build_app
-from tlaverify.frontends.cli.modes import current_spelling
 
 COMMANDS_PLACEHOLDER = "<!-- make docs inserts the commands here -->"
 API_PLACEHOLDER = "<!-- make docs inserts the Python interface here -->"
@@ -44,10 +43,8 @@ class TlaLexer(RegexLexer):  # type: ignore[misc]
 def command_sections(command: Any, path: str) -> Iterator[str]:
     """Yield the Markdown lines for a typer command or group.  ``path`` is its name, such as "verify all"."""
     if subcommands := getattr(command, "commands", None):
-        for name, subcommand in sorted(
-            subcommands.items(), key=lambda item: current_spelling(f"verify {item[0]}")
-        ):
-            yield from command_sections(subcommand, current_spelling(f"{path} {name}"))
+        for name, subcommand in sorted(subcommands.items()):
+            yield from command_sections(subcommand, f"{path} {name}")
         return
     context = typer.Context(command, info_name=path)
     yield f"## {path}\n\n```text\n{path} {' '.join(command.collect_usage_pieces(context))}\n```\n"

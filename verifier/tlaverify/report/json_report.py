@@ -158,6 +158,7 @@ class ModelCheckJson(Struct, frozen=True):
     model   the path of the configuration.
     status  as in the checks of verify infer.
     trace   the violating behaviour as text, or empty.
+    states  the distinct states that the exploration has found.
     """
 
     model: str
@@ -167,6 +168,7 @@ class ModelCheckJson(Struct, frozen=True):
     judgement: Judgement
     summary: str
     trace: str
+    states: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -239,6 +241,7 @@ def _describe_model_checks(run: Transcript) -> list[ModelCheckJson]:
             judgement=row.judgement,
             summary=row.summary,
             trace=row.trace,
+            states=row.states,
         )
         for table in run.models
         for row in table.rows

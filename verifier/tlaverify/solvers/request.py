@@ -104,14 +104,14 @@ _WORDS: dict[Cause, str] = {
     Cause.BUDGET: "resource budget used up",
     Cause.MEMORY: "memory limit",
     Cause.TIMEOUT: "safety timeout",
-    Cause.INCOMPLETE: "incomplete",
+    Cause.INCOMPLETE: "gave up without an answer",
 }
 
 
 def reason_text(cause: Cause, detail: str = "") -> str:
     """The text of an Outcome's reason.  It is the same for all solvers."""
     if cause is Cause.INCOMPLETE and "quantifiers" in detail:
-        return "incomplete quantifiers"
+        return "gave up on the quantifiers"
     return _WORDS.get(cause) or detail.strip() or "no reason given"
 
 

@@ -187,7 +187,7 @@ def _list_lazy(grounder: Grounder, s: LazySet) -> Elements:
     if isinstance(listed, Undefined):
         raise TooLarge
     if s.size() is None:
-        grounder.cut(f"only {len(listed)} elements of {to_text(s)}")
+        grounder.cut(f"a sample of {len(listed)} elements stands for the infinite set {to_text(s)}")
     return elements_of(frozenset(map(tabulate, listed)))
 
 

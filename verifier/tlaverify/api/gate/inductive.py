@@ -114,7 +114,7 @@ def check_inductive(selection: InductiveSelection, settings: Settings, observer:
 
 
 def _answer_like(before: InductiveLine | None, record: InductiveRecord, job: Job) -> InductiveResult:
-    """A proof may use a switch that it does not need.  That must not weaken an answer about all its values."""
+    """A proof may use a switch that it does not need.  That must not weaken an answer for all values."""
     result = answer_table(record, job)
     switches = set(result.table.judgement.switches) if result.table and result.holds else set()
     if before is None or before.strength == "failed" or switches <= {part.name for part in before.question}:

@@ -1,6 +1,5 @@
 """Both levels of the cache for a run: the outcomes of solvers, and the results of whole modules."""
 
-import os
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from pathlib import Path
 lazy from random import random
@@ -27,14 +26,8 @@ lazy from tlaverify.solvers.schedule.run import run
 
 
 def user_cache_folder() -> Path:
-    """The user's cache folder on this platform.  ``XDG_CACHE_HOME`` overrides it on every platform."""
-    named = os.environ.get("XDG_CACHE_HOME", "")
-    if named and Path(named).is_absolute():
-        return Path(named) / "tlaverify"
-    folder = user_cache_path("tlaverify", appauthor=False, opinion=False)
-    if not folder.is_absolute():  # a cache in the current folder could come from a stranger's repository
-        return Path.home() / ".cache" / "tlaverify"
-    return folder
+    """The user's cache folder on this platform.  Raises RuntimeError if the user has no home folder."""
+    return user_cache_path("tlaverify", appauthor=False, opinion=False)
 
 
 class Caches(Struct, frozen=True):

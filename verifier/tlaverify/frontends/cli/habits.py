@@ -11,7 +11,6 @@ from typing import Final
 
 from msgspec import Struct, field
 
-from tlaverify.frontends.cli.modes import current_spelling
 from tlaverify.kernel.escapes import join_words
 
 _WITH_VALUE: Final = {
@@ -45,7 +44,7 @@ class _Line(Struct):
     def text(self) -> str:
         chosen = [f"{f}:{n}" for f in self.files for n in self.lines] or self.files
         command = "check" if self.lines else self.command
-        return join_words([*current_spelling(f"verify {command}").split(), *chosen, *self.flags])
+        return join_words(["verify", *command.split(), *chosen, *self.flags])
 
 
 def instead(arguments: Sequence[str], commands: Sequence[str]) -> str | None:
@@ -54,9 +53,15 @@ def instead(arguments: Sequence[str], commands: Sequence[str]) -> str | None:
     arguments  the words after ``verify``, which are not a valid command line.
     commands   the names of all commands.
     """
-    line, words = _Line(), list(arguments)
-    if words and words[0] in commands:
+    line = _Line()
+    words = list(arguments)
+    if not words:
+        return None
+    if words[0] in commands:
         line.command = words.pop(0)
+    elif not words[0].startswith("-"):  # an unknown command, perhaps the flag of a mode without its dashes
+        modes = (command.split() for command in commands if command.endswith(f"--{words[0]}"))
+        return next((join_words(["verify", *mode, *words[1:]]) for mode in modes), None)
     elif any(w.endswith(".tla") for w in words):
         line.translated = True  # the command is missing
     while words:
@@ -88,7 +93,8 @@ def _take(line: _Line, words: list[str]) -> None:
             line.flags.append(_ALONE[word])
         line.translated |= _ALONE[word] != word
     elif word in _LISTS:
-        line.command, line.translated = "list", True
+        line.command = "check --list"
+        line.translated = True
     elif word in _NEEDLESS:
         del words[: _NEEDLESS[word]]
         line.translated = True

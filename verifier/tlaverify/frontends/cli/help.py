@@ -6,7 +6,7 @@ from typing import Any, Final
 from typer.core import TyperCommand, TyperGroup
 
 from tlaverify.check.session.usage import UsageProblem
-from tlaverify.frontends.cli.modes import current_spelling, modes_of
+from tlaverify.frontends.cli.modes import MODES, modes_of
 
 GROUPS: Final = {
     "Everyday commands": {
@@ -70,9 +70,6 @@ class GroupedOptions(TyperCommand):
                 raise UsageProblem(f"{option.opts[0]} is given twice, with different values", "give only one")
         return super().parse_args(ctx, args)
 
-    def format_usage(self, ctx: Any, formatter: Any) -> None:
-        formatter.write_usage(current_spelling(ctx.command_path), " ".join(self.collect_usage_pieces(ctx)))
-
     def format_options(self, ctx: Any, formatter: Any) -> None:
         sections: dict[str, list[tuple[str, str]]] = {h: [] for h in ("Arguments", "Options", *_OPTIONS)}
         for parameter in sorted(self.get_params(ctx), key=lambda p: p.name in _SHARED):
@@ -91,4 +88,4 @@ class GroupedOptions(TyperCommand):
 
 
 def _mode_records(command: str) -> list[tuple[str, str]]:
-    return [(mode.flag, mode.help) for mode in modes_of(command).values()]
+    return [(flag, MODES[mode]) for flag, mode in modes_of(command).items()]

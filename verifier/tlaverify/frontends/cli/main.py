@@ -2,7 +2,7 @@
 
 import sys
 from collections.abc import Callable, Sequence
-from typing import Any
+from typing import Any, Final
 
 import typer
 
@@ -12,8 +12,10 @@ from tlaverify.frontends.cli.commands import COMMANDS, Command
 from tlaverify.frontends.cli.flags import with_flags
 from tlaverify.frontends.cli.habits import instead
 from tlaverify.frontends.cli.help import GroupedCommands, GroupedOptions
-from tlaverify.frontends.cli.modes import MODES, current_spelling
+from tlaverify.frontends.cli.modes import MODES
 from tlaverify.frontends.cli.output.streams import give_up, write_line
+
+_CONTEXT: Final = {"help_option_names": ["-h", "--help"]}
 
 
 def build_app(only: str | None = None) -> typer.Typer:
@@ -27,7 +29,7 @@ def build_app(only: str | None = None) -> typer.Typer:
         rich_markup_mode=None,
         pretty_exceptions_enable=False,
         no_args_is_help=True,
-        context_settings={"help_option_names": ["-h", "--help"]},
+        context_settings=_CONTEXT,
         cls=GroupedCommands,
         callback=_verify,
         epilog="Exit codes: 0 passed; 10 violated or refuted; 11 not settled; 12 nothing selected; "
@@ -38,10 +40,10 @@ def build_app(only: str | None = None) -> typer.Typer:
     )
     app.add_typer(ledger, name="ledger")
     for name, command in COMMANDS.items():
-        first, _, verb = name.partition(" ")
+        first, _, verb = (name, "", "") if name in MODES else name.partition(" ")
         function = _load_for_typer(command) if only in (None, first) else _refuse
         group = ledger if verb else app
-        group.command(verb or first, cls=GroupedOptions, hidden=name in MODES)(function)
+        group.command(verb or first, cls=GroupedOptions, context_settings=_CONTEXT)(function)
     return app
 
 
@@ -65,9 +67,15 @@ def dispatch(arguments: Sequence[str]) -> int:
     """Parse the arguments with typer and run the command; returns its exit code.  Raises UsageProblem."""
     usage_error: Any = typer.BadParameter.__bases__[0]  # typer exports its UsageError only as this base class
     first = next((word for word in arguments if word != "--"), "")
-    parser = typer.main.get_command(build_app(first))
+    parser: Any = typer.main.get_command(build_app(first))
+    words = [*arguments]
+    program = "verify"
+    if first in MODES:  # the group of commands would take --version for one of its options
+        parser = parser.commands[first]
+        words.remove(first)
+        program = f"verify {first}"
     try:
-        code = parser.main([*arguments], prog_name="verify", standalone_mode=False)
+        code = parser.main(words, prog_name=program, standalone_mode=False)
     except usage_error as error:
         return _usage(error, arguments)
     except typer.Abort:
@@ -86,7 +94,7 @@ def _usage(error: Any, arguments: Sequence[str]) -> int:
     if "\n" in message:  # without a command, the message is the help text
         write_line(sys.stderr, message)
         return Exit.USAGE
-    path = current_spelling(context.command_path) if context is not None else "verify"
+    path = context.command_path if context is not None else "verify"
     meant = instead(arguments, [*COMMANDS])
     hints = (*([f"type: {meant}"] if meant else []), f"{path} --help")
     raise UsageProblem(message.rstrip("."), *hints)

@@ -1,55 +1,39 @@
-"""The flags that turn a command into a related one with options of its own, such as ``check --watch``.
-
-Each was once a command.  It is still parsed under that name, so old scripts keep working.
-"""
+"""The flags that turn a command into a related one with options of its own, such as ``check --watch``."""
 
 from collections.abc import Sequence
-from typing import Final, NamedTuple
-
-
-class Mode(NamedTuple):
-    """``command`` is empty for a flag of ``verify`` itself."""
-
-    command: str
-    flag: str
-    help: str
-
+from typing import Final
 
 MODES: Final = {
-    "watch": Mode("check", "--watch", "Check the proofs of a module whenever it is saved."),
-    "list": Mode("check", "--list", "List theorems, steps and obligations."),
-    "stability": Mode("check", "--stability", "Find brittle proofs."),
-    "show": Mode("explain", "--show", "Print what a step must prove."),
-    "audit": Mode("explain", "--audit", "Show what theorems depend on."),
-    "minimise": Mode("prove", "--minimise", "Remove the citations that a proof does not need."),
-    "new": Mode("init", "--new", "Create an example module with the given name."),
-    "schema": Mode("", "--schema", "Print the schema of a command's JSON output."),
-    "version": Mode("", "--version", "Print the versions of tlaverify and its solvers."),
+    "check --watch": "Check the proofs of a module whenever it is saved.",
+    "check --list": "List theorems, steps and obligations.",
+    "check --stability": "Find brittle proofs.",
+    "explain --show": "Print what a step must prove.",
+    "explain --audit": "Show what theorems depend on.",
+    "prove --minimise": "Remove the citations that a proof does not need.",
+    "init --new": "Create an example module with the given name.",
+    "--schema": "Print the schema of a command's JSON output.",
+    "--version": "Print the versions of tlaverify and its solvers.",
 }
-"""By the old name."""
+"""The help of each mode, by its name in ``COMMANDS``."""
 
 
-def modes_of(command: str) -> dict[str, Mode]:
+def modes_of(command: str) -> dict[str, str]:
+    """The names of a command's modes, by their flags.  ``command`` is empty for ``verify`` itself."""
     command = "check" if command == "all" else command
-    return {name: mode for name, mode in MODES.items() if mode.command == command}
+    return {mode.rpartition(" ")[2]: mode for mode in MODES if mode.rpartition(" ")[0] == command}
 
 
 def resolve_mode(arguments: Sequence[str]) -> Sequence[str]:
-    """Turn ``check A.tla --watch`` into ``watch A.tla``.  A second mode stays, as an unknown flag."""
+    """Make a mode's name the first argument: ``check A.tla --watch`` gives ``["check --watch", "A.tla"]``.
+
+    A second mode stays, as an unknown flag.
+    """
     if not arguments:
         return arguments
     first, *rest = arguments
-    first = "--version" if first == "-V" else first
-    for name, mode in modes_of("").items():
-        if first == mode.flag:
-            return [name, *rest]
-    for name, mode in modes_of(first).items():
-        if mode.flag in rest:
-            return [name, *(word for word in rest if word != mode.flag)]
+    if first == "-V":
+        return ["--version", *rest]
+    for flag, mode in modes_of(first).items():
+        if flag in rest:
+            return [mode, *(word for word in rest if word != flag)]
     return arguments
-
-
-def current_spelling(path: str) -> str:
-    """``verify check --watch`` for ``verify watch``; any other command stays."""
-    mode = MODES.get(path.removeprefix("verify "))
-    return path if mode is None else " ".join(filter(None, ("verify", mode.command, mode.flag)))

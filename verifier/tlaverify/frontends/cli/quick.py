@@ -19,7 +19,7 @@ def run_quickly(arguments: Sequence[str]) -> int | None:
     """Run the command and return its exit code; None if typer must parse the arguments."""
     length = 2 if "ledger" in arguments[:1] else 1
     command = COMMANDS.get(" ".join(arguments[:length]))
-    if command is None or not command.metavar or " " in arguments[0]:
+    if command is None or not command.metavar or arguments[0].startswith("ledger "):
         return None
     with uncollected():  # imports leave no garbage, and take half of a short run
         function = command.load()

@@ -8,8 +8,7 @@ from itertools import pairwise
 from pathlib import Path
 
 from tlaverify.frontends.cli.guard import run_guarded
-from tlaverify.frontends.cli.modes import resolve_mode
-from tlaverify.frontends.cli.output.streams import write_line
+from tlaverify.frontends.cli.modes import MODES, resolve_mode
 from tlaverify.kernel.deep import more_recursion
 from tlaverify.kernel.garbage import rarely_collected
 lazy from tlaverify.frontends.cli.config import read_settings
@@ -34,7 +33,7 @@ def run(arguments: Sequence[str]) -> int:
 
 
 def _dispatch(arguments: Sequence[str]) -> int:
-    arguments = _with_default_file(_with_checker(_with_current_flags(arguments)))
+    arguments = _with_default_file(_with_checker(arguments))
     code = run_quickly(arguments)
     if code is not None:
         return code
@@ -50,15 +49,6 @@ def _with_default_command(arguments: Sequence[str]) -> Sequence[str]:
     first = arguments[0] if arguments else ""
     is_selector = not first.startswith("-") and any(c in first for c in "./\\!")
     return ["check", *arguments] if is_selector else arguments
-
-
-def _with_current_flags(arguments: Sequence[str]) -> Sequence[str]:
-    """Replace the old spellings of flags, with a notice for each."""
-    renamed = {"--timeout": "--query-timeout", "--no-hints": "--no-proof-hints"}
-    words = [word.partition("=") for word in arguments]
-    for old in dict.fromkeys(flag for flag, _, _ in words if flag in renamed):
-        write_line(sys.stderr, f"note: {old} is now called {renamed[old]}")
-    return [renamed.get(flag, flag) + equals + value for flag, equals, value in words]
 
 
 def _with_checker(arguments: Sequence[str]) -> Sequence[str]:
@@ -94,14 +84,14 @@ def _open_streams() -> None:
 
 def _wanted_schema(arguments: Sequence[str]) -> str | None:
     """The schema of the command's document; None unless a flag or a setting asks for JSON."""
-    commands = [w for w in arguments if not w.startswith("-")]
+    commands = [w for w in arguments if w in MODES or not w.startswith("-")]
     command = " ".join(commands[: 1 + (commands[:1] == ["ledger"])])
     name = schema_name(command)
     words = [part for w in arguments for part in (w.split("=", 1) if w.startswith("--") else (w,))]
     formats = [value for flag, value in pairwise(words) if flag == "--output-format"]
     if "--json" in words or formats[-1:] == ["json"]:
         return name or "error"
-    has_document = command not in ("new", "init", "translate")
+    has_document = command not in ("init", "init --new", "translate")
     with suppress(DiagnosticError):
         if has_document and not formats and read_settings({}).output_format == "json":
             return name

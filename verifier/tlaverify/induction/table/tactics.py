@@ -1,7 +1,7 @@
 """The ways to prove a cell.  ``loop.py`` lists them in order.
 
 A tactic yields plans for one cell, and is resumed only after its last plan has failed.  A plan that gives the
-same step as an earlier one costs nothing.  ``bench known --ablate`` finds an input that needs each.
+same step as an earlier one costs nothing.  ``bench ablate_tactics`` finds an input that needs each.
 """
 
 from collections.abc import Iterator

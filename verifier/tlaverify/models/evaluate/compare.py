@@ -274,7 +274,7 @@ def for_all(s: Value, test: Callable[[Value], Truth], work: Work) -> Truth:
     for x in s.samples(work):
         if test(x) is False:
             return False
-    return Undefined(f"a quantifier over {to_text(s)}")
+    return Undefined(f"a quantifier ranges over {to_text(s)}, which has too many elements to try")
 
 
 def _for_all_integers(s: LazySet, test: Callable[[Value], Truth], work: Work) -> Truth | None:

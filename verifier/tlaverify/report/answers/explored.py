@@ -43,6 +43,7 @@ def _row(system: TransitionSystem, outcome: CheckOutcome, width: int) -> CheckRo
         summary=text,
         judgement=outcome.judgement,
         place=finding.place or system.place,
+        states=finding.coverage.states,
         trace="" if expected else trace_text(check, finding, width),
     )
 

@@ -81,8 +81,11 @@ def written_lines(table: InductionTable, file: Path, width: int) -> Iterator[str
     yield f"written to {file}"
     candidate = table.candidate
     if candidate.properties and not set(candidate.invariants) <= set(candidate.properties):
-        note = f"note: the gate guards {enumerated(candidate.properties)}; the other conjuncts are lemmas"
-        yield from textwrap.wrap(f"{note}, unless --invariant names them, too", width, subsequent_indent="  ")
+        note = (
+            f"note: verify ledger check will insist on {enumerated(candidate.properties)}. The other "
+            "conjuncts count as lemmas, which a repair may change; name one with --invariant to keep it, too"
+        )
+        yield from textwrap.wrap(note, width, subsequent_indent="  ")
     if lemmas := [cell.lemma for cell in table.cells if cell.lemma]:
         listed = ", ".join(lemmas[:_MAX_LEMMAS]) + (", ..." if lemmas[_MAX_LEMMAS:] else "")
         yield from textwrap.wrap(

@@ -22,8 +22,12 @@ def schema_names() -> list[str]:
 
 
 def schema_name(command: str) -> str | None:
-    """The name of the schema of a command, such as ``ledger check``; None if it has none."""
-    name = _SHARED.get(command, command.replace(" ", "-"))
+    """The name of the schema of a command, such as ``ledger check``; None if it has none.
+
+    The schema of a mode, such as ``check --list``, is named after its flag.
+    """
+    own = command.rpartition("--")[2]
+    name = _SHARED.get(own, own.replace(" ", "-"))
     return name if name in schema_names() else None
 
 

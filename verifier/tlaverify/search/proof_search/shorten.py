@@ -1,4 +1,4 @@
-"""Drop the citations that written proofs do not need, for ``verify minimise`` and the editor."""
+"""Drop the citations that written proofs do not need, for ``verify prove --minimise`` and the editor."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Final

@@ -66,7 +66,12 @@ class Judgement(Struct, frozen=True):
 
     def list_conditions(self) -> list[str]:
         """A line for each kind of thing that qualifies the verdict."""
-        kinds = {"with": self.switches, "guessed": self.guesses, "within": self.bounds, "in doubt": self.doubts}
+        kinds = {
+            "with": self.switches,
+            "guessed": self.guesses,
+            "within": self.bounds,
+            "in doubt": self.doubts,
+        }
         return [f"{kind}: {'; '.join(phrases)}" for kind, phrases in kinds.items() if phrases]
 
 

@@ -123,6 +123,7 @@ class CheckRow(Struct, frozen=True):
 
     status   as in JSON; ``summary`` is the text of the row.
     trace    the violating behaviour as text; empty if there is none.
+    states   the distinct states that the exploration has found.
     """
 
     name: str
@@ -131,6 +132,7 @@ class CheckRow(Struct, frozen=True):
     judgement: Judgement
     place: Place
     trace: str = ""
+    states: int = 0
 
     @property
     def effect(self) -> Literal["holds", "violated", "open", "skipped"]:

@@ -175,6 +175,7 @@ def check_table(report: InferReport) -> CheckTable:
             judgement=report.judge(answer),
             place=next((p for p in places if p is not None), system.place),
             trace="" if violation is None else "\n".join(trace_lines(violation.trace)),
+            states=answer.finding.coverage.states,
         )
 
     coverage = action_rows(answer.finding for answer in report.answers)

@@ -184,7 +184,7 @@ def write_proofs(
         return str(file)
     console.lines(target.replace(text))
     console.lines(
-        f"note: {name} is generated anew; your version is behind the module's end" for name in moved
+        f"note: {name} is generated anew; your version is kept below the line ====" for name in moved
     )
     console.text(
         f"written to {file}" + (f", with theorems for {', '.join(proofs)}" if len(proofs) > 1 else "")

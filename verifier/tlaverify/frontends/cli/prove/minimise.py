@@ -91,7 +91,9 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
         body = MinimiseJson(MinimiseSummary(total, unused, flags.write), failed, list(absurd), proofs)
         hints = [explain_failure(name) for name in failed]
         if unused and not flags.write:
-            hints.append(f"{join_words(['verify', 'minimise', *selectors])} --write makes these changes")
+            hints.append(
+                f"{join_words(['verify', 'prove', '--minimise', *selectors])} --write makes these changes"
+            )
         unanswered = ((name, INTERRUPTED) for m in left for t in m.theorems for name in t.ids)
         problems = (*project.diagnostics, *absurd.values())
         not_checked = (*project.unread, *unanswered)

@@ -140,9 +140,7 @@ class TableProof:
             unit = ModuleUnit(keyword, piece.name or f"#{number}", piece.code, verbatim=piece.text)
             if piece.name in reserved:
                 self._retired.append(piece.text)
-                self._warn(
-                    f"{piece.name} is generated anew; --write moves your version behind the module's end"
-                )
+                self._warn(f"{piece.name} is generated anew; --write keeps your version below the line ====")
             elif late.isdisjoint(words_in(piece.code)):
                 self._outline.own[unit] = replace(
                     unit, statement=piece.stated, verbatim=piece.stated.strip("\n") or piece.text
