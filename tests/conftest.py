@@ -9,7 +9,6 @@ import sys
 import sysconfig
 from collections import Counter
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack
 from functools import partial
 from importlib import resources
 from multiprocessing import forkserver
@@ -20,11 +19,9 @@ os.environ["TLAVERIFY_LINT"] = "1"  # before the program is imported: check term
 
 import commands
 import fixed_examples
-import kept_worker
 import preloaded
 import pytest
 import sampling
-import shared_work
 from hypothesis import HealthCheck, settings
 
 from tlaverify.solvers.pool import _interrupts_blocked
@@ -32,17 +29,6 @@ from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 GOLDEN = Path(__file__).parent / "golden"
 _FREEZE, _UNFREEZE = gc.freeze, gc.unfreeze
-_OWN_ANSWERS = {
-    "solvers", "schedule", "lsp",
-    "test_cached_runs.py", "test_contexts.py", "test_edited_modules.py", "test_exit_codes.py",
-    "test_ledger_files.py", "test_mining.py", "test_stability.py",
-}  # fmt: skip
-"""In these folders and files, each request reaches a solver.
-
-They test caches, compare runs or need slow queries.
-"""
-_OWN_WORKERS = {"test_counterexample.py"}
-"""In these files, too, each command starts its own workers, because a test looks for them."""
 
 # Containers as a rule tell Python to keep no bytecode.  The suite starts `verify` some thousand times, and
 # without it half of a start is spent on compiling the same files again.
@@ -94,7 +80,6 @@ def pytest_testnodedown(node: Any, error: object) -> None:
 
 def pytest_sessionfinish() -> None:
     """pytest ends with five collections, each of which would take seconds."""
-    kept_worker.end_idle_workers()
     _FREEZE()
 
 
@@ -102,7 +87,7 @@ def pytest_sessionfinish() -> None:
 def preloaded_workers() -> None:
     """Start the server from which workers are forked, with all that they have in common."""
     if sys.platform == "linux":
-        forkserver.set_forkserver_preload([shared_work.__name__, kept_worker.__name__])
+        forkserver.set_forkserver_preload(["imported"])
         # As in the program, workers inherit the server's signal mask.
         with _interrupts_blocked(tracked=True):
             forkserver.ensure_running()
@@ -110,26 +95,9 @@ def preloaded_workers() -> None:
 
 @pytest.fixture(scope="session")
 def run_folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A temporary folder for all processes of this run.  CI names one for both tiers in SUITE_FOLDER."""
-    if named := os.environ.get("SUITE_FOLDER"):
-        return Path(named)
+    """A temporary folder for all processes of this run."""
     own = tmp_path_factory.getbasetemp()
     return own.parent if "PYTEST_XDIST_WORKER" in os.environ else own
-
-
-@pytest.fixture(scope="module", autouse=True)
-def shared_answers(request: pytest.FixtureRequest, run_folder: Path) -> Iterator[None]:
-    """Reuse the answers that solvers have given to other tests (``shared_work``), and workers."""
-    with pytest.MonkeyPatch.context() as patch, ExitStack() as stack:
-        is_shared = _OWN_ANSWERS.isdisjoint(request.path.relative_to(Path(__file__).parent).parts)
-        if is_shared:
-            (folder := run_folder / "outcomes").mkdir(exist_ok=True)
-            patch.setenv(shared_work.ANSWERS, str(folder))
-        if is_shared and request.path.name not in _OWN_WORKERS:
-            stack.enter_context(kept_worker.keeping_a_worker())
-        else:
-            kept_worker.end_idle_workers()
-        yield
 
 
 @pytest.fixture(scope="session", autouse=True)

@@ -10,8 +10,7 @@ from collections.abc import Iterator
 from functools import cache
 
 import pytest
-from shared_work import ANSWERS
-from test_invalid import checked, wrongly_proved
+from false_theorems import checked, wrongly_proved
 
 from tlaverify.encodings.encode import NotApplicable, encode, hypotheses_of
 from tlaverify.encodings.stating import Hint
@@ -66,8 +65,7 @@ def verdict(obligation: Obligation, hint: Hint) -> Verdict:
     return prove(answered, "") or Unknown("")
 
 
-def test_no_hint_proves_what_is_false(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.delenv(ANSWERS)  # only the engine itself may clean its context after a failed query
+def test_no_hint_proves_what_is_false() -> None:
     chance, foreign = random.Random(28), everything(next(o for t in checked() for o in t.obligations))
     outcomes: dict[str, Verdict] = {}
     for obligation in (o for t in checked() for o in t.obligations):

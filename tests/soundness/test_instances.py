@@ -18,9 +18,9 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from differential import proving
 from hypothesis import HealthCheck, Phase, given, note, seed, settings
 from random_modules import Claim, Modules, modules
-from test_differential import proving
 
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Obligation

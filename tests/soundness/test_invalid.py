@@ -13,15 +13,13 @@ With ``--all-cases``, each query gets TLAVERIFY_SOUNDNESS_BUDGET (default 0.02) 
 """
 
 import os
-import re
-from functools import cache
 from itertools import groupby, product
 from pathlib import Path
 
 import pytest
 import sampling
 from asking import answer
-from loaded_modules import read_theorems
+from false_theorems import HERE, checked, wrongly_proved
 
 from tlaverify.encodings.encode import STRATEGIES, NotApplicable, encode
 from tlaverify.kernel.diagnostic import DiagnosticError
@@ -46,26 +44,10 @@ from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.run import immediate_verdict
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
-HERE = Path(__file__).parent
 BUDGET = float(os.environ.get("TLAVERIFY_SOUNDNESS_BUDGET", "0.02"))
 QUICK = BUDGET if sampling.all_cases else 0.002
 THOROUGH = {"z3": BUDGET, "cvc5": BUDGET}
 """The budget of a query for each solver, in nominal seconds."""
-
-
-@cache
-def theorems(folder: str) -> tuple[TheoremObligations, ...]:
-    return tuple(t for path in sorted((HERE / folder).glob("*.tla")) for t in read_theorems(path))
-
-
-@cache
-def meant_to_be_omitted() -> frozenset[str]:
-    """The theorems whose comment ends in ``[omitted]``."""
-    found: set[str] = set()
-    for path in sorted((HERE / "invalid").glob("*.tla")):
-        marks = re.findall(r"\[omitted\]\n(?:THEOREM|LEMMA) (\w+)", path.read_text(encoding="utf-8"))
-        found.update(f"{path.stem}!{name}" for name in marks)
-    return frozenset(found)
 
 
 def proof(queries: tuple[Query, ...], solver: str, budget: float, answers: SqliteCache) -> Verdict:
@@ -102,20 +84,6 @@ def verdicts(
         verdict = proof(made, solver, budget, answers) if isinstance(made, tuple) else made
         out[strategy, solver][obligation.id] = verdict
     return out
-
-
-def wrongly_proved(found: tuple[TheoremObligations, ...], verdict: dict[str, Verdict]) -> list[str]:
-    wrong: list[str] = []
-    for t in found:
-        done = (Proved,) if t.id in meant_to_be_omitted() else (Proved, Omitted)
-        if t.obligations and all(isinstance(verdict[o.id], done) for o in t.obligations):
-            wrong.append(t.id)
-    return wrong
-
-
-def checked() -> tuple[TheoremObligations, ...]:
-    """The theorems of ``invalid/``; lemmas there hold and serve as material."""
-    return tuple(t for t in theorems("invalid") if t.keyword == "THEOREM" and not t.id.startswith("Counter!"))
 
 
 def test_there_are_enough() -> None:

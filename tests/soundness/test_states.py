@@ -8,9 +8,9 @@ from collections import Counter
 from pathlib import Path
 
 import pytest
+from differential import LIBRARY, interpretations
 from hypothesis import HealthCheck, Phase, given, note, seed, settings
 from random_theorems import Theorems, theorems
-from test_differential import LIBRARY, interpretations
 
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Obligation

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import Final
 
 import pytest
-from test_differential import obligations_in, proving
+from differential import obligations_in, proving
 
 SAMPLE: Final = 29
 """Without ``--full-budget`` one of so many is tried."""

@@ -27,7 +27,7 @@ import tempfile
 import threading
 import traceback
 from pathlib import Path
-from typing import Any, Final, NoReturn
+from typing import Final, NoReturn
 
 CLIENT: Final = """\
 #!{python} -IS
@@ -77,7 +77,7 @@ def command(*wrapper: str) -> str:
 
 def _serve(address: str) -> None:
     """Fork for each client; returns in the process that is to run a command."""
-    _load()
+    importlib.import_module("imported")
     server = socket.socket(socket.AF_UNIX)
     server.bind(address)
     server.listen(64)
@@ -142,22 +142,6 @@ def _watch(client: socket.socket, child: int) -> NoReturn:
     code = ended.si_status if ended.si_code == os.CLD_EXITED else 128 + ended.si_status
     client.send(bytes([code]))
     os._exit(0)
-
-
-def _load() -> None:
-    """Import all of the program but what needs packages that only some have."""
-    import tlaverify
-
-    importlib.import_module("shared_work")
-    for place in tlaverify.__path__:
-        for file in sorted(Path(place).rglob("*.py")):
-            name = ".".join(("tlaverify", *file.relative_to(place).with_suffix("").parts))
-            if not name.endswith(("__init__", "__main__")) and "cluster" not in name:
-                importlib.import_module(name)
-    # The program's files do not change during a run of the suite, so their digests are computed once.
-    identity: Any = importlib.import_module("tlaverify.solvers.schedule.identity")
-    identity._content = functools.cache(identity._content)
-    identity.program_identity.__wrapped__()
 
 
 def _run() -> NoReturn:

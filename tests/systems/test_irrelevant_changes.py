@@ -9,7 +9,7 @@ from itertools import product
 from pathlib import Path
 
 import pytest
-from infer_orders import reordered
+from reordering import reordered
 from sampling import sample
 
 from tlaverify.frontends.cli.start import run

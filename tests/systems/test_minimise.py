@@ -113,7 +113,7 @@ def test_at_least_a_third_of_the_citations_goes(
         )  # fmt: skip
         assert done.returncode == 0, done.stdout + done.stderr
 
-    verify("minimise", selector, "--write")
+    verify("prove", "--minimise", selector, "--write")
     verify("all", file.name, "--no-cache")  # with the theorems that it rests on
 
     after = leaves(file)

@@ -36,7 +36,7 @@ def module(name: str) -> Path:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", sample(sorted(SOLVED.keys() - {"RaftLog"}), every=5))  # README has that
+@pytest.mark.parametrize("name", sample(sorted(SOLVED.keys() - {"RaftLog"}), every=5))  # the manual has that
 def test_the_invariant_is_found_and_proved(name: str, capsys: pytest.CaptureFixture[str]) -> None:
     goal = SOLVED[name][0]
     code = run(["infer", str(module(name)), "--property", goal, "--jobs", "1"])

@@ -152,7 +152,7 @@ def test_every_choice_of_citations_reads_as_meant(program: Program, tmp_path: Pa
 def test_the_command_writes_what_suffices_and_nothing_else(
     path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    code = verify(["minimise", str(path), "--write", "--budget", "0.2", "--no-cache"])
+    code = verify(["prove", "--minimise", str(path), "--write", "--budget", "0.2", "--no-cache"])
     text = capsys.readouterr().out
     assert code == 11  # Wrong is not proved
     assert "Stock!Wrong/goal: not proved, left as it is" in text
@@ -164,7 +164,9 @@ def test_the_command_writes_what_suffices_and_nothing_else(
 
 
 def test_the_command_without_write_leaves_the_file(path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    code = verify(["minimise", str(path), "-k", "Nothing", "--json", "--no-cache", "--budget", "0.2"])
+    code = verify(
+        ["prove", "--minimise", str(path), "-k", "Nothing", "--json", "--no-cache", "--budget", "0.2"]
+    )
     document = json.loads(capsys.readouterr().out)
     assert code == 0
     assert document["summary"] == {"citations": 2, "not_needed": 2, "written": False}
@@ -182,7 +184,7 @@ THEOREM Soon == []On => <>On BY PTL DEF On
 """
     path = tmp_path / "Later.tla"
     path.write_text(text, encoding="utf-8")
-    assert verify(["minimise", str(path), "--write", "--no-cache"]) == 0
+    assert verify(["prove", "--minimise", str(path), "--write", "--no-cache"]) == 0
     assert path.read_text(encoding="utf-8") == text.replace(" DEF On", "")
 
 
@@ -203,7 +205,7 @@ LEMMA Both == c = 3 BY Pos, Neg
 """,
         encoding="utf-8",
     )
-    assert verify(["minimise", str(path), "--write", "--no-cache"]) == 10
+    assert verify(["prove", "--minimise", str(path), "--write", "--no-cache"]) == 10
     output = capsys.readouterr().err
     assert "c = 1 and c = 2 cannot both hold" in output
     assert "Pos and Neg cannot both hold" in output

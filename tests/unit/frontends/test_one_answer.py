@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from interrupts import call_at
 
 from tlaverify import api
 from tlaverify.api.documents.check import check_document
@@ -86,8 +87,10 @@ def test_a_model_that_is_left_out_is_named(arguments) -> None:
 
 def test_a_cancelled_exploration_does_not_pass() -> None:
     edit(*GUARD)
+    reports: list[str] = []
+    assert api.check("Lock.tla", job=api.Job(ONE, on_progress=reports.append)).proved
     token = api.Cancellation()
-    job = api.Job(ONE, on_progress=lambda line: token.cancel() if "Lock.cfg" in line else None, token=token)
+    job = api.Job(ONE, on_progress=call_at(len(reports), token.cancel), token=token)
     result = api.check("Lock.tla", job=job)
     assert result.verdicts == {"Lock!T": "proved"} and result.interrupted and not result.proved
 

@@ -23,9 +23,9 @@ def test_the_lock_of_the_readme_is_verified_without_the_searches(tmp_path: Path)
         shutil.copytree(ROOT / root / "tlaverify", program / "tlaverify", dirs_exist_ok=True)
     shutil.rmtree(program / "tlaverify" / "search")
     project.mkdir()
-    readme = (ROOT / "README.md").read_text(encoding="utf-8")
+    tour = (ROOT / "docs/overview.md").read_text(encoding="utf-8")
     for kind in ("tla", "cfg"):
-        text = re.findall(rf"```{kind}\n(.*?)```", readme, re.DOTALL)[0]
+        text = re.findall(rf"```{kind}\n(.*?)```", tour, re.DOTALL)[0]
         repaired = text.replace("Leave(p) == ", 'Leave(p) == pc[p] = "cs" /\\ ')
         (project / f"Lock.{kind}").write_text(repaired, encoding="utf-8")
 

@@ -92,7 +92,7 @@ def test_colours_change_nothing_but_escapes():
 
 
 def test_long_notes_are_wrapped_on_a_terminal_and_commands_stay_whole():
-    note = "unknown: z3: incomplete quantifiers, resource budget used up; cvc5: resource budget used up"
+    note = "unknown: z3: gave up on the quantifiers, resource budget used up; cvc5: resource budget used up"
     hint = "verify explain --show 'AModule!ATheorem!<1>2!<2>3!<3>4/goal' prints the obligation, which is long"
     place = Annotation(Place("A.tla", 1, 1, 1, 2))
     diagnostic = Diagnostic("unproved", "m", (place,), notes=(note,), hints=(hint,))

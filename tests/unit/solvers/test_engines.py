@@ -173,7 +173,7 @@ def test_incomplete_is_no_budget() -> None:
     options = (("smt.auto_config", False), ("smt.mbqi", False))
     outcome = make_engine(load_driver("z3")).ask(Request(text, options=options, budget=1_000_000))
     assert outcome.answer is Answer.UNKNOWN
-    assert outcome.reason.startswith("incomplete")
+    assert outcome.reason.startswith("gave up")
 
 
 @given(st.text(alphabet='()| "\n;xassertfalsecheck-unsat01:=', max_size=60))

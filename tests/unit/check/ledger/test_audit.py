@@ -54,7 +54,7 @@ def project(workspace):
 
 
 def test_audit_lists_the_dependencies_of_each_theorem(project):
-    done = project.verify("audit", "--json")
+    done = project.verify("explain", "--audit", "--json")
     assert done.returncode == 10  # Wrong is not proved
     output = json.loads(done.stdout)
     rests = {t["id"]: {(r["kind"], r["name"]): r["chain"] for r in t["rests_on"]} for t in output["theorems"]}
@@ -75,7 +75,7 @@ def test_audit_lists_the_dependencies_of_each_theorem(project):
 
 
 def test_a_single_theorem_with_its_chain(project):
-    done = project.verify("audit", "Top!Uses")
+    done = project.verify("explain", "--audit", "Top!Uses")
     assert done.returncode == 11
     lines = [line.split() for line in done.stdout.splitlines()]
     assert ["Top!Uses", "conditional"] in lines
@@ -85,7 +85,7 @@ def test_a_single_theorem_with_its_chain(project):
 
 
 def test_which_theorems_of_the_library_are_proved(project):
-    lines = project.verify("audit", "Top!Trusts").stdout.splitlines()
+    lines = project.verify("explain", "--audit", "Top!Trusts").stdout.splitlines()
     assert lines[1].split() == ["trusted-library", "FiniteSetTheorems!FS_EmptySet"]
     assert lines[2].strip() == "proved by the library's tests from NaturalsInduction!NatInduction"
 
@@ -107,7 +107,7 @@ def test_which_theorems_of_the_library_are_proved(project):
     ],
 )
 def test_a_denied_dependency_fails_the_audit(project, theorem, kinds, code, words):
-    done = project.verify("audit", theorem, "--deny", kinds)
+    done = project.verify("explain", "--audit", theorem, "--deny", kinds)
     assert done.returncode == code, done.stdout + done.stderr
     assert words in done.stderr
 
@@ -121,7 +121,7 @@ def test_a_raw_fact_of_a_use_of_the_module(project):
     text = TOP.replace("THEOREM Uses", "USE 1 = 2\nTHEOREM Uses").replace("Wrong == N = 5", "Wrong == 2 = 3")
     project.file("specs/Top.tla").write_text(text)
     line = text.split("\n").index("USE 1 = 2") + 1
-    rests = rests_of(project.verify("audit", "specs/Top.tla", "--json"))
+    rests = rests_of(project.verify("explain", "--audit", "specs/Top.tla", "--json"))
     assert ("unproved", f"Top!line {line}") in rests["Top!Wrong"]
     assert f"Top!Wrong rests on Top!line {line}" in project.verify("check", "Top!Wrong").stdout
 
@@ -178,7 +178,7 @@ def test_a_name_means_what_it_means_where_it_is_cited(project):
     """An INSTANCE of a proof and the names of a nested module say nothing, or something else, outside."""
     project.file("specs/Other.tla").write_text(OTHER)
     project.file("specs/Names.tla").write_text(NAMES)
-    output = json.loads(project.verify("audit", "specs/Names.tla", "--json").stdout)
+    output = json.loads(project.verify("explain", "--audit", "specs/Names.tla", "--json").stdout)
     rests = {t["id"]: [(r["kind"], r["name"]) for r in t["rests_on"]] for t in output["theorems"]}
     assert rests["Nested!ByNested"] == [("omitted", "Nested!Below")]
     assert rests["Nested!ByInstance"] == [("omitted", "Other!Left")]
@@ -193,7 +193,7 @@ def test_a_name_means_what_it_means_where_it_is_cited(project):
         ("Names!NameOfNested", "Other!Below"),
     ):
         assert f"{theorem} rests on {fact}" in shown
-    assert project.verify("audit", "Names!InProof", "--deny", "omitted").returncode == 11
+    assert project.verify("explain", "--audit", "Names!InProof", "--deny", "omitted").returncode == 11
 
 
 def test_an_instance_with_the_name_of_a_module_that_is_extended(project):
@@ -201,7 +201,7 @@ def test_an_instance_with_the_name_of_a_module_that_is_extended(project):
     project.file("specs/Whole.tla").write_text("---- MODULE Whole ----\nTHEOREM T == 1 = 1 OBVIOUS\n====\n")
     two = "THEOREM Rests == 1 = 2 BY T\nGap == INSTANCE Whole\nTHEOREM Stands == 1 = 1 BY Gap!T\n"
     project.file("specs/Both.tla").write_text(f"---- MODULE Both ----\nEXTENDS Gap\n{two}====\n")
-    rests = rests_of(project.verify("audit", "specs/Both.tla", "--json"))
+    rests = rests_of(project.verify("explain", "--audit", "specs/Both.tla", "--json"))
     assert rests == {"Both!Rests": {("omitted", "Gap!T")}, "Both!Stands": set()}
     assert "Both!Rests rests on Gap!T" in project.verify("check", "Both!Rests", "Whole!T", "Gap!T").stdout
 
@@ -210,6 +210,6 @@ def test_assumptions_of_one_line_are_two(project):
     facts = "CONSTANT k\nASSUME k = 1 AXIOM k = 2\n"
     theorems = "THEOREM One == k = 1 BY k = 1\nTHEOREM Two == k = 2 BY k = 2\n"
     project.file("specs/Line.tla").write_text(f"---- MODULE Line ----\n{facts}{theorems}====\n")
-    rests = rests_of(project.verify("audit", "specs/Line.tla", "--json"))
+    rests = rests_of(project.verify("explain", "--audit", "specs/Line.tla", "--json"))
     assert rests == {"Line!One": {("assume", "Line!line 3")}, "Line!Two": {("axiom", "Line!line 3#2")}}
-    assert project.verify("audit", "specs/Line.tla", "--deny", "axiom").returncode == 11
+    assert project.verify("explain", "--audit", "specs/Line.tla", "--deny", "axiom").returncode == 11

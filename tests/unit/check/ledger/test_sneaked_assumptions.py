@@ -93,7 +93,7 @@ def test_it_is_named_and_stopped(project, way):
     project.file("specs/Claim.tla").write_text(text)
     plain, _, kind = name.partition(" (")
     kind = kind.rstrip(")")
-    done = project.verify("audit", "Claim!Claim", "--deny", kind, "--json")
+    done = project.verify("explain", "--audit", "Claim!Claim", "--deny", kind, "--json")
     assert done.returncode == (10 if addition == "AXIOM Magic == FALSE" else 11), done.stdout + done.stderr
     output = json.loads(done.stdout)
     (claim,) = output["theorems"]
@@ -109,6 +109,6 @@ def test_it_is_named_and_stopped(project, way):
 
 def test_the_honest_proof_is_denied_nothing(project):
     kinds = "assume,axiom,trusted-library,omitted,unproved,unchecked,ptl"
-    done = project.verify("audit", "Claim!Claim", "--deny", kinds)
+    done = project.verify("explain", "--audit", "Claim!Claim", "--deny", kinds)
     assert done.returncode == 0, done.stdout + done.stderr
     assert project.verify("ledger", "check", "--trust-cache").returncode == 0

@@ -14,7 +14,7 @@ BAD = sorted(p.name for p in (ROOT / "tests/data/bad").glob("*.tla"))
 @pytest.mark.parametrize("name", BAD)
 def test_bad_input_gets_a_diagnostic_and_exit_code_4(name, golden, capsys, monkeypatch):
     monkeypatch.chdir(ROOT)
-    code = run(["list", f"tests/data/bad/{name}"])
+    code = run(["check", "--list", f"tests/data/bad/{name}"])
     out, err = capsys.readouterr()
     assert code == 4
     assert out == "" or name in BAD_PROOFS  # a bad proof spoils its theorem, not the module
@@ -29,7 +29,15 @@ def test_a_file_that_is_not_there(capsys, monkeypatch, tmp_path):
 
 def test_one_bad_module_does_not_stop_the_others(capsys, monkeypatch):
     monkeypatch.chdir(ROOT)
-    code = run(["list", "tests/data/bad/NoQed.tla", "tests/data/cli/Counter.tla", "tests/data/bad/Empty.tla"])
+    code = run(
+        [
+            "check",
+            "--list",
+            "tests/data/bad/NoQed.tla",
+            "tests/data/cli/Counter.tla",
+            "tests/data/bad/Empty.tla",
+        ]
+    )
     out, err = capsys.readouterr()
     assert code == 4
     assert "THEOREM Correct" in out
@@ -48,9 +56,9 @@ def test_a_link_that_leaves_the_folder_is_refused(capsys, monkeypatch, tmp_path)
         pytest.skip("this system makes no symbolic links")
     monkeypatch.chdir(tmp_path)
     Path("project/.git").mkdir()
-    assert run(["list", "project"]) == 4
+    assert run(["check", "--list", "project"]) == 4
     assert "error[outside-roots]" in capsys.readouterr().err
-    assert run(["list", "project/Secret.tla"]) == 0  # a path that is named is always allowed
+    assert run(["check", "--list", "project/Secret.tla"]) == 0  # a path that is named is always allowed
 
 
 def test_links_that_lead_nowhere(capsys, monkeypatch, tmp_path):
@@ -62,7 +70,7 @@ def test_links_that_lead_nowhere(capsys, monkeypatch, tmp_path):
     except OSError:
         pytest.skip("this system makes no symbolic links")
     monkeypatch.chdir(tmp_path)
-    assert run(["list"]) == 4
+    assert run(["check", "--list"]) == 4
     out, err = capsys.readouterr()
     assert "THEOREM" in out  # of the module that is sound
     assert [line.partition(":")[0] for line in err.splitlines() if line.startswith("error")] == [
@@ -75,7 +83,7 @@ def test_links_that_lead_nowhere(capsys, monkeypatch, tmp_path):
 
 def test_a_control_character_is_named(capsys, tmp_path):
     (tmp_path / "Nul.tla").write_bytes(b"---- MODULE Nul ----\nA == 1\x00\n====\n")
-    assert run(["list", str(tmp_path / "Nul.tla")]) == 4
+    assert run(["check", "--list", str(tmp_path / "Nul.tla")]) == 4
     assert "the character U+0000 is not part of TLA+" in capsys.readouterr().err
 
 
@@ -92,11 +100,11 @@ def test_what_a_module_extends_may_not_leave_the_roots(capsys, monkeypatch, tmp_
         pytest.skip("this system makes no symbolic links")
     monkeypatch.chdir(tmp_path)
     Path("project/.git").mkdir()
-    assert run(["list", "project/Main.tla"]) == 4
+    assert run(["check", "--list", "project/Main.tla"]) == 4
     err = capsys.readouterr().err
     assert "Traceback" not in err
     assert "Base" in err
-    assert run(["list", "-I", "outside", "project/Main.tla"]) == 0
+    assert run(["check", "--list", "-I", "outside", "project/Main.tla"]) == 0
 
 
 @pytest.mark.slow
@@ -106,7 +114,7 @@ def test_a_module_of_50_000_lines(capsys, tmp_path):
         lines += [rf"\* operator {n}", f"Op{n} ==", f"  {n} +", f"    {n}", ""]
     lines += ["THEOREM Op7 = Op7 OBVIOUS", "===="]
     (tmp_path / "Long.tla").write_text("\n".join(lines))
-    assert run(["list", str(tmp_path / "Long.tla")]) == 0
+    assert run(["check", "--list", str(tmp_path / "Long.tla")]) == 0
     assert "1 obligation" in capsys.readouterr().out
 
 
@@ -116,5 +124,5 @@ def test_deep_nesting_is_read_or_refused_but_no_crash(capsys, tmp_path):
     (tmp_path / "Deep.tla").write_text(
         f"---- MODULE Deep ----\nTHEOREM {'(' * depth}TRUE{')' * depth} OBVIOUS\n====\n"
     )
-    assert run(["list", str(tmp_path / "Deep.tla")]) in (0, 4)
+    assert run(["check", "--list", str(tmp_path / "Deep.tla")]) in (0, 4)
     assert "internal" not in capsys.readouterr().err

@@ -21,11 +21,11 @@ NOT_RUN = re.compile(r"<!-- not run: .+? -->\s*```\w*\n.*?```", re.DOTALL)
 TIMES = re.compile(r",? +\d+\.\d+ s( \(solvers \d+\.\d+ s\))?$", re.MULTILINE)
 
 IN_EMPTY_FOLDER = [
-    pytest.param("README.md", "From a TLC model", [10, 0, 0, 13, 0, 10, 0], marks=pytest.mark.slow),
+    pytest.param("docs/overview.md", "", [10, 0, 0, 13, 0, 10, 0], marks=pytest.mark.slow),
     pytest.param("docs/tutorial.md", "", [0, 10, 0, 0, 0, 10]),
     pytest.param("docs/quorums.md", "", [10, 10, 0, 0, 0], marks=pytest.mark.slow),
     pytest.param("docs/proofs.md", "", [10, 0, 0, 11, 0], marks=pytest.mark.slow),
-    pytest.param("docs/inductive.md", "", [10, 0, 0, 0, 10]),
+    pytest.param("docs/inductive.md", "", [10, 0, 0, 11, 0, 0, 0, 10], marks=pytest.mark.slow),
     pytest.param("docs/pluscal.md", "", [0, 0, 4, 0, 10]),
     pytest.param("docs/from-apalache.md", "", [0, 10, 0, 0]),
     pytest.param("docs/from-tlc.md", "", [0, 0]),
@@ -40,7 +40,7 @@ WITH_A_MODEL = [
 """These pages need a model, and get that of ``docs/from-tlc.md``."""
 
 IN_REPOSITORY = [
-    pytest.param("README.md", "Paxos and the Bakery", [0, 0, 10], marks=pytest.mark.slow),
+    pytest.param("README.md", "Three jobs", [0, 0, 10], marks=pytest.mark.slow),
     pytest.param("docs/systems.md", "", [0, 0], marks=pytest.mark.slow),
 ]
 

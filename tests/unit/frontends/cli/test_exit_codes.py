@@ -185,7 +185,7 @@ def test_4_a_bad_citation_makes_its_step_an_error_and_the_rest_is_checked(tmp_pa
     assert verify("check", "Refused!Good", cwd=tmp_path).returncode == 4  # the module has errors
     shown = verify("explain", "Refused!Bad!<1>1", cwd=tmp_path)
     assert shown.returncode == 4 and "not checked: `Smae` is not declared" in shown.stdout
-    assert "not checked" in verify("show", "Refused!Bad!<1>1", cwd=tmp_path).stdout
+    assert "not checked" in verify("explain", "--show", "Refused!Bad!<1>1", cwd=tmp_path).stdout
 
 
 def test_4_a_use_between_theorems_that_is_wrong_refuses_all_behind_it(tmp_path):
@@ -237,8 +237,8 @@ def test_a_citation_of_an_omitted_lemma_is_named():
         ("check", "Counter.tla:1"),
         ("check", "Counter.tla", "-k", "nothing"),
         ("all", "no*.tla"),
-        ("list", "Counter!*Nothing*"),
-        ("show", "Counter!Correct!<1>9"),
+        ("check", "--list", "Counter!*Nothing*"),
+        ("explain", "--show", "Counter!Correct!<1>9"),
     ],
 )
 def test_12_nothing_selected(arguments):
@@ -387,13 +387,13 @@ def test_130_ctrl_c_keeps_what_was_proved():
 
 
 def test_list_prints_steps_and_lines():
-    done = verify("list", "Counter.tla")
+    done = verify("check", "--list", "Counter.tla")
     assert done.returncode == 0
     assert "    <1>1  line 20, 4 obligations" in done.stdout.split("\n")
 
 
 def test_show_prints_the_obligation_as_tla():
-    done = verify("show", "Counter!Correct!<1>1!<2>2")
+    done = verify("explain", "--show", "Counter!Correct!<1>1!<2>2")
     assert done.returncode == 0
     above, line, below = done.stdout.partition("-" * 60)
     assert line
@@ -404,7 +404,7 @@ def test_show_prints_the_obligation_as_tla():
 def test_show_smt2_is_what_a_solver_reads(tmp_path):
     import z3
 
-    done = verify("show", "--smt2", "Counter!Correct!<1>1!<2>2")
+    done = verify("explain", "--show", "--smt2", "Counter!Correct!<1>1!<2>2")
     assert done.returncode == 0
     *queries, rest = done.stdout.split("(check-sat)")
     assert len(queries) == done.stdout.count(", part ") and not rest.strip()

@@ -10,6 +10,7 @@ from typing import Any
 
 import jsonschema
 import pytest
+from interrupts import call_at, press_ctrl_c
 from named_problems import read_problem
 
 from tlaverify.check.session.modules.workspace import Workspace
@@ -22,10 +23,10 @@ from tlaverify.induction.question.subject import Question
 from tlaverify.report.answers.property_text import attempt_lines
 from tlaverify.report.answers.text import outcome_lines
 from tlaverify.report.schemas import read_schema
-from tlaverify.search.answers.answer import Conclusion
+from tlaverify.search.answers.answer import Conclusion, InferReport
 from tlaverify.search.answers.options import Listener
 from tlaverify.search.answers.run import answer_question
-from tlaverify.search.invariance.outcome import Inconclusive, Inference, Synthesised
+from tlaverify.search.invariance.outcome import Inference
 from tlaverify.search.invariance.proof import GraphView
 from tlaverify.search.invariance.stages import infer
 from tlaverify.search.invariance.stages.state import InferenceRun, SharedState
@@ -235,43 +236,40 @@ def test_an_invalid_question_is_a_usage_error(
     assert expected in capsys.readouterr().err
 
 
-@pytest.mark.parametrize(
-    ("moment", "expected"),
-    [
-        ("more predicates", "interrupted; Safe holds in this state, and the next step makes Safe false:"),
-        ("proving it", "interrupted; Safe is neither proved nor refuted"),
-        ("obligations checked", "obligations unfinished"),
-    ],
-)
-def test_ctrl_c_keeps_what_was_found(folder: Path, moment: str, expected: str) -> None:
-    def reported(message: str) -> None:
-        if moment in message:
-            raise KeyboardInterrupt
+@pytest.mark.slow
+def test_ctrl_c_keeps_what_was_found(folder: Path) -> None:
+    def describe_search(reported: Callable[[str], None]) -> str:
+        workspace = Workspace()
+        module, additions = open_module(workspace, folder / "Lock.tla", (), (), ())
+        problem = read_problem(module, "Safe", additions=additions)
+        with Prover(Options(jobs=1)) as prover:
+            file = folder / "LockInductive.tla"
+            checker = CellTrials(Checker(prover), workspace, file, (folder,), reported)
+            shared = SharedState(GraphView(problem, checker))
+            outcome: Inference = infer(InferenceRun(problem, shared, prover, reported))
+        return "\n".join(outcome_lines(problem, outcome, 96))
 
-    workspace = Workspace()
-    module, additions = open_module(workspace, folder / "Lock.tla", (), (), ())
-    problem = read_problem(module, "Safe", additions=additions)
-    with Prover(Options(jobs=1)) as prover:
-        checker = CellTrials(Checker(prover), workspace, folder / "LockInductive.tla", (folder,), reported)
-        shared = SharedState(GraphView(problem, checker))
-        outcome: Inference = infer(InferenceRun(problem, shared, prover, reported))
-    assert isinstance(outcome, Inconclusive) or (
-        isinstance(outcome, Synthesised) and outcome.checked.interrupted
+    reports: list[str] = []
+    describe_search(reports.append)
+    said = [describe_search(call_at(number + 1, press_ctrl_c)) for number in range(len(reports))]
+    assert all("interrupted" in text or "unfinished" in text for text in said)
+    assert any(
+        "interrupted; Safe holds in this state, and the next step makes Safe false:" in s for s in said
     )
-    said = "\n".join(outcome_lines(problem, outcome, 96))
-    assert expected in said
-    assert ("CriticalImpliesNotFree ==" in said) == (moment != "more predicates")
+    with_lemma = [text for text in said if "CriticalImpliesNotFree ==" in text]
+    assert any("interrupted; Safe is neither proved nor refuted" in text for text in with_lemma)
+    assert any("obligations unfinished" in text for text in with_lemma)
 
 
 def test_ctrl_c_during_the_proof_leaves_the_property_open(folder: Path) -> None:
-    def interrupt(message: str) -> None:
-        if message.startswith("obligations checked"):
-            raise KeyboardInterrupt
+    def ask(status: Callable[[str], None]) -> InferReport:
+        with Prover(Options(jobs=1)) as prover:
+            question = Question(folder / "Lock.tla", ("Safe",))
+            return answer_question(question, prover, None, Listener(status=status))
 
-    with Prover(Options(jobs=1)) as prover:
-        report = answer_question(
-            Question(folder / "Lock.tla", ("Safe",)), prover, None, Listener(status=interrupt)
-        )
+    reports: list[str] = []
+    ask(reports.append)
+    report = ask(call_at(len(reports) - 1, press_ctrl_c))  # the last reports count the checked obligations
     (answer,) = report.answers
     assert (report.conclusion, answer.holds) == (Conclusion.INTERRUPTED, False)
     assert list(attempt_lines(answer, "verify infer Lock.tla", 96))[-1].endswith("obligations unfinished")

@@ -20,35 +20,37 @@ from tlaverify.frontends.cli.start import run
 from tlaverify.report.schemas import FOLDER, read_schema, schema_name, schema_names
 
 DATA = Path(__file__).parents[3] / "data" / "assistants"
-WITHOUT_DOCUMENT = {"lsp", "mcp", "schema"}
+WITHOUT_DOCUMENT = {"lsp", "mcp", "--schema"}
 """The servers speak their own protocols, and ``schema`` prints a schema."""
 
 RUNS = {
     "all": ("Safety.tla --confirm", 0),
     "check": ("Draft!Safe!<1>2 Draft!Later Draft!Nope", 10),
-    "list": ("", 0),
-    "show": ("Draft!Safe", 0),
+    "check --list": ("", 0),
+    "explain --show": ("Draft!Safe", 0),
     "explain": ("Draft!Safe!<1>2", 10),
     "prove": ("Draft!Safe!<1>2 --depth 1", 10),
     "infer": ("Lock.tla", 0),
     "inductive": ("Lock.tla", 10),
     "repair": ("Safety.tla", 0),
-    "minimise": ("Safety!Start", 0),
-    "audit": ("Safety --deny ptl", 11),
-    "stability": ("Safety!Start --seeds 1", 0),
+    "prove --minimise": ("Safety!Start", 0),
+    "explain --audit": ("Safety --deny ptl", 11),
+    "check --stability": ("Safety!Start --seeds 1", 0),
     "ledger update": ("Safety.tla", 0),
     "ledger check": ("Safety.tla Lock.cfg", 13),
     "ledger diff": ("Safety.tla", 13),
-    "version": ("", 0),
+    "--version": ("", 0),
     "eval": ("1+2", 0),
-    "new": ("Fresh", 0),
+    "init --new": ("Fresh", 0),
     "init": ("", 0),
     "translate": ("Lock.tla", 12),
 }
 """Arguments for each command, and its exit code."""
 
 PROVING = [
-    name for name in RUNS if name not in ("list", "show", "version", "new", "init", "translate", "eval")
+    name
+    for name in RUNS
+    if name not in ("check --list", "explain --show", "--version", "init --new", "init", "translate", "eval")
 ]
 
 
@@ -97,7 +99,7 @@ def edit(file: str, old: str, new: str) -> None:
 
 def test_each_command_has_a_schema_and_a_case() -> None:
     assert {name for name in commands() if schema_name(name) is None} == WITHOUT_DOCUMENT
-    assert set(commands()) - WITHOUT_DOCUMENT - {"watch"} == set(RUNS)
+    assert set(commands()) - WITHOUT_DOCUMENT - {"check --watch"} == set(RUNS)
 
 
 def test_the_schemas_are_those_of_the_types() -> None:
@@ -107,7 +109,7 @@ def test_the_schemas_are_those_of_the_types() -> None:
 
 @pytest.mark.parametrize("name", schema_names())
 def test_verify_schema_prints_a_self_contained_schema(name, capsys) -> None:
-    assert run(["schema", name]) == 0
+    assert run(["--schema", name]) == 0
     text = capsys.readouterr().out
     jsonschema.Draft202012Validator.check_schema(json.loads(text))
     assert "common.json" not in text
@@ -119,7 +121,7 @@ def test_the_document_fits_the_schema(ask, command) -> None:
     assert ask(command, arguments)["exit"] == code
 
 
-@pytest.mark.parametrize("command", [*RUNS, "watch", "nonsense"])
+@pytest.mark.parametrize("command", [*RUNS, "check --watch", "nonsense"])
 def test_an_unknown_flag_is_a_usage_error(ask, command) -> None:
     document = ask(command, "--nonsense")
     assert (document["exit"], document["diagnostics"][0]["code"]) == (2, "usage")
@@ -180,7 +182,9 @@ def test_a_violation_has_its_trace_as_itf(ask) -> None:
         assert [pc for _, pc in trace["itf"]["states"][-1]["pc"]["#map"]] == ["working", "working"]
 
 
-@pytest.mark.parametrize("command", [name for name in RUNS if name not in ("version", "new", "init")])
+@pytest.mark.parametrize(
+    "command", [name for name in RUNS if name not in ("--version", "init --new", "init")]
+)
 def test_what_an_error_in_the_input_leaves_unanswered_is_listed(ask, command) -> None:
     edit("Lock.tla", "Next ==", "Next == ==")
     if command == "translate":  # it reads only algorithms
@@ -190,14 +194,14 @@ def test_what_an_error_in_the_input_leaves_unanswered_is_listed(ask, command) ->
     assert document["exit"] in (4, 13) and document["diagnostics"] and unanswered(document) == named
 
 
-@pytest.mark.parametrize("command", ["all", "explain", "audit", "stability"])
+@pytest.mark.parametrize("command", ["all", "explain", "explain --audit", "check --stability"])
 def test_a_theorem_with_an_error_is_listed_as_not_checked(ask, command) -> None:
     Path("R.tla").write_text("---- MODULE R ----\nTHEOREM A == Nope\nTHEOREM B == TRUE OBVIOUS\n====\n")
     document = ask(command, "R.tla")
     assert (document["exit"], unanswered(document)) == (4, ["R!A/goal"])
 
 
-@pytest.mark.parametrize("command", ["list", "audit", "all"])
+@pytest.mark.parametrize("command", ["check --list", "explain --audit", "all"])
 def test_ctrl_c_while_the_modules_are_read(ask, command) -> None:
     def press(frame, event, argument) -> None:
         if frame.f_code.co_name == "open_files":

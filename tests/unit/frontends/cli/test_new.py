@@ -10,7 +10,9 @@ from tlaverify.language.syntax.source import read_source
 
 
 def new(loaded: str, folder: Path, name: str) -> subprocess.CompletedProcess[str]:
-    return subprocess.run([loaded, "new", name], cwd=folder, capture_output=True, text=True, check=False)
+    return subprocess.run(
+        [loaded, "init", "--new", name], cwd=folder, capture_output=True, text=True, check=False
+    )
 
 
 @pytest.mark.parametrize(

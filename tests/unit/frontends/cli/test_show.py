@@ -33,7 +33,9 @@ def tower(tmp_path: Path) -> Path:
 
 
 def test_operators_of_instances_have_their_instances_names(loaded: str, tower: Path) -> None:
-    said = subprocess.run([loaded, "show", "Tower!T"], cwd=tower, capture_output=True, text=True, check=False)
+    said = subprocess.run(
+        [loaded, "explain", "--show", "Tower!T"], cwd=tower, capture_output=True, text=True, check=False
+    )
     assert said.returncode == 0
     assert said.stdout.splitlines() == [
         "\\* Tower!T/goal  (Tower.tla:6:14)",
@@ -48,7 +50,7 @@ def test_operators_of_instances_have_their_instances_names(loaded: str, tower: P
     ]
 
 
-@pytest.mark.parametrize("command", ["show", "explain"])
+@pytest.mark.parametrize("command", ["explain --show", "explain"])
 def test_a_name_is_looked_for_in_the_file_beside_it(
     loaded: str, tower: Path, tmp_path_factory: pytest.TempPathFactory, command: str
 ) -> None:
@@ -57,8 +59,8 @@ def test_a_name_is_looked_for_in_the_file_beside_it(
 
     def said(name: str) -> tuple[int, str, str]:
         done = subprocess.run(
-            [loaded, command, name, str(tower / "Two.tla")], cwd=tmp_path_factory.mktemp("elsewhere"),
-            capture_output=True, text=True, check=False,
+            [loaded, *command.split(), name, str(tower / "Two.tla")],
+            cwd=tmp_path_factory.mktemp("elsewhere"), capture_output=True, text=True, check=False,
         )  # fmt: skip
         return done.returncode, done.stdout, done.stderr
 

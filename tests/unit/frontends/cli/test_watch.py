@@ -17,7 +17,11 @@ def test_each_save_is_checked_until_ctrl_c(installed: str, tmp_path: Path) -> No
     file = tmp_path / "Watched.tla"
     file.write_text(MODULE.replace("1 = 1", "1 = 2"), encoding="utf-8")
     process = subprocess.Popen(
-        [installed, "watch"], cwd=tmp_path, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
+        [installed, "check", "--watch"],
+        cwd=tmp_path,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        text=True,
     )
     assert process.stdout is not None
 

@@ -47,13 +47,13 @@ def test_selectors_that_are_nearly_right(
     text = f"---- MODULE Counter ----\nTHEOREM Correct == TRUE\n{proof}\n====\n"
     (tmp_path / "Counter.tla").write_text(text, encoding="utf-8")
     monkeypatch.chdir(tmp_path)
-    assert run(["list", selector]) == 12
+    assert run(["check", "--list", selector]) == 12
     said = capsys.readouterr().err
     assert "did you mean" in said and meant in said
 
 
 def test_versions_name_the_solvers(capsys: pytest.CaptureFixture[str]) -> None:
-    assert run(["version"]) == 0
+    assert run(["--version"]) == 0
     said = capsys.readouterr().out
     assert all(f"\n{name} " in said for name in ("Python", "Z3", "cvc5"))
     assert run(["-V"]) == 0
@@ -73,14 +73,19 @@ def test_the_help_lists_every_command_once_and_in_full(capsys: pytest.CaptureFix
     assert "..." not in capsys.readouterr().out.partition("\n")[2]
 
 
-@pytest.mark.parametrize("old", MODES)
-def test_a_mode_is_its_old_command(old: str, capsys: pytest.CaptureFixture[str]) -> None:
-    words = [*filter(None, (MODES[old].command, MODES[old].flag))]
-    assert run([*words, "--help"]) == 0
-    new = capsys.readouterr().out
-    assert new.startswith(f"Usage: verify {' '.join(words)} ")
-    assert run([old, "--help"]) == 0 and capsys.readouterr().out == new
-    assert run([*words[:-1], "--help"]) == 0 and words[-1] in capsys.readouterr().out
+@pytest.mark.parametrize("mode", MODES)
+def test_a_mode_has_its_own_help(mode: str, capsys: pytest.CaptureFixture[str]) -> None:
+    *command, flag = mode.split()
+    assert run([*command, flag, "-h"]) == 0
+    assert capsys.readouterr().out.startswith(f"Usage: verify {mode} ")
+    assert run([*command, "--help"]) == 0
+    assert flag in capsys.readouterr().out
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_the_flag_of_a_mode_is_no_command(mode: str, capsys: pytest.CaptureFixture[str]) -> None:
+    assert run([mode.rpartition("--")[2], "Lock.tla"]) == 2
+    assert f"= hint: type: verify {mode} Lock.tla\n" in capsys.readouterr().err
 
 
 def test_the_help_begins_with_the_flags_of_the_command(capsys: pytest.CaptureFixture[str]) -> None:
@@ -88,11 +93,3 @@ def test_the_help_begins_with_the_flags_of_the_command(capsys: pytest.CaptureFix
     said = capsys.readouterr().out
     assert said.index("--property") < said.index("--budget") < said.index("Solver options:")
     assert "-k EXPR" not in said and "list[str]" not in said
-
-
-@pytest.mark.parametrize("old", ["--timeout=5", "--no-hints"])
-def test_an_old_spelling_works_with_a_notice(
-    old: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
-    assert run(["check", str(tmp_path), "--confirm", old]) == 12
-    assert f"note: {old.partition('=')[0]} is now called --" in capsys.readouterr().err

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from test_edits import MODULE, actions, edited
+from code_actions import MODULE, actions, edited
 from wire import Editor
 
 Edit = Callable[[], Editor]

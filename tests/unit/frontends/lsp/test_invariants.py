@@ -6,8 +6,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from test_editing import children, gone
-from test_edits import actions, at, edited
+from code_actions import actions, at, edited
+from server_processes import children, gone
 from wire import Editor
 
 pytestmark = pytest.mark.slow

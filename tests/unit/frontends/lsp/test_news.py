@@ -5,7 +5,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from test_edits import MODULE, actions, edited
+from code_actions import MODULE, actions, edited
 from wire import Editor
 
 from tlaverify.check.session.modules.workspace import Workspace

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from test_edits import actions, edited
+from code_actions import actions, edited
 from wire import Editor
 
 pytestmark = pytest.mark.slow

@@ -5,7 +5,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from test_edits import actions, at, edited
+from code_actions import actions, at, edited
 from wire import Editor
 
 pytestmark = pytest.mark.slow

@@ -8,10 +8,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from code_actions import actions, at, edited
 from hypothesis import given
 from hypothesis import strategies as st
 from sampling import sample
-from test_edits import actions, at, edited
 from wire import Editor
 
 from tlaverify.frontends.lsp.merge import merge_changes

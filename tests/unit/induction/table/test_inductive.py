@@ -5,11 +5,13 @@ import re
 import shlex
 import shutil
 from collections.abc import Iterator
+from itertools import count
 from pathlib import Path
 from typing import Any
 
 import jsonschema
 import pytest
+from interrupts import call_at
 from lxml import html
 
 from tlaverify import api
@@ -418,17 +420,16 @@ def test_usage_errors(words: str) -> None:
 
 
 def test_a_cancelled_call_returns_the_cells_so_far_and_writes_no_file(tmp_path: Path) -> None:
-    token, before = api.Cancellation(), sorted(tmp_path.rglob("*"))
-
-    def on_progress(line: str) -> None:
-        if "3 of" in line:
-            token.cancel()
-
-    job = api.Job(api.Options(jobs=1), on_progress=on_progress, token=token)
-    result = api.inductive(api.ModuleText("Lock.tla", LOCK), ["Inv"], [HELD], job=job)
-    found = inductive_document(result, []).as_object()
-    jsonschema.Draft202012Validator(SCHEMA).validate(found)
-    assert not result.holds and found["exit"] == 130 and len(cells(found)) - len(open_cells(found)) == 3
+    before = sorted(tmp_path.rglob("*"))
+    for number in count(1):  # until the run has decided a cell
+        token = api.Cancellation()
+        job = api.Job(api.Options(jobs=1), on_progress=call_at(number, token.cancel), token=token)
+        result = api.inductive(api.ModuleText("Lock.tla", LOCK), ["Inv"], [HELD], job=job)
+        found = inductive_document(result, []).as_object()
+        jsonschema.Draft202012Validator(SCHEMA).validate(found)
+        assert not result.holds and found["exit"] == 130
+        if result.table is not None and len(cells(found)) > len(open_cells(found)):
+            break
     assert {cells(found)[key]["reason"] for key in open_cells(found)} == {"not reached"}
     assert len(found["not_checked"]) == len(open_cells(found))
     assert sorted(tmp_path.rglob("*")) == before

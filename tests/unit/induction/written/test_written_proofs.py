@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
+from interrupts import call_at, press_ctrl_c
 
 from tlaverify import api
 from tlaverify.check.session.usage import UsageProblem
@@ -232,13 +233,7 @@ def apply_edit(text: str, kind: str, place: int, number: int) -> str:
 
 def write(lemmas: tuple[str, ...], stop: int | None) -> bool:
     """Interrupt the run at the ``stop``-th report of progress.  Returns whether the file was written."""
-    reports = count(1)
-
-    def on_progress(_: str) -> None:
-        if next(reports) == stop:
-            raise KeyboardInterrupt
-
-    job = api.Job(api.Options(jobs=1, budget=0.1), on_progress=on_progress)
+    job = api.Job(api.Options(jobs=1, budget=0.1), on_progress=call_at(stop, press_ctrl_c))
     try:
         target = ProofTarget.read(PROOF)
         table = api.inductive("Bridge.tla", (), lemmas, proof_file=PROOF, cache=Path("cache"), job=job).table

@@ -75,5 +75,5 @@ def test_a_search_goes_through_a_part_and_says_so(listed: Listed) -> None:
 def test_undecided_quantifier_over_nat_raises_not_explored(listed: Listed) -> None:
     instance = listed(COUNTER + r"\A n \in Nat : (n * n + n + x) % 2 = 0").instance
     (symbol,) = [s for s in instance.system.definitions if s.name == "P"]
-    with pytest.raises(NotExplored, match="quantifier over Nat"):
+    with pytest.raises(NotExplored, match="quantifier ranges over Nat"):
         instance.call(instance.predicate(ref(symbol)), (0,))

@@ -7,9 +7,13 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from interrupts import call_at, press_ctrl_c
 
-from tlaverify import api
+from tlaverify.check.session.prove import Prover
 from tlaverify.frontends.cli.start import run
+from tlaverify.induction.question.subject import Question
+from tlaverify.search.answers.options import Listener
+from tlaverify.search.answers.run import answer_question
 from tlaverify.search.invariance import stages
 from tlaverify.search.invariance.stages.sources import STAGES
 from tlaverify.solvers.schedule.options import Options
@@ -132,17 +136,11 @@ def test_all_invariants_are_proved(capsys: pytest.CaptureFixture[str], module: s
 
 @pytest.mark.slow
 def test_a_hard_invariant_does_not_delay_an_easy_one() -> None:
-    """The run is cancelled as soon as the search for the first invariant becomes long."""
-    token = api.Cancellation()
-
-    def progress(message: str) -> None:
-        if message == "NobodyAlone: trying short lemmas only":
-            token.cancel()
-
-    job = api.Job(Options(jobs=1), on_progress=progress, token=token)
-    result = api.infer(Path("Pairs.tla"), "NobodyAlone", "Counted", job=job)
-    assert result.interrupted
-    assert [a.status.value == "proved" for a in result.answers.values()] == [False, True]
+    """The run is interrupted as soon as it has an answer."""
+    question = Question(Path("Pairs.tla"), ("NobodyAlone", "Counted"))
+    with Prover(Options(jobs=1)) as prover:
+        report = answer_question(question, prover, listener=Listener(answered=call_at(1, press_ctrl_c)))
+    assert report.interrupted and [*report.proofs] == ["Counted"]
 
 
 def test_an_order_between_constants_is_not_assumed(capsys: pytest.CaptureFixture[str]) -> None:

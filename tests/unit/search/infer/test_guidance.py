@@ -4,8 +4,8 @@ from itertools import permutations, product
 from pathlib import Path
 
 import pytest
-from infer_orders import reordered
 from named_problems import read_goal, read_problem
+from reordering import reordered
 
 from tlaverify.frontends.cli.start import run
 from tlaverify.induction.problem.problem import Problem

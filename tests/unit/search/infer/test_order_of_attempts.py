@@ -3,6 +3,7 @@
 from pathlib import Path
 
 import pytest
+from interrupts import call_at, press_ctrl_c
 
 from tlaverify.check.session.prove import Prover
 from tlaverify.induction.question.subject import Question
@@ -40,27 +41,23 @@ Few == count < 5
 """
 
 
-def answer_without_learner(folder: Path, checks: str, stage: str = "own predicates") -> InferReport:
-    """Interrupt the run when it begins to search for lemmas."""
-
-    def on_status(line: str) -> None:
-        if stage in line:
-            raise KeyboardInterrupt
-
+def answer_first(folder: Path, checks: str) -> InferReport:
+    """Interrupt the run as soon as it has an answer."""
     (folder / "Timer.tla").write_text(TIMER, encoding="utf-8")
     configuration = f"SPECIFICATION Spec CONSTANT Delays = {{0, 1, 2}} {checks}"
     (folder / "Timer.cfg").write_text(configuration, encoding="utf-8")
     with WorkerPool(options := Options(jobs=1)) as pool:
-        prover, listener = Prover(options, pool=pool), Listener(status=on_status)
+        prover = Prover(options, pool=pool)
+        listener = Listener(answered=call_at(1, press_ctrl_c))
         return answer_question(Question(folder / "Timer.tla"), prover, listener=listener)
 
 
 def test_a_corner_case_refutes_a_single_invariant(tmp_path: Path) -> None:
-    assert answer_without_learner(tmp_path, "INVARIANT Listed").first_violation is not None
+    assert answer_first(tmp_path, "INVARIANT Listed").first_violation is not None
 
 
 def test_a_property_of_steps_does_not_wait_for_lemmas(tmp_path: Path) -> None:
-    report = answer_without_learner(tmp_path, "INVARIANT Off PROPERTY Falls", "choosing lemmas")
+    report = answer_first(tmp_path, "INVARIANT Off PROPERTY Falls")
     assert report.interrupted and [*report.proofs] == ["Falls"]
     ((name, reason),) = report.unfinished
     assert name == "Off" and "Swap" in reason

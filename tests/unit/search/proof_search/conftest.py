@@ -1,4 +1,4 @@
-"""Tests of searches share ``found`` of ``test_strategies``."""
+"""Tests of searches share ``found`` of ``searching``."""
 
 import sys
 from pathlib import Path

@@ -4,7 +4,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from test_strategies import found, is_proved_by_whole_search
+from searching import found, is_proved_by_whole_search
 
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 from sampling import sample
-from test_strategies import found, is_proved_by_whole_search
+from searching import found, is_proved_by_whole_search
 
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 

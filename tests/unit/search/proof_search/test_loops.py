@@ -3,7 +3,7 @@
 from pathlib import Path
 
 import pytest
-from test_strategies import found
+from searching import found
 
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
