@@ -23,7 +23,7 @@ SPECS ?=
 # All stamps install into one environment.
 .NOTPARALLEL:
 .DEFAULT_GOAL := help
-.PHONY: help verify test test-slow lint docs bench infer-bench corpus find-again lock release-check clean
+.PHONY: help verify test test-slow lint docs bench corpus find-again lock release-check clean
 
 help:
 	@echo 'make verify                 prove the systems in specs/'
@@ -32,7 +32,6 @@ help:
 	@echo 'make lint                   ruff, mypy --strict, import-linter'
 	@echo 'make docs                   build the documentation site in build/docs; fail on a broken link'
 	@echo 'make bench                  speed and memory, as ratios; python -m bench lists all benchmarks'
-	@echo 'make infer-bench DIR=D      find the invariants of the public benchmarks in D (will62794/endive); refute them without a guard'
 	@echo 'make corpus CORPUS=DIR      read every module with proofs below DIR'
 	@echo 'make find-again CORPUS=DIR  take out each proof below DIR, one at a time, and look for it again'
 	@echo 'make lock                   write requirements/locked.txt anew, with hashes'
@@ -82,11 +81,6 @@ ifdef CHECKOUTS
 else
 	@echo 'skipped large_models: set CHECKOUTS to the folder with the repositories of bench/large_models.toml'
 endif
-
-infer-bench: .venv/.dev-stamp
-	@test -n "$(DIR)" || { echo 'usage: make infer-bench DIR=... [NAMES=...]'; exit 2; }
-	$(BIN)/python -m bench infer_bench $(DIR) $(NAMES); proofs=$$?; \
-	$(BIN)/python -m bench infer_mutants $(DIR) $(NAMES) && exit $$proofs
 
 corpus: .venv/.runtime-stamp
 	@test -n "$(CORPUS)" || { echo 'usage: make corpus CORPUS=DIR [CORPUS_ARGS=...]'; exit 2; }

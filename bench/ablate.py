@@ -1,10 +1,10 @@
-"""``python -m bench ablate [--without PART] LOG ARGUMENT...``: what each part of the search contributes.
+"""``python -m bench ablate [--without PART] LOG COMMAND...``: what each part of the search contributes.
 
-It runs ``verify infer ARGUMENT...``, and appends a line to LOG for each call of a stage, and
+It runs ``verify COMMAND...``, and appends a line to LOG for each call of a stage, and
 for each source of atoms that a proof uses.  The fields are the part, the goal, the nominal seconds, and
 whether the part succeeded.  Run a model once, and then again without each part that succeeded.
 
-With ``--command inductive``, it records the tactics that ``verify inductive`` needs.
+For ``verify inductive``, it records the tactics.
 
 A PART is a name in ``STAGES``, ``atoms:`` and a key of ``SOURCES``, or ``tactic:`` and a name
 in ``tactics.py``.  ``ablation.md`` has the results.
@@ -95,7 +95,6 @@ def main() -> None:
     parts += (f"atoms:{name}" for name in SOURCES)
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--without", action="append", default=[], choices=parts, metavar="PART")
-    parser.add_argument("--command", choices=("infer", "inductive"), default="infer")
     parser.add_argument("log", type=Path)
     parser.add_argument("arguments", nargs=argparse.REMAINDER)
     flags = parser.parse_args()
@@ -115,7 +114,7 @@ def main() -> None:
         patch.object(CellLoop, "_try_together", try_together),
         patch.object(Grammar, "_admit", recorder.watch_atoms(Grammar._admit)),
         patch.dict(SOURCES, {name: lambda _: () for name in SOURCES if f"atoms:{name}" in flags.without}),
-        patch.object(sys, "argv", ["verify", flags.command, *flags.arguments]),
+        patch.object(sys, "argv", ["verify", *flags.arguments]),
     ):
         start.main()
 

@@ -14,9 +14,7 @@ import argparse
 import json
 import random
 import re
-import resource
 import signal
-import subprocess
 import sys
 import tempfile
 from collections import Counter
@@ -24,6 +22,8 @@ from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 from importlib import resources
 from pathlib import Path
+
+from processes import cost_of
 
 from tlaverify.check.session.prove import Prover
 from tlaverify.induction.question.subject import Question
@@ -62,25 +62,9 @@ class Verdict:
 
 
 def limited(command: Sequence[str], folder: Path, seconds: int) -> tuple[int, str, float]:
-    """The exit code, the output and the CPU seconds of a command that is killed after so many of them."""
-    before = resource.getrusage(resource.RUSAGE_CHILDREN)
-    try:
-        ran = subprocess.run(
-            command,
-            cwd=folder,
-            capture_output=True,
-            text=True,
-            errors="replace",
-            stdin=subprocess.DEVNULL,
-            check=False,
-            timeout=8 * seconds,
-            preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_CPU, (seconds, seconds)),
-        )
-        code, output = ran.returncode, ran.stdout or ran.stderr
-    except subprocess.TimeoutExpired:
-        code, output = -1, ""
-    after = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return code, output, after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
+    """The exit code (-1 if it is stopped after so many CPU seconds), the output and the CPU seconds."""
+    cost = cost_of(command, folder, seconds)
+    return -1 if cost.was_stopped else cost.code, cost.output or cost.errors, cost.cpu
 
 
 def tlc_verdict(configuration: Path, classpath: str, seconds: int) -> Verdict:

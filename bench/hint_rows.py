@@ -61,7 +61,7 @@ def hint_rows(
         other = partial(check, prefix=("env", f"PYTHONPATH={z3.resolve()}"))
         yield Row("with another version of Z3", {"CPU s": 0.50}, other, long=True)
     yield Row("after one more conjunct in an invariant", {"CPU s": 0.50}, extended, long=True)
-    yield Row("with `--no-hints`", {"CPU s": 1.00}, partial(check, flag="--no-hints"), long=True)
+    yield Row("with `--no-proof-hints`", {"CPU s": 1.00}, partial(check, flag="--no-proof-hints"), long=True)
     yield Row("memory of all processes", {"MB": 1.00}, memory, long=True)
     yield Row("an editor's marks after an edit that few steps use", {"CPU s": 0.35}, partial(_marks, gate))
     if examples is not None:

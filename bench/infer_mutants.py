@@ -1,22 +1,25 @@
-"""The public protocols of ``infer_bench.py`` with one guard less: ``verify infer`` has to refute each.
+"""``python -m bench infer_mutants CHECKOUTS [NAME...]``: refute each research protocol without a guard.
 
+The protocols are the group ``research`` of ``infer.tsv``.
 A guard is a conjunct of an action that speaks of no next state.  TRUE takes the place of the first without
 which the property is false in a small instance; the trace that the installed command writes is given to TLC.
 """
 
-import os
+import json
 import re
 import shutil
 import subprocess
 import sys
 import tempfile
-import tomllib
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from importlib import resources
+from itertools import pairwise
 from pathlib import Path
-from typing import Any
 
+from inputs import list_inputs
 from named_problems import read_problem
+from outcomes import VERIFY
+from processes import cost_of
 
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.induction.problem.additions import open_module
@@ -31,8 +34,6 @@ from tlaverify.models.states.constants import small_instances
 from tlaverify.models.systems.read import read_system
 from tlaverify.models.traces.trace import search_instance
 
-DATA = Path(__file__).with_name("infer_bench.toml")
-VERIFY = Path(sys.executable).with_name("verify")
 SIZES = (2, 3)
 STATES = 3_000
 
@@ -80,7 +81,7 @@ def without(text: str, span: ast.Span) -> str:
     return "\n".join(lines)
 
 
-def mutant(path: Path, about: Mapping[str, Any], folder: Path) -> tuple[Path | None, str]:
+def mutant(path: Path, arguments: Sequence[str], folder: Path) -> tuple[Path | None, str]:
     """The module without a guard that its property needs, and what was taken out; or why there is none."""
     module = load_module(path).main
     text, places = module.source.text, list(guards(module))
@@ -88,17 +89,18 @@ def mutant(path: Path, about: Mapping[str, Any], folder: Path) -> tuple[Path | N
     for size in SIZES:
         for span in places:
             target.write_text(without(text, span), encoding="utf-8")
-            if _is_false(target, about, size, path.parent):
+            if _is_false(target, arguments, size, path.parent):
                 lines = text.split("\n")[span.line - 1 : span.end_line]
                 said = lines[0][span.column - 1 : span.end_column - 1 if len(lines) == 1 else None]
                 return target, f"{span.line}: {said.strip()}"
     return None, f"none of {len(places)} guards is needed in small instances"
 
 
-def _is_false(path: Path, about: Mapping[str, Any], size: int, root: Path) -> bool:
+def _is_false(path: Path, arguments: Sequence[str], size: int, root: Path) -> bool:
+    assumed = [value for flag, value in pairwise(arguments) if flag == "--assume"]
     try:
-        module, added = open_module(Workspace(), path, (root,), about.get("assume", ()), ())
-        problem = read_problem(module, about["property"], additions=added)
+        module, added = open_module(Workspace(), path, (root,), assumed, ())
+        problem = read_problem(module, dict(pairwise(arguments))["-p"], additions=added)
         instance = small_instances(problem.system, size)[0]
         return search_instance(problem.goal, instance, STATES).trace is not None
     except DiagnosticError:  # without the guard it applies a function outside its domain, say
@@ -114,35 +116,28 @@ def confirmed(path: Path, root: Path) -> bool:
     return re.search(r"Invariant \w+ is violated", ran.stdout) is not None
 
 
-def main(folder: Path, only: Sequence[str]) -> int:
+def main(checkouts: Path, names: Sequence[str]) -> int:
     """Print a line for each protocol; 1 if a mutant was not refuted, or TLC does not confirm its trace."""
-    known = tomllib.loads(DATA.read_text(encoding="utf-8"))
-    wanted = {name: about for name, about in known.items() if not only or name in only}
-    wrong = refuted = 0
+    wrong = 0
+    refuted = 0
     print(f"{'without a guard':30} {'result':12} {'TLC':10} {'CPU s':>6}  line: guard")
-    for name, about in wanted.items():
+    for row in list_inputs("infer", names or ["research"]):
+        module = row.locate(checkouts)
         with tempfile.TemporaryDirectory() as place:
-            found, guard = mutant(folder / f"{name}.tla", about, Path(place))
+            found, guard = mutant(module, row.arguments, Path(place))
             if found is None:
-                print(f"{name:30} {'-':12} {'-':10} {'':6}  {guard}", flush=True)
+                print(f"{row.name:30} {'-':12} {'-':10} {'':6}  {guard}", flush=True)
                 continue
             trace = found.with_name("Trace.tla")
-            words = [str(VERIFY), "infer", str(found), "--property", about["property"], "--jobs", "1"]
-            words += ["-I", str(folder), "--tla", str(trace)]
-            words += [w for formula in about.get("assume", []) for w in ("--assume", formula)]
-            before = os.times()
-            ran = subprocess.run(words, capture_output=True, text=True, check=False)
-            after = os.times()
-            steps = re.search(
-                r"is false in a reachable state, (after \d+ steps?|before any step)", ran.stdout
-            )
-            said = steps[1] if steps and ran.returncode == 10 else f"exit {ran.returncode}"
-            agreed = trace.exists() and confirmed(trace, folder)
-            wrong += not (steps and agreed)
-            refuted += bool(steps)
-        seconds = after.children_user - before.children_user + after.children_system - before.children_system
-        tlc = "confirms" if agreed else "does not"
-        print(f"{name:30} {said:12} {tlc:10} {seconds:6.1f}  {guard[:70]}", flush=True)
+            flags = ["--json", "--jobs", "1", "-I", str(module.parent), "--tla", str(trace)]
+            cost = cost_of([VERIFY, "infer", found.name, *row.arguments, *flags], found.parent)
+            is_refuted = any(c["status"] == "violated" for c in json.loads(cost.output).get("checks", ()))
+            is_confirmed = trace.exists() and confirmed(trace, module.parent)
+        wrong += not (is_refuted and is_confirmed)
+        refuted += is_refuted
+        result = "violated" if is_refuted else f"exit {cost.code}"
+        tlc = "confirms" if is_confirmed else "does not"
+        print(f"{row.name:30} {result:12} {tlc:10} {cost.cpu:6.1f}  {guard[:70]}", flush=True)
     print(f"{refuted} mutants refuted, {wrong} not or without TLC's word")
     return int(wrong > 0)
 

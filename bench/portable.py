@@ -19,7 +19,7 @@ from collections import Counter
 from importlib import resources
 from pathlib import Path
 
-from infer_models import VERIFY
+from outcomes import VERIFY
 
 from tlaverify.check.session.second_opinion.tlapm import find_tlapm, read_report
 

@@ -2,27 +2,40 @@
 
 import ctypes
 import os
+import resource
+import signal
 import subprocess
 import sys
+import tempfile
 import time
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
+from math import inf
 from pathlib import Path
-
-__all__ = ["Cost", "adopt_orphans", "children_cpu", "cost_of", "cpu_so_far", "peak_of"]
+from typing import IO
 
 _PR_SET_CHILD_SUBREAPER = 36
 _LOOK = 0.02
+_GRACE_SECONDS = 10
+"""The CPU time that a command has for its report after SIGTERM."""
 
 
 @dataclass(frozen=True, slots=True)
 class Cost:
-    """Wall and CPU seconds of a command and of all processes below it, and what it printed."""
+    """Wall and CPU seconds of a command and of all processes below it, and what it printed.
+
+    megabytes    the memory of the largest process.
+    was_stopped  whether it reached its limit.
+    """
 
     wall: float
     cpu: float
     code: int
     output: str
+    errors: str
+    megabytes: int
+    was_stopped: bool
 
 
 def adopt_orphans() -> None:
@@ -34,13 +47,57 @@ def adopt_orphans() -> None:
         ctypes.CDLL(None).prctl(_PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
 
 
-def cost_of(command: Sequence[str], folder: Path) -> Cost:
-    """Run ``command`` in ``folder`` and wait for all that it started."""
-    used, started = children_cpu(), time.perf_counter()
-    done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
-    wall = time.perf_counter() - started
-    _wait_for_orphans()
-    return Cost(wall, children_cpu() - used, done.returncode, done.stdout)
+def cost_of(
+    command: Sequence[str], folder: Path, limit: float = inf, environment: Mapping[str, str] | None = None
+) -> Cost:
+    """Run ``command`` in ``folder``, and wait for all that it started.  Several threads may do so at once.
+
+    After ``limit`` CPU seconds it gets SIGTERM, on which ``verify`` reports what it has (Linux).
+    """
+    with tempfile.TemporaryFile() as output, tempfile.TemporaryFile() as errors:
+        started = time.perf_counter()
+        process = subprocess.Popen(
+            command, cwd=folder, env=environment, stdin=subprocess.DEVNULL, stdout=output, stderr=errors,
+            process_group=0,
+        )  # fmt: skip
+        try:
+            seen = _enforce_limit(process.pid, limit) if limit < inf else 0.0
+            _, status, usage = os.wait4(process.pid, 0)
+        except KeyboardInterrupt:  # the terminal does not signal another group
+            os.killpg(process.pid, signal.SIGKILL)
+            raise
+        wall = time.perf_counter() - started
+        process.returncode = os.waitstatus_to_exitcode(status)
+        usages = [usage, *_wait_for_orphans(process.pid)]
+        return Cost(
+            wall=wall,
+            cpu=max(seen, sum(used.ru_utime + used.ru_stime for used in usages)),
+            code=process.returncode,
+            output=_read(output),
+            errors=_read(errors),
+            megabytes=max(used.ru_maxrss for used in usages) >> 10,
+            was_stopped=seen > limit,
+        )
+
+
+def _enforce_limit(pid: int, limit: float) -> float:
+    """Return the CPU seconds that were last seen, once the process has ended."""
+    seen = 0.0
+    while os.waitid(os.P_PID, pid, os.WEXITED | os.WNOHANG | os.WNOWAIT) is None:
+        was_in_time = seen <= limit
+        with suppress(OSError):  # a worker has just ended
+            seen = max(seen, cpu_so_far(pid))
+        if seen > limit + _GRACE_SECONDS:
+            os.killpg(pid, signal.SIGKILL)
+        elif seen > limit and was_in_time:  # a second signal would end its report
+            os.kill(pid, signal.SIGTERM)
+        time.sleep(_LOOK)
+    return seen
+
+
+def _read(file: IO[bytes]) -> str:
+    file.seek(0)
+    return file.read().decode(errors="replace")
 
 
 def peak_of(command: Sequence[str], folder: Path) -> float:
@@ -50,13 +107,13 @@ def peak_of(command: Sequence[str], folder: Path) -> float:
     run of which the time counts is another one.
     """
     with subprocess.Popen(
-        command, cwd=folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL
+        command, cwd=folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, process_group=0
     ) as process:
         most = 0.0
         while process.poll() is None:
             most = max(most, sum(map(_share, _family(process.pid))))
             time.sleep(_LOOK)
-    _wait_for_orphans()
+    _wait_for_orphans(process.pid)
     return most
 
 
@@ -66,22 +123,17 @@ def cpu_so_far(pid: int) -> float:
     return sum(int(ticks) for own in fields for ticks in own[11:15]) / os.sysconf("SC_CLK_TCK")
 
 
-def _wait_for_orphans() -> None:
-    if sys.platform == "linux":
-        try:
-            while True:
-                os.waitpid(-1, 0)
-        except ChildProcessError:
-            return
+def _wait_for_orphans(group: int) -> list[resource.struct_rusage]:
+    """What the adopted processes of a process group have used."""
+    usages = []
+    with suppress(ChildProcessError):
+        while True:
+            usages.append(os.wait4(-group, 0)[2])
+    return usages
 
 
 def children_cpu() -> float:
     """CPU seconds of the processes that this one started and has waited for."""
-    try:
-        import resource
-    except ImportError:  # Windows
-        times = os.times()
-        return times.children_user + times.children_system
     used = resource.getrusage(resource.RUSAGE_CHILDREN)
     return used.ru_utime + used.ru_stime
 

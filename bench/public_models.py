@@ -9,13 +9,14 @@ CHECKOUTS/OWNER+NAME.  Each tool gets the seconds as CPU time.  FILE keeps TLC's
 import argparse
 import json
 import re
-import resource
-import subprocess
 import sys
 import tempfile
 from collections import Counter
 from pathlib import Path
-from typing import Final, NamedTuple
+from typing import Any, Final, NamedTuple
+
+from outcomes import VERIFY
+from processes import cost_of
 
 _LIBRARY: Final = "-DTLA-Library="
 _TLC_VIOLATIONS: Final = range(10, 15)
@@ -29,55 +30,52 @@ class Answer(NamedTuple):
     remark: str
 
 
-def _run(command: list[str], folder: Path, seconds: int) -> tuple[int, str]:
-    def limit() -> None:
-        resource.setrlimit(resource.RLIMIT_CPU, (seconds, seconds))
-
-    done = subprocess.run(command, cwd=folder, capture_output=True, preexec_fn=limit, check=False)
-    return done.returncode, " ".join((done.stderr + done.stdout).decode(errors="replace").split())
-
-
 def ask_tlc(module: Path, config: Path, flags: list[str], class_path: str, seconds: int) -> Answer:
     with tempfile.TemporaryDirectory() as scratch:
         java = ["java", "-XX:+UseSerialGC", "-Xmx4g", f"-Djava.io.tmpdir={scratch}", "-cp", class_path]
         java += (flag for flag in flags if flag.startswith("-D"))
         tlc = ["tlc2.TLC", "-noGenerateSpecTE", "-metadir", scratch, "-config", str(config), module.name]
-        code, text = _run(
-            [*java, *tlc, *(f for f in flags if not f.startswith("-D"))], module.parent, seconds
-        )
+        cost = cost_of([*java, *tlc, *(f for f in flags if not f.startswith("-D"))], module.parent, seconds)
+    text = " ".join((cost.errors + cost.output).split())
     counts = re.findall(r"(\d+) distinct states found", text)
     error = text.partition("Error: ")[2][:200]
-    if code < 0:
+    if cost.was_stopped:
         return Answer("running", 0, error)
-    if code == 0:
+    if cost.code == 0:
         return Answer("passed", int(counts[-1]) if counts else 0, "")
-    return Answer("violated" if code in _TLC_VIOLATIONS else "refused", 0, error)
+    return Answer("violated" if cost.code in _TLC_VIOLATIONS else "refused", 0, error)
 
 
 def ask_verify(module: Path, config: Path, flags: list[str], seconds: int) -> Answer:
-    command = [str(Path(sys.executable).with_name("verify")), "check", module.name, "--config", str(config)]
+    command = [VERIFY, "check", module.name, "--config", str(config), "--json"]
     command += ["--only", "models", "-j1", "-x", "--no-cache", "--max-states", "1000000000"]
     for flag in flags:
         if flag.startswith(_LIBRARY):
             command += ["-I", flag.removeprefix(_LIBRARY)]
         else:
             command.append({"-deadlock": "--no-deadlock", "-simulate": "--simulate"}[flag])
-    code, text = _run(command, module.parent, seconds)
-    cannot = "".join(re.findall(r"TLC cannot[^=]*", text))
-    if code == 10 or "this is a behaviour of" in text:
-        return Answer("violated", 0, cannot or text[-200:])
-    if code < 0:
-        return Answer("running", 0, cannot)
-    if code != 0:
-        return Answer("refused", 0, f"{text[:300]} ... {text[-400:]}")
-    counts = re.findall(r"(?:all |\()(\d+) state", text)
-    return Answer("passed", int(counts[0]) if counts else 0, cannot)
+    cost = cost_of(command, module.parent, seconds)
+    document = json.loads(cost.output or "{}")
+    checks = document.get("model_checks", ())
+    remark = "; ".join(f"{d['code']}: {d['message']}" for d in document.get("diagnostics", ()))
+    if any(check["effect"] == "violated" or check["trace"] for check in checks):
+        return Answer("violated", 0, remark)
+    if cost.was_stopped:
+        return Answer("running", 0, remark)
+    if cost.code != 0:
+        return Answer("refused", 0, remark)
+    return Answer("passed", count_states(document), remark)
+
+
+def count_states(document: dict[str, Any]) -> int:
+    """The distinct states that ``verify check --json`` has found in one model."""
+    return max((check["states"] for check in document.get("model_checks", ())), default=0)
 
 
 def judge(tlc: Answer, ours: Answer) -> str:
     if tlc.verdict == "refused":
         return "TLC refuses"
-    if ours.verdict == "refused" or ours.remark.startswith("TLC cannot"):
+    if ours.verdict == "refused" or "TLC cannot" in ours.remark:
         return "DIFFERS"
     if "running" in (tlc.verdict, ours.verdict):
         return "agrees so far"

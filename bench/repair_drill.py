@@ -13,7 +13,6 @@ import json
 import os
 import re
 import shutil
-import subprocess
 import sys
 import tomllib
 from collections.abc import Iterator, Mapping, Sequence
@@ -23,6 +22,7 @@ from random import Random
 from statistics import median
 from typing import Any
 
+from processes import cost_of
 from spec_edits import KINDS, Edited, Specification
 
 from tlaverify.check.proofs.edit import ModuleEditor
@@ -40,20 +40,8 @@ TIME_LIMIT_S = 300
 def run(words: Sequence[str], folder: Path, limit: float = TIME_LIMIT_S) -> tuple[int, str, float]:
     """The exit code (-1 after the time limit), the output, and the CPU seconds of a command."""
     environment = {**os.environ, "TLAVERIFY_JOBS": "1", "TLAVERIFY_CACHE_DIR": str(folder / ".cache")}
-    before = os.times()
-    try:
-        ran = subprocess.run(
-            words, cwd=folder, env=environment, capture_output=True, text=True, timeout=limit, check=False
-        )
-        code, output = ran.returncode, ran.stdout + ran.stderr
-    except subprocess.TimeoutExpired:
-        code, output = -1, ""
-    after = os.times()
-    return (
-        code,
-        output,
-        after.children_user - before.children_user + after.children_system - before.children_system,
-    )
+    cost = cost_of(words, folder, limit, environment)
+    return -1 if cost.was_stopped else cost.code, cost.output + cost.errors, cost.cpu
 
 
 class Model:

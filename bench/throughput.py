@@ -11,9 +11,8 @@ workers for the same states.  Then follow the main process's share, and the gain
 """
 
 import argparse
-import os
+import json
 import re
-import subprocess
 import sys
 import tempfile
 import time
@@ -23,8 +22,9 @@ from pathlib import Path
 from statistics import geometric_mean
 from typing import NamedTuple
 
-import psutil
-from public_models import ask_tlc, ask_verify, judge
+from outcomes import VERIFY
+from processes import cost_of
+from public_models import ask_tlc, ask_verify, count_states, judge
 
 from tlaverify.check.ledger.coverage import ConfiguredModel
 from tlaverify.check.session.modules.find_model import resources_of
@@ -49,21 +49,6 @@ class Progress(NamedTuple):
         return self.states / self.seconds
 
 
-def _run_for(seconds: int, command: list[str], folder: Path, count: str) -> Progress:
-    """Stop the command after so much CPU time.  The pattern ``count`` finds the states in its output."""
-    with tempfile.TemporaryFile("w+") as output:
-        process = psutil.Popen(command, cwd=folder, stdout=output, stderr=subprocess.STDOUT)
-        while sum(process.cpu_times()[:2]) < seconds and process.status() != psutil.STATUS_ZOMBIE:
-            time.sleep(0.1)
-        process.terminate()
-        usage = os.wait4(process.pid, 0)[2]
-        output.seek(0)
-        text = output.read()
-    if not (counts := re.findall(count, text)):
-        sys.exit(text)
-    return Progress(int(counts[-1].replace(",", "")), usage.ru_utime + usage.ru_stime, usage.ru_maxrss >> 10)
-
-
 def run_tlc(module: Path, config: Path, class_path: str, seconds: int) -> Progress:
     with tempfile.TemporaryDirectory() as scratch:
         java = ["java", "-XX:+UseParallelGC", "-XX:ActiveProcessorCount=1", "-Xmx4g", "-cp", class_path]
@@ -78,16 +63,18 @@ def run_tlc(module: Path, config: Path, class_path: str, seconds: int) -> Progre
             str(config),
             module.name,
         ]
-        return _run_for(seconds, [*java, *tlc], module.parent, r"([\d,]+) distinct states found")
-
-
-def _verify_command(module: Path, config: Path) -> list[str]:
-    command = [str(Path(sys.executable).with_name("verify")), "check", module.name, "--config", str(config)]
-    return [*command, "--only", "models", "-j1", "--no-cache", "--no-deadlock"]
+        cost = cost_of([*java, *tlc], module.parent, seconds)
+    if not (counts := re.findall(r"([\d,]+) distinct states found", cost.output)):
+        sys.exit(cost.output + cost.errors)
+    return Progress(int(counts[-1].replace(",", "")), cost.cpu, cost.megabytes)
 
 
 def run_verify(module: Path, config: Path, seconds: int) -> Progress:
-    return _run_for(seconds, _verify_command(module, config), module.parent, r"(?:first|all) (\d+) states")
+    flags = ["--only", "models", "-j1", "--no-cache", "--no-deadlock", "--json"]
+    cost = cost_of([VERIFY, "check", module.name, "--config", str(config), *flags], module.parent, seconds)
+    if not (states := count_states(json.loads(cost.output))):
+        sys.exit(cost.output)
+    return Progress(states, cost.cpu, cost.megabytes)
 
 
 def measure_share(module: Path, config: Path, address: str, seconds: int) -> None:

@@ -35,4 +35,4 @@ def test_each_guard_can_be_left_out(tmp_path: Path) -> None:
     assert lines[6:8] == [r"            /\ TRUE", ""]
     folder = tmp_path / "mutant"
     folder.mkdir()
-    assert tool.mutant(path, {"property": "Mutex"}, folder) == (folder / "Lock.tla", "6: free")
+    assert tool.mutant(path, ["-p", "Mutex"], folder) == (folder / "Lock.tla", "6: free")
