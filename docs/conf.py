@@ -17,7 +17,7 @@ root_doc = "docs/index"
 include_patterns = [
     "docs/**",
     "specs/*/README.md",
-    "bench/README.md",
+    "bench/*.md",
     "findings/README.md",
     "tests/README.md",
     "ARCHITECTURE.md",

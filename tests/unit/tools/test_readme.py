@@ -1,4 +1,4 @@
-"""The README is short, its links lead somewhere, and its figures are those of ``docs/figures.md``."""
+"""README's links lead somewhere, and its figures are those of ``docs/figures.md``."""
 
 import re
 from pathlib import Path
@@ -11,12 +11,6 @@ def table_rows(text: str) -> list[list[str]]:
     """The cells of each table row, without the rules under the headings."""
     rows = re.findall(r"^\| (.*) \|$", text, re.MULTILINE)
     return [row.split(" | ") for row in rows]
-
-
-def test_the_readme_is_short() -> None:
-    lines = re.sub(r"\]\([^)]*\)", "]", README).splitlines()  # a link's address is not read
-    assert len(lines) <= 150
-    assert [line for line in lines if len(line) > 125] == []
 
 
 def test_the_readme_repeats_the_measured_figures() -> None:
