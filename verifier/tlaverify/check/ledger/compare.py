@@ -229,8 +229,7 @@ class _Comparison:
                 ):
                     continue
                 message = f"theorem {name} {problem}"
-                # Format 1 could not record it, and an open proof had nothing to doubt.
-                if listed and (self.old.format == 1 or listed.verdict != "proved"):
+                if listed and self.old.format == 1:  # that format could not record it
                     yield Change("", name, message, new)
                 else:
                     yield self._bad("ledger-doubt", name, f"{message}, and no ledger says so", new)

@@ -37,9 +37,11 @@ def list_switches(system: SystemWithExamples, checks: Term, released: Container[
     # A model that violates an ASSUME is reported as such, and not as a contradiction.
     violated = [part for part in assumed if holds_in_model(system, negation(part))]
     invalid = {constant for part in violated for constant in list_constants(part, system.own)}
-    constants = (
-        c for c in system.examples if ref(c) in finder.terms and c not in released and c not in invalid
-    )
+    used = {c for c in system.examples if ref(c) in finder.terms}
+    # A switch may act through an ASSUME alone, as in ``Strict => Limit <= 1``.
+    related = (set(list_constants(part, system.own)) for part in assumed)
+    used.update(*[group for group in related if group & used])
+    constants = (c for c in system.examples if c in used and c not in released and c not in invalid)
     return tuple(formula for c in constants for formula in finder.fix_value(c) if formula not in assumed)
 
 
@@ -71,7 +73,9 @@ class _SwitchFinder(Struct, dict=True):
         """
         sorts = sorts_of(self.system)
         elements = [part for other in self.system.constants for part in sorts.of(other).list_parts()[1:]]
-        return self._has_choices(ref(constant)) or sorts.of(constant) not in (*self._stored_sorts, *elements)
+        if self.system.examples[constant] in sorts.of(constant).labels or self._has_choices(ref(constant)):
+            return True
+        return sorts.of(constant) not in (*self._stored_sorts, *elements)
 
     def _has_choices(self, constant: Term) -> bool:
         """Whether a formula lists its values, or a condition compares it with a string."""
@@ -80,6 +84,9 @@ class _SwitchFinder(Struct, dict=True):
         sets = (term.args[1] for term in terms if is_builtin(term, "\\in") and term.args[0] == constant)
         if any(is_builtin(unfold_head(choices, own), "{}") for choices in sets):
             return True
+        for disjunction in (term for term in terms if is_builtin(term, "\\/")):
+            if all(is_builtin(case, "=") and case.args[0] == constant for case in disjunction.args):
+                return True
         comparisons = (term for term in self.terms if is_builtin(term, "=") and constant in term.args)
         return any(isinstance(unfold_head(side, own), Str) for term in comparisons for side in term.args)
 

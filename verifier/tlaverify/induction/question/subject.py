@@ -37,6 +37,7 @@ from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.modelcheck.specifications import (
     default_system,
     have_same_behaviours,
+    have_same_prefixes,
     have_same_steps,
     list_rivals,
     own_spec,
@@ -361,7 +362,7 @@ def _choose_between(
     configured = model.system()
     if have_same_behaviours(own, configured) or (is_own_model and model.configuration.named("specification")):
         return configured
-    if not list_rivals(own, [configured], checks):
+    if have_same_prefixes(own, configured) and not list_rivals(own, [configured], checks):
         return own  # a written proof then has the statement that people expect
     if is_own_model:
         return configured

@@ -4,6 +4,7 @@ r"""Widen a type to a shape over whole sorts.  Such a type says what a value is,
     SUBSET (Proc \X (0..3))      becomes   SUBSET (Proc \X Int)
 
 The sorts are Int, BOOLEAN, STRING, the declared constants, and the sets whose elements only index functions.
+A constant that an ASSUME makes a part of another set is no sort.
 The domain of a function, a null value and the tags of variant records belong to the shape.
 """
 
@@ -22,6 +23,7 @@ from tlaverify.kernel.term import (
     Apply,
     Bind,
     Binder,
+    Bound,
     Num,
     Str,
     Symbol,
@@ -34,7 +36,7 @@ from tlaverify.kernel.term import (
 from tlaverify.models.evaluate.sorts import Sort
 from tlaverify.models.states.constants.sorts import sorts_of
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.models.systems.unfold import is_unbounded_choice, unfold_head
+from tlaverify.models.systems.unfold import all_conjuncts, is_unbounded_choice, unfold_head
 
 _BASIC_SETS = {"integer": "Int", "Boolean": "BOOLEAN", "string": "STRING"}
 
@@ -46,15 +48,30 @@ class _NoShape(Exception):
 def widen_to_sorts(system: TransitionSystem, variable: Symbol, type_: Term) -> Term | None:
     """The shape of the variable's type; None if the type shows none."""
     try:
-        return _Widener(system).widen(type_, sorts_of(system).of(variable))
+        return _Widener(system, dict(_list_supersets(system))).widen(type_, sorts_of(system).of(variable))
     except _NoShape:
         return None
+
+
+def _list_supersets(system: TransitionSystem) -> Iterator[tuple[Term, Term]]:
+    r"""The constants that the ASSUMEs make a part of another set, with that set.
+
+    ``Proc \subseteq Nat`` does not count: it only says what the elements are made of.
+    """
+    for fact in (part for formula in system.assumed for part in all_conjuncts(formula, system.own)):
+        if is_builtin(fact, "\\in") and is_builtin(fact.args[1], "SUBSET"):
+            fact = builtin("\\subseteq", fact.args[0], fact.args[1].args[0])
+        if is_builtin_of(fact, ("\\subseteq", "=")) and is_declared(fact.args[0]):
+            part, whole = fact.args
+            if not is_builtin_of(whole, ("Nat", "Int", "STRING")):
+                yield part, whole
 
 
 class _Widener(Struct, dict=True):
     """Each method gets the inferred sort of the set's elements.  It tells what a narrow type has left out."""
 
     system: TransitionSystem
+    supersets: dict[Term, Term]
 
     def widen(self, type_: Term, sort: Sort) -> Term:
         sort = sort.representative
@@ -77,12 +94,27 @@ class _Widener(Struct, dict=True):
             yield from self._list_cases(head.args[0], sort)
         elif isinstance(head, Bind) and head.binder is Binder.FILTER:
             yield from self._list_cases(head.domains[0], sort)
+        elif (superset := self.supersets.get(head)) is not None:
+            # The ASSUMEs may form a cycle.
+            others = {part: whole for part, whole in self.supersets.items() if part != head}
+            yield from _Widener(self.system, others)._list_cases(superset, sort)
         elif head != builtin("{}"):
             yield head
 
     def _is_index_set(self, type_: Term, sort: Sort) -> bool:
-        """Whether it is a set such as ``Proc == 1..N``, whose numbers are only names."""
-        return type_ in self._domains and sort in self._index_sorts and not sort.counted
+        """Whether it is a set such as ``Proc == 1..N``, whose elements are only names.
+
+        The specification must name nothing else of their sort.  Otherwise the set would rule that value out.
+        """
+        if type_ not in self._domains or sort not in self._index_sorts or sort.counted:
+            return False
+        parts = set(reached_subterms([self.supersets.get(type_, type_)], self.system.own))
+        ends = [part.args for part in parts if is_builtin(part, "..")]
+        spans = [
+            (low.value, high.value) for low, high in ends if isinstance(low, Num) and isinstance(high, Num)
+        ]
+        outside = (n for n in sort.numerals if not any(low <= n <= high for low, high in spans))
+        return parts >= {*map(Str, sort.labels), *map(Num, outside)}
 
     @cached_property
     def _domains(self) -> set[Term | None]:
@@ -119,13 +151,25 @@ class _Widener(Struct, dict=True):
         elif is_builtin_of(case, ("Seq", "[->]")):
             values = _get_part(sort, 1) if sort.shape == "function" else Sort()
             yield builtin(case.op.name, *case.args[:-1], self.widen(case.args[-1], values))
-        elif is_builtin(case, "UNION") and isinstance(family := case.args[0], Bind):  # partial functions
-            bounds, functions = open_bind(family)
-            if family.binder is not Binder.MAP or not is_builtin(functions, "[->]"):
-                raise _NoShape
-            yield builtin("UNION", bind(Binder.MAP, bounds, self.widen(functions, sort)))
+        elif is_builtin(case, "UNION") and isinstance(family := case.args[0], Bind):
+            yield self._widen_partial_functions(family, sort)
         else:
             raise _NoShape
+
+    def _widen_partial_functions(self, family: Bind, sort: Sort) -> Term:
+        r"""For ``{[D -> T] : D \in SUBSET S}``, and for the sequences ``{[1..n -> T] : n \in 0..Limit}``."""
+        bounds, functions = open_bind(family)
+        if family.binder is not Binder.MAP or len(bounds) != 1 or not is_builtin(functions, "[->]"):
+            raise _NoShape
+        (bound,) = bounds
+        domain, values = functions.args
+        if domain == builtin("..", Num(1), ref(bound.symbol)):
+            return self.widen(builtin("Seq", values), sort)
+        if domain != ref(bound.symbol) or bound.domain is None:
+            raise _NoShape
+        domains = self.widen(bound.domain, Sort("set", _get_part(sort, 0)))
+        wider = bind(Binder.MAP, (Bound(bound.symbol, domains),), self.widen(functions, sort))
+        return builtin("UNION", wider)
 
     def _widen_element(self, element: Term, sort: Sort) -> Iterator[Term]:
         head = unfold_head(element, self.system.own)

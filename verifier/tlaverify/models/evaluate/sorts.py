@@ -25,9 +25,10 @@ class Sort:
              elements of any sort, as in ``1..2 \cup Car``.
     mixed    whether it is used with different shapes, as a value for "none" often is.
     labels   the strings of this sort that the terms mention.
+    numerals  likewise, the numbers.
     """
 
-    __slots__ = ("_same", "counted", "fields", "labels", "mixed", "parts", "shape")
+    __slots__ = ("_same", "counted", "fields", "labels", "mixed", "numerals", "parts", "shape")
 
     def __init__(self, shape: str = "", *parts: Sort, fields: Mapping[str, Sort] | None = None) -> None:
         self.shape = shape
@@ -36,6 +37,7 @@ class Sort:
         self.counted = False
         self.mixed = False
         self.labels: frozenset[str] = frozenset()
+        self.numerals: frozenset[int] = frozenset()
         self._same: Sort | None = None
 
     @property
@@ -63,6 +65,7 @@ class Sort:
             b._same = a
             a.counted = a.counted or b.counted
             a.labels |= b.labels
+            a.numerals |= b.numerals
             a.mixed = a.mixed or b.mixed
             for x, y in zip(a.parts, b.parts, strict=False):
                 x.unify(y)
@@ -131,7 +134,9 @@ class Sorts:
     def _sort(self, term: Term, env: Env) -> Sort:
         self._steps += 1
         if isinstance(term, Num):
-            return _integer()
+            number = _integer()
+            number.numerals = frozenset([term.value])
+            return number
         if isinstance(term, Str):
             string = Sort("string")
             string.labels = frozenset([term.value])

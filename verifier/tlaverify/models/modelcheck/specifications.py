@@ -9,7 +9,7 @@ from tlaverify.kernel.term import Term
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.models.modelcheck.results import Check, CheckKind
-from tlaverify.models.systems.read import claims, read_formula, read_system, specifications
+from tlaverify.models.systems.read import claims, read_formula, read_system, restrictions, specifications
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, components, unfold_head
 
@@ -78,6 +78,12 @@ def refuse_rivals(problem: str, rivals: Iterable[TransitionSystem], *hints: str)
 
 def have_same_steps(one: TransitionSystem, other: TransitionSystem) -> bool:
     return (one.init, one.next) == (other.init, other.next)
+
+
+def have_same_prefixes(one: TransitionSystem, other: TransitionSystem) -> bool:
+    """Whether they allow the same finite behaviours, and so have the same invariants."""
+    first, second = (system.find_variables(system.subscript) for system in (one, other))
+    return have_same_steps(one, other) and {*restrictions(one)} == {*restrictions(other)} and first == second
 
 
 def have_same_behaviours(one: TransitionSystem, other: TransitionSystem) -> bool:

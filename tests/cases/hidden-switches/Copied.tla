@@ -1,0 +1,10 @@
+---- MODULE Copied ----
+EXTENDS Integers
+CONSTANTS Mode
+ASSUME Mode \in STRING
+VARIABLES x, cfg
+Init == x = 0 /\ cfg = Mode
+Next == x' = (IF cfg # "safe" THEN 9 ELSE 1 - x) /\ UNCHANGED cfg
+Spec == Init /\ [][Next]_<<x, cfg>>
+Inv == x \in {0, 1}
+====
