@@ -8,7 +8,13 @@ from msgspec import Struct
 
 from tlaverify.api.gate.changes import explain_regressions, find_regressions, repair_commands
 from tlaverify.api.gate.run import GateRun
-from tlaverify.check.ledger.files import ledger_file, model_ledger_file, write_hints, write_ledger
+from tlaverify.check.ledger.files import (
+    ledger_file,
+    model_ledger_file,
+    read_ledgers,
+    write_hints,
+    write_ledger,
+)
 from tlaverify.check.ledger.model import InductiveLedger, Ledger, ModelLedger
 from tlaverify.check.ledger.outcomes import condense_changes
 from tlaverify.check.ledger.record import relative_path
@@ -136,6 +142,7 @@ def write_ledgers(plan: UpdatePlan, hints: Hints | None = None) -> Iterator[Ledg
         yield from _remove_gone_modules(work, written)
         yield from _write_models(work)
         yield from _write_inductive(work)
+        yield from _list_still_damaged(work.folder)
     except OSError as error:
         raise UsageProblem(
             f"cannot write the ledgers: {describe_failure(error)}", f"they are in {work.folder}"
@@ -162,6 +169,13 @@ def _remove_gone_modules(work: GateRun, written: set[str]) -> Iterator[LedgerFil
             one.file.unlink()
             one.file.with_suffix(".hints").unlink(missing_ok=True)
             yield LedgerFile(one.file, "removed", "its module is gone")
+
+
+def _list_still_damaged(folder: Path) -> Iterator[LedgerFile]:
+    """The unreadable files that nothing has replaced.  They stay, because they may be no ledgers at all."""
+    note = "it cannot be read, so the gate fails; restore it, or delete it if its module is gone"
+    for kind in (Ledger, ModelLedger, InductiveLedger):
+        yield from (LedgerFile(file, "not written", note) for file in read_ledgers(folder, kind)[1])
 
 
 def _write_models(work: GateRun) -> Iterator[LedgerFile]:

@@ -78,6 +78,8 @@ def escape_values(data: Any) -> Any:
         return [*map(escape_values, data)]
     if not isinstance(data, dict):
         return data
+    if str(data.get("setting")).startswith("ENVIRONMENT "):  # it is no TLA+, and stays as it is
+        return data
     key = "name" if data.get("kind") == "constants" else "value"
     if isinstance(data.get(key), str):
         return {**data, key: data[key].translate(WHITESPACE)}

@@ -57,7 +57,8 @@ def _list_differences(before: InductiveLine, now: InductiveLine) -> Iterator[tup
         kind = key[0]
         title = " ".join(key).strip()
         if key not in new:
-            yield f"{title} is gone", kind in covering
+            is_replacement = kind == LIMIT and key[1].startswith("CONSTANT ")  # in the earliest shape
+            yield f"{title} is gone", ("replacement" if is_replacement else kind) in covering
         elif key not in old:
             yield f"{title} is new", kind in limiting
         elif old[key].meaning != new[key].meaning:

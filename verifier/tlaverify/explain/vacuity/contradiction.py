@@ -44,7 +44,7 @@ from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.language.semantics.scope import FactEntry
 from tlaverify.language.syntax import ast
-from tlaverify.models.systems.premises import TheoremCase, split_cases
+from tlaverify.models.systems.premises import TheoremCase, has_steps, split_cases
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.systems.verification_conditions import initiation
@@ -194,10 +194,14 @@ def _is_law_of_logic(goal: Term) -> bool:
 
 
 def _list_plain_premises(case: TheoremCase, definitions: Definitions) -> list[Term]:
-    """Beside a temporal premise, a state predicate is a part of the specification."""
+    """Beside a specification, only the constant ones.  Without one, also what holds in the first state."""
     levels = {premise: level_of(premise, definitions) for premise in case.premises}
-    has_temporal = Level.TEMPORAL in levels.values()
-    return [premise for premise, level in levels.items() if level is Level.CONSTANT or not has_temporal]
+    temporal = [premise for premise, level in levels.items() if level is Level.TEMPORAL]
+    if any(has_steps(premise, definitions) for premise in temporal):
+        return [premise for premise, level in levels.items() if level is Level.CONSTANT]
+    always = (premise.args[0] for premise in temporal if is_builtin(premise, "[]"))
+    in_first_state = (formula for formula in always if level_of(formula, definitions) <= Level.STATE)
+    return [*(premise for premise in levels if premise not in temporal), *in_first_state]
 
 
 def has_own_premise(premise: Sequent) -> bool:

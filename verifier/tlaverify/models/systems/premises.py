@@ -132,6 +132,8 @@ class _Splitter:
             return None
         if is_builtin(goal, "~"):
             return goal.args[0], builtin("FALSE")
+        if is_builtin(goal, "<=>"):
+            return builtin("TRUE"), conjunction([builtin("=>", *goal.args), builtin("=>", *goal.args[::-1])])
         if is_builtin(goal, "IF"):
             arms = builtin("=>", *goal.args[:2]), builtin("=>", negation(goal.args[0]), goal.args[2])
             return builtin("TRUE"), conjunction([arm for arm in arms if arm.args[1] != builtin("TRUE")])
@@ -169,7 +171,12 @@ class _Splitter:
         return level_of(formula, self._definitions) is Level.TEMPORAL
 
     def _has_steps(self, formula: Term) -> bool:
-        return any(symbol.name == "[]_" for symbol in symbols_in(formula, self._definitions))
+        return has_steps(formula, self._definitions)
+
+
+def has_steps(formula: Term, definitions: Definitions) -> bool:
+    """Whether it has a part ``[A]_v``, as every specification does."""
+    return any(symbol.name == "[]_" for symbol in symbols_in(formula, definitions))
 
 
 def read_specification(module: ModuleInfo, case: TheoremCase, place: Place) -> TransitionSystem | None:
@@ -198,7 +205,7 @@ def read_whole_premise(module: ModuleInfo, case: TheoremCase, place: Place) -> T
 
     The case's symbols are further constants of this system, and its constant premises further assumptions.
     """
-    if case.is_refutation or any(symbol.kind is not Kind.CONSTANT for symbol in case.symbols):
+    if case.is_refutation:
         return None
     dropped = case.goal_bounds
     levels = {part: level_of(part, module.definitions) for part in case.premises if part not in dropped}
@@ -206,6 +213,8 @@ def read_whole_premise(module: ModuleInfo, case: TheoremCase, place: Place) -> T
     others = [part for part in levels if part not in constant]
     used = {symbol for part in levels for symbol in symbols_in(part)}
     if symbols := [symbol for symbol in case.symbols if symbol in used]:
+        if any(symbol.kind is not Kind.CONSTANT for symbol in symbols):
+            return None
         module = replace(module, constants=(*module.constants, *symbols))
     if not others:
         return None

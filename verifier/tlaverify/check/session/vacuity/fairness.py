@@ -7,7 +7,12 @@ from typing import TypeGuard
 
 from tlaverify.check.session.vacuity.consistency import UNDECIDED, VACUOUS
 from tlaverify.check.session.vacuity.finding import EXAMPLE_HINT, Vacuity
-from tlaverify.check.session.vacuity.instances import UNEXPLORED, list_modelled, satisfies_assumptions
+from tlaverify.check.session.vacuity.instances import (
+    UNEXPLORED,
+    list_modelled,
+    may_need_large_constants,
+    satisfies_assumptions,
+)
 from tlaverify.kernel.binders import forall
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Level, Term, conjunction, is_builtin
@@ -20,7 +25,7 @@ from tlaverify.models.states.constants import SIZES, small_instances
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.models.systems.unfold import universal_conjuncts
+from tlaverify.models.systems.unfold import is_fairness, universal_conjuncts
 
 
 def with_first_state_restricted(system: TransitionSystem) -> TransitionSystem:
@@ -77,6 +82,9 @@ def check_behaviours(system: TransitionSystem, is_needed: bool, resources: Resou
         return None
     # One process may never reach the action that Next lacks, so it cannot excuse a dead end.
     alone = () if first.is_dead_end else check_instances(_list_instances(system, (1,)))
+    demands = [formula for formula in system.fairness if not is_fairness(formula, system.definitions)]
+    if may_need_large_constants(system, demands):
+        return Vacuity(UNDECIDED, FAIRNESS, (), f"in small instances, {first.reason}", EXAMPLE_HINT)
     if all(doubt and doubt.is_fatal for doubt in (*doubts, *alone)):
         return Vacuity(VACUOUS, FAIRNESS, (), f"in small instances, {first.reason}", FAIRNESS_HINT)
     return Vacuity(UNDECIDED, FAIRNESS, (), f"in some small instances, {first.reason}", FAIRNESS_HINT)

@@ -1,6 +1,6 @@
 """The instances of a specification in which the check of vacuity looks for examples."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from typing import Final
 
@@ -82,11 +82,17 @@ def has_initial_state(instance: Instance) -> bool | None:
     return None
 
 
+def may_need_large_constants(system: TransitionSystem, formulas: Iterable[Term]) -> bool:
+    """Whether the formulas name a number that no small instance has.  Then these are no evidence."""
+    parts = reached_subterms(formulas, system.own) if system.constants else ()
+    return any(isinstance(part, Num) and part.value > max(SIZES) for part in parts)
+
+
 def lacks_initial_state(system: TransitionSystem) -> bool:
     """Whether some small instance satisfies the assumptions, and all candidates for a state fail in each."""
-    parts = [*reached_subterms([system.init], system.own)] if system.constants else []
-    if any(isinstance(part, Num) and part.value > max(SIZES) for part in parts):  # it may need so many
+    if may_need_large_constants(system, [system.init]):
         return False
+    parts = [*reached_subterms([system.init], system.own)] if system.constants else []
     instances = [*filter(satisfies_assumptions, (*list_small(system), *list_modelled(system)))]
     # A threshold such as ``Cardinality(S) > 3 * F`` may need more than any small instance has.
     numbers = {ref(c) for i in instances for c, value in i.constants.items() if isinstance(value, int)}

@@ -28,6 +28,7 @@ from tlaverify.kernel.term import Term
 from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
 from tlaverify.language.semantics.scope import FactEntry
 from tlaverify.models.modelcheck.model import TlcModel
+from tlaverify.models.modelcheck.results import FAIRNESS
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 from tlaverify.models.systems.premises import read_specification, read_whole_premise, split_cases
 from tlaverify.models.systems.system import TransitionSystem
@@ -136,11 +137,16 @@ def examine_premises(
     )
     brief = _Examiner(VacuityCheck(options, pool, is_brief=True), premises.values())
     found = {name: brief.examine(premises[name]) for name in order}
-    if doubted := [name for name in order if any(one.found.code == UNDECIDED for one in found[name])]:
+    if doubted := [name for name in order if any(_may_yield_to_model(one.found) for one in found[name])]:
         model = _find_model(premises[doubted[0]].module, roots, overrides)
         thorough = _Examiner(VacuityCheck(options, pool, work), premises.values(), model)
         found |= {name: thorough.examine(premises[name]) for name in doubted}
     return found
+
+
+def _may_yield_to_model(found: Vacuity) -> bool:
+    """The evidence against a behaviour comes from small instances, so the model may still have one."""
+    return found.code == UNDECIDED or found.lacking == FAIRNESS
 
 
 def _find_model(module: ModuleInfo, roots: Sequence[Path], overrides: ModelRecord) -> TlcModel | None:

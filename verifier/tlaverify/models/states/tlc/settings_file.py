@@ -5,7 +5,7 @@ import tomllib
 from pathlib import Path
 from typing import Any, Final
 
-from tlaverify.kernel.diagnostic import error_at
+from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.text_files import FOREIGN, refuse_foreign
 
@@ -21,10 +21,24 @@ def parse_settings(file: Path, text: str) -> Any:
     Such a file may be broken.  Raises DiagnosticError.
     """
     is_shared = file.name == "pyproject.toml"
-    if is_shared and not _OWN_TABLE.search(text.replace("\0", "")):  # UTF-16 has a NUL beside each letter
-        return None
     try:
-        table: Any = tomllib.loads(text)
+        table = _parse_toml(file, text)
+    except DiagnosticError:
+        # UTF-16 has a NUL beside each letter.
+        if is_shared and not _OWN_TABLE.search(text.replace("\0", "")):
+            return None
+        raise
+    if is_shared:
+        tools = table.get("tool")
+        table = tools.get("tlaverify") if isinstance(tools, dict) else None
+    if _has_foreign(table) and (found := _FOREIGN_OUTSIDE_COMMENT.search(text) or FOREIGN.search(text)):
+        raise refuse_foreign(file, text, found.end() - 1)
+    return table
+
+
+def _parse_toml(file: Path, text: str) -> Any:
+    try:
+        return tomllib.loads(text)
     except tomllib.TOMLDecodeError as error:
         if FOREIGN.match(text, error.pos):
             raise refuse_foreign(file, text, error.pos) from None
@@ -37,12 +51,6 @@ def parse_settings(file: Path, text: str) -> Any:
         raise error_at(
             "configuration", f"{file.name} cannot be read: {why}", Place(str(file), 1, 1, 1, 1)
         ) from None
-    if is_shared:
-        tools = table.get("tool")
-        table = tools.get("tlaverify") if isinstance(tools, dict) else None
-    if _has_foreign(table) and (found := _FOREIGN_OUTSIDE_COMMENT.search(text) or FOREIGN.search(text)):
-        raise refuse_foreign(file, text, found.end() - 1)
-    return table
 
 
 def _has_foreign(value: object) -> bool:

@@ -1,0 +1,3 @@
+---- MODULE Kept ----
+THEOREM Same == \A a : a = a OBVIOUS
+====
