@@ -43,10 +43,14 @@ _MAX_STEPS: Final = 2_000
 
 
 class ConstantSet(Struct, frozen=True):
-    """A set that depends only on the constants, with the name or the formula that the user has given it."""
+    """A set that depends only on the constants, with the name or the formula that the user has given it.
+
+    needs_two  whether a good example has two elements in it.  A guard may well select a single one.
+    """
 
     name: str
     term: Term
+    needs_two: bool = True
 
     @property
     def has_one(self) -> Term:
@@ -74,13 +78,14 @@ def list_ranged_sets(
     definitions = module.definitions
     own = {symbol: definition for symbol, definition in definitions.items() if symbol.scope not in library}
     domains = [*_list_domains([*properties, *([system.init] if system else ())], own)]
-    domains += (found for term in reached_subterms(properties, own) for found in _list_guarded(term, own))
     for action in system.actions if system else ():
         domains += (bound.domain for bound in action.parameters if bound.domain is not None)
+    guarded = [found for term in reached_subterms(properties, own) for found in _list_guarded(term, own)]
     found: dict[Term, ConstantSet] = {}
-    for domain in dict.fromkeys(domains):
+    for domain in dict.fromkeys((*domains, *guarded)):
         for part in _split_domain(domain, own, module):
-            found.setdefault(canonical(unfold_head(part, own)), ConstantSet(show(part, ONE_LINE), part))
+            one = ConstantSet(show(part, ONE_LINE), part, needs_two=domain in domains)
+            found.setdefault(canonical(unfold_head(part, own)), one)
     return tuple(found.values())
 
 

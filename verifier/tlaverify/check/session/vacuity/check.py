@@ -96,14 +96,12 @@ class VacuityCheck:
         """Examine the hypotheses of a theorem about no specification.  Its sets may have any size."""
 
         def check() -> Findings:
-            # The facts of its proof have had their search for a contradiction, so a long one is not repeated.
             own = without_axioms(context)
-            found = ConstantsCheck(own, None, (), self._examples, self._refuter, is_brief=True).check_facts()
-            if found is None or (
-                not (found.is_evidence or self._is_brief) and self._examples.find_large(own, None)
-            ):
+            if self._examples.find(own, None) or self._examples.find_large(own, None):
                 return ()
-            return (found,)
+            # The facts of its proof have had their search for a contradiction, so a long one is not repeated.
+            facts = ConstantsCheck(own, None, (), self._examples, self._refuter, is_brief=True)
+            return tuple(filter(None, [facts.check_facts()]))
 
         return self._recall(("case", _list_statements(context)), check)
 

@@ -41,7 +41,7 @@ class ConstantsCheck:
     """The facts of one context.  A *wish* is a further formula that a good example satisfies.
 
     system    supplies instances, as for ``ExampleSearch.find``.
-    ranged    the sets that should have two elements.  The other sets of the facts should have one.
+    ranged    the sets that the property ranges over.  The other sets of the facts need only one element.
     is_brief  whether to leave a doubt instead of searching long.
     """
 
@@ -65,7 +65,7 @@ class ConstantsCheck:
         others = (ConstantSet(symbol.name, ref(symbol)) for symbol in declared)
         sets = dict.fromkeys((*ranged, *others))
         self._sets: Final = [one for one in sets if not self._is_plainly_empty(one)]
-        self._ranged: Final = [one for one in ranged if one in self._sets]
+        self._ranged: Final = [one for one in ranged if one in self._sets and one.needs_two]
         self.plain_bounds: Final = tuple(_bound_to_nothing(one) for one in ranged if one not in self._sets)
 
     def _is_plainly_empty(self, one: ConstantSet) -> bool:

@@ -137,7 +137,9 @@ def examine_premises(
     )
     brief = _Examiner(VacuityCheck(options, pool, is_brief=True), premises.values())
     found = {name: brief.examine(premises[name]) for name in order}
-    if doubted := [name for name in order if any(_may_yield_to_model(one.found) for one in found[name])]:
+    if doubted := [
+        name for name in order if any(_may_yield_to_model(one.found) for one in found[name] if not one.is_own)
+    ]:
         model = _find_model(premises[doubted[0]].module, roots, overrides)
         thorough = _Examiner(VacuityCheck(options, pool, work), premises.values(), model)
         found |= {name: thorough.examine(premises[name]) for name in doubted}
