@@ -270,7 +270,7 @@ def test_replacements_mean_the_same_as_in_tlc(
     ("replacement", "formula", "code"),
     [
         ("Limit <- [Use]One", "I!Below(x)", 10),
-        ("Limmit <- [Base]One", "I!Below(x)", 11),
+        ("Limmit <- [Base]One", "I!Below(x)", 4),
         ("Limit <- [Base]One", "LET J == INSTANCE Use WITH K <- 1 IN J!Below(x)", 11),
         ("Seven <- [Use]Shared", "I!Small(x)", 11),
     ],

@@ -216,17 +216,17 @@ def test_a_model_with_replacements_is_explored(capsys: Capture, replacement: str
 
 
 @pytest.mark.parametrize(
-    ("arms", "code", "assumed"),
+    ("arms", "code"),
     [
-        ('Fast -> 1 [] Mode = "slow" -> 2', 0, ['Mode \\in {"fast", "slow"}']),
-        ("Fast -> 1 [] OTHER -> 2", 0, []),
-        ('Fast -> 1 [] Mode = "slow" -> 7', 10, None),
-        ('Fast -> 1 [] Mode # "fast" -> 7', 10, None),
-        ('Mode = "odd" -> 7 [] OTHER -> (CASE Fast -> 1 [] Mode = "slow" -> 2)', 10, None),
-        ('Fast -> Weight("fast") [] OTHER -> 7', 10, None),
+        ('Fast -> 1 [] Mode = "slow" -> 2', 0),
+        ("Fast -> 1 [] OTHER -> 2", 0),
+        ('Fast -> 1 [] Mode = "slow" -> 7', 10),
+        ('Fast -> 1 [] Mode # "fast" -> 7', 10),
+        ('Mode = "odd" -> 7 [] OTHER -> (CASE Fast -> 1 [] Mode = "slow" -> 2)', 0),
+        ('Fast -> Weight("fast") [] OTHER -> 7', 10),
     ],
 )
-def test_a_case_lists_the_modes(capsys: Capture, arms: str, code: int, assumed: list[str] | None) -> None:
+def test_the_mode_of_a_case_is_a_switch(capsys: Capture, arms: str, code: int) -> None:
     module = rf"""---- MODULE Modes ----
 EXTENDS Naturals
 CONSTANT Mode
@@ -241,8 +241,9 @@ Inv == x \in 0..2
     Path("Modes.tla").write_text(module, encoding="utf-8")
     Path("Modes.cfg").write_text('INIT Init NEXT Next CONSTANT Mode = "fast" INVARIANT Inv', encoding="utf-8")
     found = asked(capsys, "Modes.tla")
-    assert found["exit"] == code
-    assert assumed is None or [one["formula"] for one in found["assumptions"]] == assumed
+    assert found["exit"] == 0
+    assert not code or found["judgement"]["switches"] == ['Mode = "fast"']
+    assert asked(capsys, "Modes.tla", "--assume", 'Mode \\in {"fast", "slow"}')["exit"] == code
 
 
 def test_small_constants_are_found_for_a_high_threshold(capsys: Capture) -> None:

@@ -66,7 +66,9 @@ COUNTER = ("EXTENDS Naturals", "VARIABLE x", "Next == x' = x", "Spec == x = 5 /\
 def test_the_initial_predicate_of_a_configuration_does_not_replace_that_of_spec(ask: Ask) -> None:
     write("Start", *COUNTER, "Inv == x \\in 0..2")
     Path("Start.cfg").write_text("INIT Inv NEXT Next INVARIANT Inv", encoding="utf-8")
-    assert ask("Start.tla", "-p", "Low")["exit"] == 10
+    refused = ask("Start.tla", "-p", "Low")
+    assert refused["exit"] == 2 and "--spec Spec" in refused["text"]
+    assert ask("Start.tla", "-p", "Low", "--spec", "Spec")["exit"] == 10
 
 
 @pytest.mark.parametrize("more", [(), ("--assume", "TRUE")])

@@ -42,7 +42,6 @@ from tlaverify.models.evaluate.sorts import Sort
 from tlaverify.models.evaluate.values import Boolean, FiniteFunction, Model, Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.constants.sorts import sorts_of
-from tlaverify.models.systems.unfold import unfold_head
 
 
 def generalise_constants(system: SystemWithExamples, goal: Term) -> list[Term]:
@@ -60,7 +59,6 @@ def generalise_constants(system: SystemWithExamples, goal: Term) -> list[Term]:
         *_describe_constants(system, examples),
         *_describe_operators(system, goal),
         *_relate_constants(system, examples),
-        *(formula for formula in _describe_modes(system, examples) if holds_in_model(system, formula)),
     ]
     found += _describe_tables(system, used, examples)
     found += [f for f in list_instantiated_assumptions(system.module) if holds_in_model(system, f)]
@@ -196,18 +194,6 @@ def _describe_operators(system: SystemWithExamples, goal: Term) -> Iterator[Term
             value = Apply(call.op, tuple(ref(b.symbol) for b in bounds))
             typed = (forall(bounds, builtin("\\in", value, kind)) for kind in kinds)
             yield from islice((f for f in typed if not f.free and holds_in_model(system, f)), 1)
-
-
-def _describe_modes(system: SystemWithExamples, examples: Mapping[Symbol, Value]) -> Iterator[Term]:
-    r"""``Mode \in {"a", "b"}`` for ``CASE Mode = "a" -> x [] Mode = "b" -> y``.  Any other gives no value."""
-    terms = reached_subterms([system.init, system.next], system.own)
-    cases = (term for term in terms if is_builtin(term, "CASE") and len(term.args) % 2 == 0)  # without OTHER
-    for case in cases:
-        guards = [unfold_head(guard, system.own) for guard in case.args[::2]]
-        for mode in (ref(constant) for constant, value in examples.items() if isinstance(value, str)):
-            labels = [guard.args[1] for guard in guards if is_builtin(guard, "=") and guard.args[0] == mode]
-            if len(labels) == len(guards) and all(isinstance(label, Str) for label in labels):
-                yield builtin("\\in", mode, builtin("{}", *labels))
 
 
 def _describe_tables(

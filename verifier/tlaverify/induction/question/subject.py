@@ -364,13 +364,15 @@ def _choose_between(
         return configured
     if have_same_prefixes(own, configured) and not list_rivals(own, [configured], checks):
         return own  # a written proof then has the statement that people expect
-    if is_own_model:
+    is_narrower = starts_within(configured, own)
+    # Such a configuration may test an inductive step, and then says nothing about the named properties.
+    is_other_test = not is_narrower and {check.name for check in checks}.isdisjoint(
+        model.configuration.listed
+    )
+    if is_own_model and not is_other_test:
         return configured
-    if starts_within(configured, own):
-        if steps_within(configured, own):
-            return own
-    elif {check.name for check in checks}.isdisjoint(model.configuration.listed):
-        return own  # a test of other properties from a chosen state, which only lends its constants
+    if not is_own_model and (is_other_test or (is_narrower and steps_within(configured, own))):
+        return own  # the neighbour only lends its constants
     hints = (
         "for the module's own, give --spec Spec",
         f"for the other, give --config {quote_path(model.place.path)}",
