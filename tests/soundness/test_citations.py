@@ -41,7 +41,8 @@ def write(name: str, body: str) -> None:
     ("case", "commands", "code", "words"),
     [
         ("01", ["check App.tla", "check App.tla"], 4, "Sizes.tla and lib/Sizes.tla"),
-        ("02", ["ledger update", GATE], 4, "Serial!Safe means something else"),
+        ("02", ["ledger update"], 4, "no ledger was written"),
+        ("02", [GATE], 10, "Serial!Safe means something else"),
         ("03", ["check Pool.tla", "ledger update"], 11, "omitted"),
         ("04", ["check Split.tla", "ledger update"], 10, "Many and Few cannot both hold"),
         ("06", ["check Anon.tla"], 10, "N < 2 cannot both hold"),

@@ -1,5 +1,6 @@
 """A guess never narrows an ASSUME, a verdict names every other guess, and the gate makes none (ADR 089)."""
 
+import shlex
 import shutil
 from collections.abc import Callable
 from pathlib import Path
@@ -23,7 +24,7 @@ def verify(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.Captu
     monkeypatch.chdir(tmp_path)
 
     def call(command: str) -> tuple[int, str]:
-        code = run([*command.split(), "-j", "1"])
+        code = run([*shlex.split(command), "-j", "1"])
         return code, " ".join("".join(capsys.readouterr()).split())
 
     return call
@@ -93,11 +94,13 @@ def test_a_type_with_a_label_is_not_narrowed_to_numbers(verify: Verify) -> None:
     assert verify("inductive Retry.tla")[0] != 0
 
 
-def test_a_stated_switch_has_both_values(verify: Verify) -> None:
+def test_a_switch_has_both_values_only_on_request(verify: Verify) -> None:
     edit("Drift.tla", r"Delta \in Int", r"Delta \in BOOLEAN")
     edit("Drift.tla", "bal + Delta", "IF Delta THEN bal + 1 ELSE bal - 1")
     edit("Drift.cfg", "Delta = 2", "Delta = TRUE")
     code, output = verify("infer Drift.tla")
+    assert code == 0 and "with Delta = TRUE" in output
+    code, output = verify(r"infer Drift.tla --assume 'Delta \in BOOLEAN'")
     assert code == 10 and "ASSUME Delta = TRUE" in output
 
 

@@ -292,8 +292,9 @@ def test_suggestions_keep_the_steps_of_the_configuration(capsys: Capture) -> Non
     found = asked(capsys, file, "--lemma", "Far == x # 8")
     expected = "verify infer Even.tla --property TypeOK --config Even.cfg --hint 'x # 8'"
     assert found["next"][0]["command"] == expected
-    found = asked(capsys, file, "--invariant", "TypeOK")
-    assert found["specification"] == "Spec" and "(Init, Odd) are not used" in found["notes"][0]
+    assert "Odd" in asked(capsys, file, "--invariant", "TypeOK")["specification"]
+    found = asked(capsys, file, "--invariant", "TypeOK", "--spec", "Spec")
+    assert found["specification"] == "Spec"
 
 
 def test_other_properties_and_theorems_are_listed(capsys: Capture) -> None:

@@ -174,8 +174,9 @@ def _remove_gone_modules(work: GateRun, written: set[str]) -> Iterator[LedgerFil
 def _list_still_damaged(folder: Path) -> Iterator[LedgerFile]:
     """The unreadable files that nothing has replaced.  They stay, because they may be no ledgers at all."""
     note = "it cannot be read, so the gate fails; restore it, or delete it if its module is gone"
-    for kind in (Ledger, ModelLedger, InductiveLedger):
-        yield from (LedgerFile(file, "not written", note) for file in read_ledgers(folder, kind)[1])
+    damaged = read_ledgers(folder, Ledger)[1] | read_ledgers(folder, ModelLedger)[1]
+    for file in damaged | read_ledgers(folder, InductiveLedger)[1]:
+        yield LedgerFile(file, "not written", note)
 
 
 def _write_models(work: GateRun) -> Iterator[LedgerFile]:

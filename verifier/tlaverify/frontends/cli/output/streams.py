@@ -35,7 +35,8 @@ def give_up(stream: TextIO, error: OSError) -> None:
 def report_lost_output() -> bool:
     """Say why output was lost since the last call, if some was.  Returns whether that is so."""
     try:
-        sys.stdout.flush()  # libraries print, too
+        if not sys.stdout.closed:  # a server closes it when its client leaves
+            sys.stdout.flush()  # libraries print, too
     except OSError as problem:
         give_up(sys.stdout, problem)
     if (error := _Failed.error) is not None:
