@@ -101,7 +101,7 @@ def test_a_switch_has_both_values_only_on_request(verify: Verify) -> None:
     code, output = verify("infer Drift.tla")
     assert code == 0 and "with Delta = TRUE" in output
     code, output = verify(r"infer Drift.tla --assume 'Delta \in BOOLEAN'")
-    assert code == 10 and "ASSUME Delta = TRUE" in output
+    assert code == 10 and "Delta = FALSE" in output
 
 
 def test_a_set_with_an_assume_may_be_empty(verify: Verify) -> None:

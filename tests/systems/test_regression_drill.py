@@ -296,7 +296,7 @@ FAIL: dict[str, tuple[str, Edit, list[str]]] = {
     "a ledger with a merge conflict": (
         "bakery",
         lambda d: d.edit("record/BakeryData.json", ('"theorems"', '<<<<<<< ours\n"theorems"')),
-        ["error[ledger]: the ledger record/BakeryData.json is not valid JSON"],
+        ["error[ledger]: the ledger record/BakeryData.json has the marks of a merge conflict"],
     ),
 }
 
