@@ -156,6 +156,8 @@ def test_advice_for_an_unknown_step_is_kept_until_something_changes(project: Pat
 def test_a_part_of_what_is_known(project: Path) -> None:
     all_proved(project)
     verify(project, "all")
+    # Without the theorem that cites it, a lemma needs an example of its own premise.  That is found once.
+    assert verify(project, "check", "-k", "Doubled").returncode == 0
     for selectors in (("Main!Stays!<1>1",), ("Main.tla:8",), ("-k", "Halved or Doubled"), ("Main!No",)):
         kept = verify(project, "check", *selectors, python=("-X", "importtime"))
         fresh = verify(project, "check", *selectors, "--no-cache")

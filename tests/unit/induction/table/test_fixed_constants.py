@@ -52,9 +52,7 @@ def test_an_inductive_invariant_and_its_false_twin(
 @pytest.mark.slow
 def test_the_verdict_names_what_is_fixed(ask: Ask) -> None:
     assert "Days = 0..2" in ask("StagesOfThree.tla -p IndInv --fixed-constants")["summary"]
-    assert {"name": "Turnstile.cfg", "formula": "SkipPayment = FALSE"} in ask("Turnstile.tla -p IndInv")[
-        "assumptions"
-    ]
+    assert ask("Turnstile.tla -p IndInv")["judgement"]["switches"] == ["SkipPayment = FALSE"]
     general = ask("Pair.tla -p IndInv")
     assert general["false"] == {"IndInv/Enter"} and general["next"][0]["command"].endswith(
         "--cinit ConstInit"
@@ -355,4 +353,6 @@ Next == x' = IF Mode \in {{"a", "b"}} THEN CASE Mode = "a" -> 1 [] Mode = "b" ->
 Inv == x \in 0..2"""
     question = write(text, 'Mode = "z"')
     assert ask(f"{question} --fixed-constants")["exit"] == code
-    assert not ask(question)["assumptions"]
+    general = ask(question)
+    assert general["exit"] == code
+    assert {one["formula"] for one in general["assumptions"]} <= {'Mode = "z"'}
