@@ -246,8 +246,8 @@ Small == x < 9"""
     [
         ("SF_x(x' = x + 7)", 11, "Next does not allow it"),
         ("SF_x((\\A i, j \\in 1..500 : i + j > x) /\\ x' = x + 7)", 11, "too long to check"),
-        ("<>(x < 0)", 0, "no fair behaviour was found"),
-        ("WF_x(x' = x + 1) /\\ WF_x(x >= 3000 /\\ x' = 0)", 0, "no fair behaviour was found"),
+        ("<>(x < 0)", 11, "no fair behaviour was found"),
+        ("WF_x(x' = x + 1) /\\ WF_x(x >= 3000 /\\ x' = 0)", 11, "no fair behaviour was found"),
         ("WF_x(x' = x + 1)", 0, ""),
     ],
 )
@@ -261,7 +261,8 @@ def test_fairness_is_checked_without_a_model_and_with_infinitely_many_states(
     assert folder.verify("infer M.tla -p Live") == code
     assert said in folder.output
     assert ("small instances" in folder.output) == bool(said)
-    assert folder.verify("infer M.tla -p Ok") == 0  # its proof does not rest on the fairness
+    # A safety property needs only some fair behaviour, and WF of a step of Next allows one.
+    assert folder.verify("infer M.tla -p Ok") == (0 if temporal.startswith("WF") else 11)
 
 
 def test_an_infinite_choice_does_not_excuse_fairness_outside_next(folder: Folder) -> None:
@@ -273,13 +274,13 @@ Live == <>(x = 0)"""
     assert "Next does not allow it" in folder.output
 
 
-def test_fairness_that_only_one_process_can_satisfy_gets_a_warning(folder: Folder) -> None:
+def test_fairness_that_only_one_process_can_satisfy_leaves_a_doubt(folder: Folder) -> None:
     body = r"""CONSTANT P
 VARIABLE x
 Spec == x = {} /\ [][\E p \in P : x = {} /\ x' = {p}]_x /\ \A p \in P : WF_x(x' = x \cup {p})
 Live == \A p \in P : <>(p \in x)"""
     folder.module("M", body)
-    assert folder.verify("infer M.tla -p Live") == 0
+    assert folder.verify("infer M.tla -p Live") == 11
     assert "no behaviour satisfies the fairness" in folder.output
 
 

@@ -101,12 +101,15 @@ def test_a_configuration_that_cannot_be_read(folder: Path, capsys: pytest.Captur
 def test_a_named_property_needs_no_configuration(
     text: str, folder: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """The one beside the module is of another module, or cannot be read."""
+    """A guessed one may be of another module.  The module's own may switch off a bug, so it must fit."""
     (folder / "Seats.cfg").write_text(text, encoding="utf-8")
+    assert run(["infer", "Seats.tla", "--property", "Few", "--jobs", "1"]) == 4
+    capsys.readouterr()
+    (folder / "Seats.cfg").rename(folder / "SeatsSmall.cfg")
     assert run(["infer", "Seats.tla", "--property", "Few", "--jobs", "1"]) == 0
     said = capsys.readouterr()
-    assert "searching without a TLC configuration: " in said.err and "(Seats.cfg)" in said.err
-    assert run(["infer", "Seats.tla", "--property", "Few", "--config", "Seats.cfg"]) == 4
+    assert "searching without a TLC configuration: " in said.err and "(SeatsSmall.cfg)" in said.err
+    assert run(["infer", "Seats.tla", "--property", "Few", "--config", "SeatsSmall.cfg"]) == 4
 
 
 @pytest.mark.parametrize(
@@ -271,12 +274,13 @@ def test_what_the_configuration_chooses_is_assumed_if_the_property_needs_it(
     """Where nobody is careful, it is false."""
     text = "SPECIFICATION Spec CONSTANT Careful = TRUE INVARIANT Slow"
     (folder / "Switch.cfg").write_text(text, encoding="utf-8")
-    assert asked(capsys, "Switch.tla")["result"] == "false"  # as the ASSUME allows both values
+    assert asked(capsys, "Switch.tla")["result"] == "proved"
+    assert asked(capsys, "Switch.tla", "--assume", r"Careful \in BOOLEAN")["result"] == "false"
     module = (folder / "Switch.tla").read_text(encoding="utf-8")
     (folder / "Switch.tla").write_text(module.replace(r"ASSUME Careful \in BOOLEAN", ""), encoding="utf-8")
     found = asked(capsys, "Switch.tla")
     assert (found["result"], found["exit"]) == ("proved", 0)
-    assert {"name": "Switch.cfg", "formula": "Careful = TRUE"} in found["assumptions"]
+    assert {"name": "a switch of the model", "formula": "Careful = TRUE"} in found["assumptions"]
 
 
 @pytest.mark.slow
