@@ -1,6 +1,7 @@
 """Import all of the program, so that the processes that are forked from this one start at once.
 
-Nothing of the program is changed: a forked process only finds its modules and Z3's library loaded.
+Nothing of the program is changed: a forked process only finds its modules, Z3's library and the implicit
+lemmas loaded.
 """
 
 import importlib
@@ -9,9 +10,17 @@ from pathlib import Path
 from typing import Final
 
 import tlaverify
+from tlaverify.encodings.lemmas import _MODULES, _statements
 from tlaverify.solvers.z3_library import load_library
 
-_ON_DEMAND: Final = ("multiprocessing.popen_forkserver", "resource", "psutil", "pysat.solvers", "cvc5")
+_ON_DEMAND: Final = (
+    "multiprocessing.popen_forkserver",
+    "resource",
+    "psutil",
+    "pysat.solvers",
+    "cvc5",
+    "sympy",
+)
 """The modules of other packages that most runs import sooner or later."""
 
 
@@ -37,3 +46,5 @@ for _name in _ON_DEMAND:
         importlib.import_module(_name)
 _import_program()
 _start_z3()
+for _name in _MODULES:
+    _statements(_name)

@@ -5,6 +5,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from sampling import long_search
 
 from tlaverify import api
 from tlaverify.frontends.cli.start import run
@@ -127,7 +128,7 @@ def test_the_proof_file_cannot_assume_anything(ask: Ask, text: str) -> None:
     assert found["exit"] != 0 and not found["cells"] and "no cell" in found["diagnostics"][0]["message"]
 
 
-@pytest.mark.slow
+@long_search
 def test_view_changes_need_no_proof_by_hand(ask: Ask) -> None:
     Path("Missed.cfg").unlink()  # or it would be the model of Lemmas
     found = ask("Lemmas.tla -p Round4 --write")

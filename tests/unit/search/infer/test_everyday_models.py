@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 from interrupts import call_at, press_ctrl_c
+from sampling import long_search
 
 from tlaverify.check.session.prove import Prover
 from tlaverify.frontends.cli.start import run
@@ -128,7 +129,7 @@ def test_invariants_share_lemmas_and_one_module_has_all_proofs(capsys: pytest.Ca
     assert run(["all", "Proof.tla", "--jobs", "1"]) == 0
 
 
-@pytest.mark.slow
+@long_search
 @pytest.mark.parametrize("module", ["Fencing", "RWLock"])
 def test_all_invariants_are_proved(capsys: pytest.CaptureFixture[str], module: str) -> None:
     assert set(statuses(infer(capsys, module)).values()) == {"proved"}
@@ -202,7 +203,7 @@ def test_a_hint_that_no_circuit_can_express_is_used(capsys: pytest.CaptureFixtur
     assert statuses(infer(capsys, "Pairs", "-p", "NobodyAlone", "--hint", hint)) == {"NobodyAlone": "proved"}
 
 
-@pytest.mark.slow
+@long_search
 @pytest.mark.parametrize(
     ("model", "invariants"),
     [

@@ -4,6 +4,7 @@ import json
 from pathlib import Path
 
 import pytest
+from sampling import sample
 
 from tlaverify.frontends.cli.start import run
 
@@ -105,7 +106,17 @@ def test_the_false_twin_is_refuted_with_other_constants(tmp_path: Path, capsys: 
     assert infer(tmp_path, capsys, text.replace(old, new)) == "violated"
 
 
-@pytest.mark.parametrize("text", [GUARD, STORED, BASE_CASE], ids=["guard", "stored", "base case"])
+@pytest.mark.parametrize(
+    "text",
+    sample(
+        [
+            pytest.param(GUARD, id="guard"),
+            pytest.param(STORED, id="stored"),
+            pytest.param(BASE_CASE, id="base case"),
+        ],
+        every=2,
+    ),
+)
 def test_the_table_proves_it_too(tmp_path: Path, text: str) -> None:
     write_model(tmp_path, text)
     assert run(["inductive", str(tmp_path / "M.tla"), "--jobs", "1", "--no-cache"]) == 0

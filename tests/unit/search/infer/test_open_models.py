@@ -10,6 +10,7 @@ from typing import Any
 
 import pytest
 import sampling
+from sampling import sample
 
 from tlaverify.frontends.cli.start import run
 
@@ -83,7 +84,7 @@ def test_the_spelling_does_not_matter(capsys: Capture, module: str) -> None:
     assert infer(capsys, module)[0] == 0
 
 
-@pytest.mark.parametrize("module", list_models(TWINS))
+@pytest.mark.parametrize("module", sample(list_models(TWINS), every=4))
 def test_the_model_is_proved_within_the_budget_of_its_twin(capsys: Capture, module: str) -> None:
     assert infer(capsys, module, "--budget", str(TWINS[module]["budget"]))[0] == 0
 

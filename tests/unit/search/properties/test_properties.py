@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from sampling import long_search
 
 from tlaverify import api
 from tlaverify.api.job import Job
@@ -169,7 +170,7 @@ CLASSICS = {
 """For each module: its property, a fairness condition with its replacement in the mutant, and the advice."""
 
 
-@pytest.mark.slow
+@long_search
 @pytest.mark.parametrize("name", CLASSICS)
 def test_the_classics_are_proved(ask: Ask, name: str) -> None:
     assert ask(f"{name}.tla")["exit"] == 0

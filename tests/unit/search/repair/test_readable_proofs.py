@@ -6,6 +6,7 @@ import shutil
 from pathlib import Path
 
 import pytest
+from sampling import long_search
 
 from tlaverify import api
 from tlaverify.check.proofs.edit import ModuleEditor
@@ -124,7 +125,7 @@ def test_a_comment_goes_with_its_lemma_unless_a_person_has_changed_it(more: str,
     assert ("for Go" in editor.apply(editor.rename_in_comments({"Go": "Run"}))) == stays
 
 
-@pytest.mark.slow
+@long_search
 def test_overlapping_lemmas_shrink_to_those_of_the_textbook(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

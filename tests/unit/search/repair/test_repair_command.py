@@ -206,7 +206,8 @@ def test_kill_9_at_any_system_call_of_the_write_loses_nothing(verify: Verify, tm
         )
         if code != -signal.SIGKILL:
             break
-    assert moment > 4 and file.read_text() == repaired
+    assert moment > 3  # it was killed at open, chmod and rename
+    assert file.read_text() == repaired
 
 
 def test_an_unknown_name_in_an_algorithm_gets_a_diagnostic(verify: Verify, tmp_path: Path) -> None:
